@@ -257,7 +257,8 @@ public final class Cluster implements Services, AutoCloseable {
         return text.toString();
     }
 
-    private static List<String> lastLines(Path log) {
+    /** The end of a log; nothing if there is none. */
+    public static List<String> lastLines(Path log) {
         try {
             List<String> all = Files.readAllLines(log);
             return all.subList(Math.max(0, all.size() - LAST_LINES), all.size());

@@ -12,10 +12,14 @@ public interface Standing extends AutoCloseable {
     boolean whole();
 
     /** The node that leads the others; empty when there is none now. */
-    Optional<Node> leader();
+    default Optional<Node> leader() {
+        return Optional.empty();
+    }
 
     /** Whether its nodes have a leader at all. */
-    boolean isLed();
+    default boolean isLed() {
+        return false;
+    }
 
     /** Sees to it that the VIP's holder leads, or that another node does; which can take some seconds. */
     default void haveHolderLead(boolean wanted) {}

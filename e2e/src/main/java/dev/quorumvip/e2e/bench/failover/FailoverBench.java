@@ -27,6 +27,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -38,13 +39,8 @@ import picocli.CommandLine.Option;
         description = "Outages and double answers under faults, from outside.",
         mixinStandardHelpOptions = true)
 public final class FailoverBench extends BenchProgram {
-    @Option(
-            names = "--against",
-            paramLabel = "RIVAL",
-            description =
-                    "measure in turn keepalived, with two settings, or ours driven by kubernetes: with all of it there, "
-                            + "without its API server, and without API server and operator")
-    private @Nullable String against;
+    @Mixin
+    private AgainstOptions against = new AgainstOptions();
 
     @Option(
             names = "--trials",
@@ -132,9 +128,9 @@ public final class FailoverBench extends BenchProgram {
 
     private Opponents opponents() {
         try {
-            return against == null ? Opponents.NONE : Opponents.named(against, timings());
+            return against.opponents(timings());
         } catch (IllegalArgumentException e) {
-            throw wrong("--against: " + e.getMessage());
+            throw wrong(String.valueOf(e.getMessage()));
         }
     }
 
@@ -193,7 +189,7 @@ public final class FailoverBench extends BenchProgram {
     private String command(long chosen) {
         return "bin/bench failover%s --trials %d%s --profiles %s --faults %s --seed %d"
                 .formatted(
-                        against == null ? "" : " --against " + against,
+                        against.words(),
                         trials,
                         inARow == 1 ? "" : " --in-a-row " + inARow,
                         String.join(",", profiles),

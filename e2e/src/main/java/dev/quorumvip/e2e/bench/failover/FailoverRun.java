@@ -100,7 +100,7 @@ final class FailoverRun {
         Iterator<Mishap> left = its.iterator();
         for (int attempt = 1; left.hasNext() && attempt <= its.size() + SPARE_STAGES; attempt++) {
             Path place =
-                    directory.resolve("%s-%d-%d".formatted(contender.label().replace(' ', '-'), round, attempt));
+                    directory.resolve("%s-%d-%d".formatted(contender.label().replaceAll("[ /]", "-"), round, attempt));
             try (Stage stage = Stage.open(contender, place)) {
                 while (left.hasNext() && !stage.isSpoilt()) {
                     perform(round, contender, left.next(), stage);

@@ -60,16 +60,6 @@ final class KeepalivedCluster implements Standing, Services {
     }
 
     @Override
-    public Optional<Node> leader() {
-        return Optional.empty();
-    }
-
-    @Override
-    public boolean isLed() {
-        return false;
-    }
-
-    @Override
     public String condition() {
         StringBuilder text = new StringBuilder();
         processes.forEach((node, process) -> {

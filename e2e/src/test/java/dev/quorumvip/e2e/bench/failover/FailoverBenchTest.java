@@ -16,7 +16,12 @@ class FailoverBenchTest {
             value = {
                 "--faults meteor | --faults: 'meteor' is unknown; there are kill, stop, link-down",
                 "--profiles hasty | --profiles: 'hasty' is unknown; there are fast, balanced, conservative",
-                "--against heartbeat | --against: 'heartbeat' is unknown; there are keepalived, kubernetes",
+                "--against heartbeat | --against: 'heartbeat' is unknown; there are keepalived, kube-vip, metallb,",
+                "--against kube-vip | --kube-vip: is missing",
+                "--against kube-vip --kube-vip nowhere | --kube-vip: there is no nowhere",
+                "--against kube-vip --kube-vip pom.xml | --kube-vip: pom.xml is not a program",
+                "--against metallb --metallb-speaker src | --metallb-speaker: src is not a program",
+                "--against metallb --metallb-speaker /bin/true | --metallb-crds: is missing",
                 "--trials 0 | --trials: at least 1, not 0",
                 "--trials many | --trials",
                 "--in-a-row 0 | --in-a-row: at least 1, not 0",

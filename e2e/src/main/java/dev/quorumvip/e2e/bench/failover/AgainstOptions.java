@@ -1,0 +1,116 @@
+package dev.quorumvip.e2e.bench.failover;
+
+import dev.quorumvip.e2e.bench.contender.Contender;
+import dev.quorumvip.e2e.bench.contender.QuorumVip;
+import dev.quorumvip.e2e.bench.keepalived.Keepalived;
+import dev.quorumvip.e2e.bench.kubernetes.Kubernetes;
+import dev.quorumvip.e2e.bench.pods.KubeVip;
+import dev.quorumvip.e2e.bench.pods.MetalLb;
+import dev.quorumvip.kubetesting.KubeAssets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** {@code --against}, and the options that say where those programs are. */
+final class AgainstOptions {
+    private static final String KUBE_VIP = "--kube-vip";
+    private static final String SPEAKER = "--metallb-speaker";
+    private static final String CRDS = "--metallb-crds";
+
+    @Option(
+            names = "--against",
+            split = ",",
+            paramLabel = "RIVAL",
+            description = "measure in turn keepalived, kube-vip, metallb, or ours driven by kubernetes")
+    private List<String> names = List.of();
+
+    @Option(names = KUBE_VIP, paramLabel = "FILE", description = "the program kube-vip")
+    private @Nullable Path kubeVip;
+
+    @Option(names = SPEAKER, paramLabel = "FILE", description = "MetalLB's program speaker")
+    private @Nullable Path speaker;
+
+    @Option(names = CRDS, paramLabel = "DIR", description = "config/crd/bases in the source of that release")
+    private @Nullable Path crds;
+
+    /**
+     * @param timings of our agents
+     * @throws IllegalArgumentException with option and reason, when a name is unknown or what it needs is not here
+     */
+    Opponents opponents(List<QuorumVip> timings) {
+        return Opponents.together(
+                names.stream().distinct().map(name -> named(name, timings)).toList());
+    }
+
+    /** These options as they are typed, each after a space. */
+    String words() {
+        return (names.isEmpty() ? "" : " --against " + String.join(",", names))
+                + words(KUBE_VIP, kubeVip)
+                + words(SPEAKER, speaker)
+                + words(CRDS, crds);
+    }
+
+    private static String words(String option, @Nullable Path path) {
+        return path == null ? "" : " " + option + " " + path;
+    }
+
+    private Opponents named(String name, List<QuorumVip> timings) {
+        return switch (name) {
+            case "keepalived" -> Opponents.rival(List.of(Keepalived.DEFAULT, Keepalived.QUICK), Keepalived.version());
+            case "kube-vip" -> kubeVip();
+            case "metallb" -> metalLb();
+            case "kubernetes" -> kubernetes(timings);
+            default ->
+                throw new IllegalArgumentException(
+                        "--against: '" + name + "' is unknown; there are keepalived, kube-vip, metallb, kubernetes");
+        };
+    }
+
+    private Opponents kubeVip() {
+        Path program = program(KUBE_VIP, kubeVip);
+        KubeAssets assets = assets();
+        return Opponents.rival(KubeVip.settings(program, assets), KubeVip.version(program), Kubernetes.version(assets));
+    }
+
+    private Opponents metalLb() {
+        MetalLb metalLb = new MetalLb(program(SPEAKER, speaker), existing(CRDS, crds), assets());
+        return Opponents.rival(List.of(metalLb), metalLb.version(), Kubernetes.version(metalLb.assets()));
+    }
+
+    /** They are ours too, so ours without Kubernetes are what they are set in proportion to. */
+    private static Opponents kubernetes(List<QuorumVip> timings) {
+        KubeAssets assets = assets();
+        return new Opponents(
+                timings.stream()
+                        .flatMap(timing -> Kubernetes.allOf(timing, assets).stream())
+                        .toList(),
+                timings.stream().map(Contender::label).toList(),
+                List.of(Kubernetes.version(assets)));
+    }
+
+    private static KubeAssets assets() {
+        return KubeAssets.ofEnvironment()
+                .orElseThrow(() -> new IllegalArgumentException("--against: " + KubeAssets.VARIABLE
+                        + " names no directory with etcd, kube-apiserver and kubectl"));
+    }
+
+    private static Path existing(String option, @Nullable Path path) {
+        if (path == null) {
+            throw new IllegalArgumentException(option + ": is missing; the benchmark does not fetch other projects");
+        }
+        if (!Files.exists(path)) {
+            throw new IllegalArgumentException(option + ": there is no " + path);
+        }
+        return path.toAbsolutePath();
+    }
+
+    private static Path program(String option, @Nullable Path path) {
+        Path program = existing(option, path);
+        if (!Files.isRegularFile(program) || !Files.isExecutable(program)) {
+            throw new IllegalArgumentException(option + ": " + path + " is not a program");
+        }
+        return program;
+    }
+}

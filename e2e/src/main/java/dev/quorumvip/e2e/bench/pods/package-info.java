@@ -1,0 +1,5 @@
+/** kube-vip and MetalLB as contenders: programs that run as Pods, and need an API server. */
+@NullMarked
+package dev.quorumvip.e2e.bench.pods;
+
+import org.jspecify.annotations.NullMarked;
