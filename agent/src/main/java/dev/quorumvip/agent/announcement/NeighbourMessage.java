@@ -3,38 +3,31 @@ package dev.quorumvip.agent.announcement;
 import dev.quorumvip.agent.address.MacAddress;
 import dev.quorumvip.agent.packet.PacketFormatException;
 import java.net.InetAddress;
-import java.util.ArrayList;
-import java.util.List;
 
 /** What another machine says about an IP address, by ARP or by IPv6 neighbour discovery. */
-public sealed interface NeighbourMessage permits NeighbourClaim, NeighbourQuestion {
+public sealed interface NeighbourMessage permits NeighbourClaim, NeighbourProbe {
     InetAddress address();
 
     /** The hardware address of the other machine. */
     MacAddress mac();
 
     /**
-     * Reads an Ethernet frame. A question with a sender address is returned as two messages, because by using that
-     * address the machine also claims it.
+     * Reads an Ethernet frame. A question with a sender address is a claim to that address. What it asks for concerns
+     * only the kernel, so a client that asks for a VIP does not wake the agent's loop.
      *
      * @throws PacketFormatException if it is neither ARP nor neighbour discovery, or invalid
      */
-    static List<NeighbourMessage> read(byte[] frame) throws PacketFormatException {
+    static NeighbourMessage read(byte[] frame) throws PacketFormatException {
         return switch (NeighbourPacket.parse(frame)) {
             case ArpPacket arp -> of(arp);
             case NdpPacket ndp -> of(ndp);
         };
     }
 
-    private static List<NeighbourMessage> of(ArpPacket arp) {
-        List<NeighbourMessage> messages = new ArrayList<>(2);
-        if (!arp.senderIp().isAnyLocalAddress()) {
-            messages.add(new NeighbourClaim(arp.senderIp(), arp.senderMac(), kind(arp)));
-        }
-        if (arp.operation() == ArpPacket.Operation.REQUEST && !arp.isGratuitous()) {
-            messages.add(new NeighbourQuestion(arp.targetIp(), arp.senderMac(), arp.isProbe()));
-        }
-        return messages;
+    private static NeighbourMessage of(ArpPacket arp) {
+        return arp.isProbe()
+                ? new NeighbourProbe(arp.targetIp(), arp.senderMac())
+                : new NeighbourClaim(arp.senderIp(), arp.senderMac(), kind(arp));
     }
 
     private static NeighbourClaim.Kind kind(ArpPacket arp) {
@@ -44,16 +37,15 @@ public sealed interface NeighbourMessage permits NeighbourClaim, NeighbourQuesti
         return arp.operation() == ArpPacket.Operation.REPLY ? NeighbourClaim.Kind.ANSWER : NeighbourClaim.Kind.USE;
     }
 
-    private static List<NeighbourMessage> of(NdpPacket ndp) {
+    private static NeighbourMessage of(NdpPacket ndp) {
         MacAddress mac = ndp.linkLayer().orElse(ndp.source());
         if (ndp.kind() == NdpPacket.Kind.ADVERTISEMENT) {
             boolean asked = ndp.has(NdpPacket.SOLICITED);
-            return List.of(new NeighbourClaim(
-                    ndp.target(), mac, asked ? NeighbourClaim.Kind.ANSWER : NeighbourClaim.Kind.ANNOUNCEMENT));
+            return new NeighbourClaim(
+                    ndp.target(), mac, asked ? NeighbourClaim.Kind.ANSWER : NeighbourClaim.Kind.ANNOUNCEMENT);
         }
-        NeighbourQuestion question = new NeighbourQuestion(ndp.target(), mac, ndp.isProbe());
         return ndp.isProbe()
-                ? List.of(question)
-                : List.of(new NeighbourClaim(ndp.sender(), mac, NeighbourClaim.Kind.USE), question);
+                ? new NeighbourProbe(ndp.target(), mac)
+                : new NeighbourClaim(ndp.sender(), mac, NeighbourClaim.Kind.USE);
     }
 }

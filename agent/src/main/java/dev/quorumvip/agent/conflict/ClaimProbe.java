@@ -3,7 +3,6 @@ package dev.quorumvip.agent.conflict;
 import dev.quorumvip.agent.address.MacAddress;
 import dev.quorumvip.agent.announcement.NeighbourClaim;
 import dev.quorumvip.agent.announcement.NeighbourMessage;
-import dev.quorumvip.agent.announcement.NeighbourQuestion;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
@@ -108,7 +107,8 @@ public final class ClaimProbe {
             case OWN -> false;
             // Members also ask for addresses to watch them, so only their claims count.
             case MEMBER -> membersToo && message instanceof NeighbourClaim;
-            case STRANGER -> claims(message);
+            // RFC 5227 §2.1.1, RFC 4862 §5.4.3: another's probe for the same address is a conflict too.
+            case STRANGER -> true;
         };
         if (conflict) {
             result = new Result.Conflict(message.address(), message.mac());
@@ -118,14 +118,6 @@ public final class ClaimProbe {
     /** This machine already has one of the addresses, and not because of an assignment. */
     public void isHere(InetAddress address, MacAddress mac) {
         result = new Result.Conflict(address, mac);
-    }
-
-    private static boolean claims(NeighbourMessage message) {
-        return switch (message) {
-            case NeighbourClaim claim -> true;
-            // RFC 5227 §2.1.1, RFC 4862 §5.4.3: another's probe for the same address is a conflict too.
-            case NeighbourQuestion question -> question.probe();
-        };
     }
 
     /**

@@ -515,10 +515,9 @@ public final class Agent implements AutoCloseable {
             }
             ClusterMember in = member.get();
             try {
-                for (NeighbourMessage message : NeighbourMessage.read(frame)) {
-                    if (in.segment().listensFor(message.address())) {
-                        owner.offer(() -> in.segment().heard(message));
-                    }
+                NeighbourMessage message = NeighbourMessage.read(frame);
+                if (in.segment().listensFor(message.address())) {
+                    owner.offer(() -> in.segment().heard(message));
                 }
             } catch (PacketFormatException e) {
                 // Other programs may send packets that this agent cannot read.

@@ -93,12 +93,10 @@ record OwnAddress(InetAddress ip, FramePorts ports) {
         @Override
         public void onFrame(byte[] frame, Instant receivedAt) {
             try {
-                for (NeighbourMessage message : NeighbourMessage.read(frame)) {
-                    if (message instanceof NeighbourClaim claim
-                            && claim.address().equals(ip)
-                            && !own.contains(claim.mac())) {
-                        other.complete(claim.mac());
-                    }
+                if (NeighbourMessage.read(frame) instanceof NeighbourClaim claim
+                        && claim.address().equals(ip)
+                        && !own.contains(claim.mac())) {
+                    other.complete(claim.mac());
                 }
             } catch (PacketFormatException e) {
                 // Other programs may send packets that this agent cannot read.

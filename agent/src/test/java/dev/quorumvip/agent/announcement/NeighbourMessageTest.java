@@ -9,7 +9,6 @@ import dev.quorumvip.agent.packet.PacketFormatException;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
-import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,7 +28,7 @@ class NeighbourMessageTest {
         InetAddress ip = InetAddress.ofLiteral(address);
         for (NeighbourPacket packet : NeighbourPacket.announcements(MAC, ip, false)) {
             assertThat(NeighbourMessage.read(packet.toBytes()))
-                    .containsExactly(new NeighbourClaim(ip, MAC, Kind.ANNOUNCEMENT));
+                    .isEqualTo(new NeighbourClaim(ip, MAC, Kind.ANNOUNCEMENT));
         }
     }
 
@@ -37,18 +36,18 @@ class NeighbourMessageTest {
     @ValueSource(strings = {"192.0.2.10", "2001:db8::10"})
     void aProbeClaimsNothing(String address) throws PacketFormatException {
         InetAddress ip = InetAddress.ofLiteral(address);
-        NeighbourQuestion probe = new NeighbourQuestion(ip, MAC, true);
-        assertThat(read(NeighbourPacket.probe(MAC, ip))).containsExactly(probe);
-        assertThat(read(NeighbourPacket.question(MAC, Optional.empty(), ip))).containsExactly(probe);
+        NeighbourProbe probe = new NeighbourProbe(ip, MAC);
+        assertThat(read(NeighbourPacket.probe(MAC, ip))).isEqualTo(probe);
+        assertThat(read(NeighbourPacket.question(MAC, Optional.empty(), ip))).isEqualTo(probe);
     }
 
     @Test
-    void aQuestionClaimsTheAddressItComesFrom() throws PacketFormatException {
+    void aQuestionOnlyClaimsTheAddressItComesFrom() throws PacketFormatException {
         MacAddress all = MacAddress.BROADCAST;
         assertThat(read(new ArpPacket(all, MAC, ArpPacket.Operation.REQUEST, MAC, OWN, MacAddress.ZERO, VIP)))
-                .containsExactly(new NeighbourClaim(OWN, MAC, Kind.USE), new NeighbourQuestion(VIP, MAC, false));
+                .isEqualTo(new NeighbourClaim(OWN, MAC, Kind.USE));
         assertThat(read(NeighbourPacket.question(MAC, Optional.of(OWN6), VIP6)))
-                .containsExactly(new NeighbourClaim(OWN6, MAC, Kind.USE), new NeighbourQuestion(VIP6, MAC, false));
+                .isEqualTo(new NeighbourClaim(OWN6, MAC, Kind.USE));
     }
 
     /** With a sender address, other machines would cache it for no use. */
@@ -60,17 +59,17 @@ class NeighbourMessageTest {
     @Test
     void anAnswerClaimsTheAddress() throws PacketFormatException {
         assertThat(read(new ArpPacket(OTHER, MAC, ArpPacket.Operation.REPLY, MAC, VIP, OTHER, OWN)))
-                .containsExactly(new NeighbourClaim(VIP, MAC, Kind.ANSWER));
-        assertThat(read(answer(MAC, Optional.of(MAC)))).containsExactly(new NeighbourClaim(VIP6, MAC, Kind.ANSWER));
+                .isEqualTo(new NeighbourClaim(VIP, MAC, Kind.ANSWER));
+        assertThat(read(answer(MAC, Optional.of(MAC)))).isEqualTo(new NeighbourClaim(VIP6, MAC, Kind.ANSWER));
     }
 
     /** As neighbours do. Without the option they take the address of the frame. */
     @Test
     void takesTheHardwareAddressOfTheOptionFirst() throws PacketFormatException {
-        assertThat(read(answer(OTHER, Optional.of(MAC)))).containsExactly(new NeighbourClaim(VIP6, MAC, Kind.ANSWER));
-        assertThat(read(answer(MAC, Optional.empty()))).containsExactly(new NeighbourClaim(VIP6, MAC, Kind.ANSWER));
+        assertThat(read(answer(OTHER, Optional.of(MAC)))).isEqualTo(new NeighbourClaim(VIP6, MAC, Kind.ANSWER));
+        assertThat(read(answer(MAC, Optional.empty()))).isEqualTo(new NeighbourClaim(VIP6, MAC, Kind.ANSWER));
         assertThat(read(new NdpPacket(OTHER, MAC, NdpPacket.Kind.SOLICITATION, OWN6, VIP6, 0, VIP6, Optional.empty())))
-                .containsExactly(new NeighbourClaim(OWN6, MAC, Kind.USE), new NeighbourQuestion(VIP6, MAC, false));
+                .isEqualTo(new NeighbourClaim(OWN6, MAC, Kind.USE));
     }
 
     @Test
@@ -87,7 +86,7 @@ class NeighbourMessageTest {
                 OTHER, source, NdpPacket.Kind.ADVERTISEMENT, VIP6, OWN6, NdpPacket.SOLICITED, VIP6, linkLayer);
     }
 
-    private static List<NeighbourMessage> read(NeighbourPacket packet) throws PacketFormatException {
+    private static NeighbourMessage read(NeighbourPacket packet) throws PacketFormatException {
         return NeighbourMessage.read(packet.toBytes());
     }
 }

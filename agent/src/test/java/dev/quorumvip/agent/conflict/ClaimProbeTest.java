@@ -10,6 +10,7 @@ import static dev.quorumvip.agent.conflict.Segment.VIP;
 import static dev.quorumvip.agent.conflict.Segment.VIP6;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.announcement.NeighbourClaim;
 import dev.quorumvip.agent.announcement.NeighbourMessage;
 import dev.quorumvip.agent.conflict.ClaimProbe.Result;
 import java.net.InetAddress;
@@ -101,7 +102,7 @@ class ClaimProbeTest {
                 Segment.probe(VIP, MEMBER), // a witness asks
                 Segment.probe(VIP, OWN), // this node's own frame came back
                 Segment.answer(VIP, OWN),
-                Segment.question(VIP, STRANGER), // a client asks
+                new NeighbourClaim(ELSEWHERE, STRANGER, NeighbourClaim.Kind.USE), // a client asks
                 Segment.answer(ELSEWHERE, STRANGER),
                 Segment.probe(ELSEWHERE, STRANGER));
     }

@@ -7,7 +7,7 @@ import dev.quorumvip.agent.address.LiveLink;
 import dev.quorumvip.agent.address.MacAddress;
 import dev.quorumvip.agent.announcement.NeighbourClaim;
 import dev.quorumvip.agent.announcement.NeighbourPacket;
-import dev.quorumvip.agent.announcement.NeighbourQuestion;
+import dev.quorumvip.agent.announcement.NeighbourProbe;
 import dev.quorumvip.agent.cluster.GrantNumber;
 import dev.quorumvip.agent.cluster.VipAddress;
 import dev.quorumvip.agent.definition.ConflictPolicy;
@@ -87,7 +87,7 @@ class ConflictDetectorTest {
         around.inLog = true;
         bench.run(() -> detector.knows(new KnownMacs(Set.of(OWN), Set.of(MEMBER, STRANGER))));
         bench.run(detector::logMoved);
-        bench.run(() -> detector.heard(new NeighbourQuestion(IP, STRANGER, true)));
+        bench.run(() -> detector.heard(new NeighbourProbe(IP, STRANGER)));
         bench.advance(PROBED);
         assertThat(around.asked).hasSize(3);
         assertThat(around.refused).isEmpty();

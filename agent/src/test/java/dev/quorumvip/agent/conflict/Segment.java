@@ -2,7 +2,7 @@ package dev.quorumvip.agent.conflict;
 
 import dev.quorumvip.agent.address.MacAddress;
 import dev.quorumvip.agent.announcement.NeighbourClaim;
-import dev.quorumvip.agent.announcement.NeighbourQuestion;
+import dev.quorumvip.agent.announcement.NeighbourProbe;
 import java.net.InetAddress;
 import java.util.Set;
 
@@ -32,11 +32,7 @@ final class Segment {
         return new NeighbourClaim(address, mac, NeighbourClaim.Kind.USE);
     }
 
-    static NeighbourQuestion probe(InetAddress address, MacAddress mac) {
-        return new NeighbourQuestion(address, mac, true);
-    }
-
-    static NeighbourQuestion question(InetAddress address, MacAddress mac) {
-        return new NeighbourQuestion(address, mac, false);
+    static NeighbourProbe probe(InetAddress address, MacAddress mac) {
+        return new NeighbourProbe(address, mac);
     }
 }
