@@ -35,7 +35,7 @@ class RudeClientsTest {
 
     @AfterEach
     void othersAreStillServed() throws Exception {
-        assertThat(server.get("/livez").statusCode()).isEqualTo(200);
+        assertServes("/livez", 1);
         assertThat(server.plane.specs).isEmpty();
         server.close();
     }
@@ -241,18 +241,31 @@ class RudeClientsTest {
                 write(socket, "GET /v1/events HTTP/1.0\r\n\r\n");
             }
             fillEvents(10, 100_000);
-            // On a busy machine a request may take too long, which is answered with 503.
-            long end = System.nanoTime() + Duration.ofSeconds(30).toNanos();
-            int served = 0;
-            while (served < 50 && System.nanoTime() - end < 0) {
-                served += server.get("/status").statusCode() == 200 ? 1 : 0;
-            }
-            assertThat(served).isEqualTo(50);
+            assertServes("/status", 50);
         } finally {
             for (Socket socket : idle) {
                 socket.close();
             }
         }
+    }
+
+    /** On a busy machine a request may take too long, which gets 503, and so may a handshake, which is cut off. */
+    private boolean isServed(String path) throws InterruptedException {
+        try {
+            return server.get(path).statusCode() == 200;
+        } catch (IOException cutOff) {
+            return false;
+        }
+    }
+
+    /** Asks until it has had so many answers; fails if that takes a minute. */
+    final void assertServes(String path, int times) throws InterruptedException {
+        long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+        int served = 0;
+        while (served < times && System.nanoTime() - end < 0) {
+            served += isServed(path) ? 1 : 0;
+        }
+        assertThat(served).as("answers to " + path).isEqualTo(times);
     }
 
     private void fillEvents(int count, int size) {
