@@ -247,7 +247,7 @@
               <!-- Of classes, not of the tests in them. -->
               <configurationParameters>junit.jupiter.testmethod.order.default=</configurationParameters>
             </properties>
-            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx512m --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions>

@@ -23,6 +23,11 @@
       <artifactId>kube-testing</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.awaitility</groupId>
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
@@ -63,42 +68,17 @@
             <!-- Of the agents. Most live for seconds, and their warm-up would take more of the processor than all they do. -->
             <JAVA_OPTS>-Dquorumvip.warm-up=off</JAVA_OPTS>
           </environmentVariables>
+          <properties>
+            <!-- A thread for each class. ClassScheduler decides when it begins. -->
+            <configurationParameters>
+              junit.jupiter.testmethod.order.default=
+              junit.jupiter.execution.parallel.enabled=true
+              junit.jupiter.execution.parallel.mode.classes.default=concurrent
+              junit.jupiter.execution.parallel.config.strategy=fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism=100
+            </configurationParameters>
+          </properties>
         </configuration>
-        <executions>
-          <!-- Each class has machines of its own, and waits a good part of its time: so one more than there are processors. -->
-          <execution>
-            <id>default</id>
-            <configuration>
-              <excludedGroups>alone | later | ${it.excludedGroups}</excludedGroups>
-              <forkCount>3</forkCount>
-            </configuration>
-          </execution>
-          <!-- Classes that share clusters, whose agents would idle while others run. The longest classes come first. -->
-          <execution>
-            <id>later</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-            <configuration>
-              <groups>later &amp; (${it.groups})</groups>
-              <forkCount>3</forkCount>
-              <runOrder>reversealphabetical</runOrder>
-            </configuration>
-          </execution>
-          <!-- What keeps both processors busy, or measures something. One of these waits while another works. -->
-          <execution>
-            <id>alone</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-            <configuration>
-              <groups>alone &amp; (${it.groups})</groups>
-              <forkCount>2</forkCount>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <!-- Hundreds of agents start in these tests: with a cache of their classes each takes half the processor time. -->
       <plugin>

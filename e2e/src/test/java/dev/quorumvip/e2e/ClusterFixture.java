@@ -22,9 +22,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,7 +62,7 @@ abstract class ClusterFixture implements RepeatOnBusyMachine.Repeatable {
     /** What stands when no class uses it. The end of this JVM takes it away. */
     private record Standing(TestNetwork network, Cluster cluster) {}
 
-    private static @Nullable Standing left;
+    private static final Queue<Standing> LEFT = new ConcurrentLinkedQueue<>();
 
     TestNetwork network;
     Cluster cluster;
@@ -174,9 +175,13 @@ abstract class ClusterFixture implements RepeatOnBusyMachine.Repeatable {
     void prepare() throws Exception {}
 
     private void formAnew() throws Exception {
-        Standing former = left;
-        if (shares() && former != null) {
-            left = null;
+        Standing former = LEFT.poll();
+        while (!shares() && former != null) {
+            // Classes that share run together, so nobody will ask for it.
+            former.cluster().close();
+            former = LEFT.poll();
+        }
+        if (former != null) {
             network = former.network();
             cluster = former.cluster();
             if (Cluster.await(READY, () -> haveSettled(nodeCount())) && clear()) {
@@ -228,11 +233,11 @@ abstract class ClusterFixture implements RepeatOnBusyMachine.Repeatable {
 
     @AfterAll
     final void leaveOrCloseCluster() throws Exception {
-        if (running && shares() && !spoilt && left == null && whole()) {
+        if (running && shares() && !spoilt && whole()) {
             running = false;
             unform();
             probe.close();
-            left = new Standing(network, cluster);
+            LEFT.add(new Standing(network, cluster));
         } else {
             closeCluster();
         }

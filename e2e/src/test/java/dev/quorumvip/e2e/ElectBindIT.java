@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** With {@code --bind}: whatever happens, no two machines answer for the VIP. */
 @SuppressWarnings("NullAway.Init") // the fields are set before each test
+@Tag("long")
 class ElectBindIT extends ElectFixture {
     /** The liveness check's two seconds, or that machines notice one of them missing; the lock delay; a loaded machine. */
     private static final Duration MOVED = Duration.ofSeconds(20);

@@ -12,12 +12,14 @@ import dev.quorumvip.e2e.net.TestNetwork;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The main way through Kubernetes: what a person applies becomes an address on the wire, what happens to it becomes the
  * resource's status, and nothing of Kubernetes is needed for a failover.
  */
+@Tag("long")
 class KubernetesIT extends KubernetesFixture {
     @Override
     boolean whole() {

@@ -24,12 +24,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Services of type LoadBalancer: what the cluster gives them answers on the wire. There is no kube-proxy; tests play it. */
 @SuppressWarnings("NullAway.Init") // the field is set before each test
+@Tag("long")
 class ServiceIT extends KubernetesFixture {
     private static final String FIRST = "10.77.0.60";
     private static final String SECOND = "10.77.0.61";

@@ -4,9 +4,9 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * Three agents without options of their own. Forming a cluster takes longer than most tests, so that such classes go on with the one
- * that the class before them in the same process left whole, without its VIPs.
+ * that an earlier class left whole, without its VIPs.
  */
-@Tag("later")
+@Tag("shared")
 abstract class SharedClusterFixture extends ClusterFixture {
     @Override
     final boolean shares() {

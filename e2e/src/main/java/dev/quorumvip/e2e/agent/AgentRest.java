@@ -20,6 +20,7 @@ public final class AgentRest {
 
     private final Node node;
     private final Optional<SSLContext> tls;
+    private final Optional<KeptConnections> kept;
 
     public AgentRest(Node node) {
         this(node, Optional.empty());
@@ -27,14 +28,22 @@ public final class AgentRest {
 
     /** @param tls who to be towards an agent that speaks HTTPS */
     public AgentRest(Node node, Optional<SSLContext> tls) {
+        this(node, tls, Optional.empty());
+    }
+
+    /** @param kept for reading; without them, each request has a connection of its own */
+    AgentRest(Node node, Optional<SSLContext> tls, Optional<KeptConnections> kept) {
         this.node = node;
         this.tls = tls;
+        this.kept = kept;
     }
 
     /** @throws UncheckedIOException when the agent does not answer */
     public HttpReply request(String method, String path, String body) {
         try {
-            return HttpExchange.send(node.namespace(), SERVER, tls, method, path, body, LIMIT);
+            return kept.isPresent() && method.equals("GET")
+                    ? kept.get().get(node, path, () -> HttpExchange.open(node.namespace(), SERVER, tls, LIMIT))
+                    : HttpExchange.send(node.namespace(), SERVER, tls, method, path, body, LIMIT);
         } catch (IOException e) {
             throw new UncheckedIOException(method + " " + path + " on " + node, e);
         }

@@ -32,7 +32,7 @@ public final class Cluster implements Services, AutoCloseable {
     private static final int MOST_VOTERS = 5;
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
-    private static final Duration LONGEST_PAUSE = Duration.ofMillis(100);
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(200);
     private static final int LAST_LINES = 12;
 
     private final TestNetwork network;
@@ -43,6 +43,7 @@ public final class Cluster implements Services, AutoCloseable {
     private final Map<Node, Path> launchers = new HashMap<>();
     private String javaOptions = "";
     private Optional<SSLContext> tls = Optional.empty();
+    private Optional<KeptConnections> kept = Optional.empty();
 
     private Cluster(TestNetwork network, Path directory, Path secret) {
         this.network = network;
@@ -161,8 +162,13 @@ public final class Cluster implements Services, AutoCloseable {
         tls = Optional.of(caller);
     }
 
+    /** From now on reads use one connection to each agent. Not for tests of what a handshake checks. */
+    public void keepConnections() {
+        kept = Optional.of(new KeptConnections());
+    }
+
     public AgentRest rest(Node node) {
-        return new AgentRest(node, tls);
+        return new AgentRest(node, tls, kept);
     }
 
     /** Runs {@code bin/quorumvip} on a node to its end. */
@@ -230,7 +236,7 @@ public final class Cluster implements Services, AutoCloseable {
                 return false;
             }
             try {
-                TimeUnit.NANOSECONDS.sleep(Math.clamp(elapsed / 20, FIRST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos()));
+                TimeUnit.NANOSECONDS.sleep(Math.clamp(elapsed / 10, FIRST_PAUSE.toNanos(), LONGEST_PAUSE.toNanos()));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IllegalStateException(e);
@@ -317,6 +323,7 @@ public final class Cluster implements Services, AutoCloseable {
     @Override
     public void close() {
         agents.values().forEach(AgentProcess::kill);
+        kept.ifPresent(KeptConnections::close);
         network.close();
     }
 }

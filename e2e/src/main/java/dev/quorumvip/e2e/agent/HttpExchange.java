@@ -1,6 +1,7 @@
 package dev.quorumvip.e2e.agent;
 
 import dev.quorumvip.e2e.net.NetworkNamespace;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -17,13 +18,23 @@ import java.util.Optional;
 import javax.net.ssl.SSLContext;
 
 /**
- * One HTTP/1.1 request over a socket that is opened inside a namespace. The JDK's clients pool connections by host and
+ * HTTP/1.1 over a socket that is opened inside a namespace. The JDK's clients pool connections by host and
  * port, and {@code 127.0.0.1:9900} is another agent in each namespace.
  */
-public final class HttpExchange {
-    private HttpExchange() {}
+public final class HttpExchange implements AutoCloseable {
+    private final InetSocketAddress server;
+    private final Socket socket;
+    private final InputStream in;
+
+    private HttpExchange(InetSocketAddress server, Socket socket) throws IOException {
+        this.server = server;
+        this.socket = socket;
+        this.in = new BufferedInputStream(socket.getInputStream());
+    }
 
     /**
+     * One request on a connection of its own.
+     *
      * @param tls over what to speak; empty for in clear
      * @param requestBody sent with its length when not empty
      * @throws IOException when no connection or no whole answer came about within {@code limit} each
@@ -37,15 +48,27 @@ public final class HttpExchange {
             String requestBody,
             Duration limit)
             throws IOException {
+        try (HttpExchange exchange = open(namespace, server, tls, limit)) {
+            exchange.write(method, path, requestBody, "close");
+            return read(exchange.in);
+        }
+    }
+
+    /** A connection for several requests. */
+    static HttpExchange open(
+            NetworkNamespace namespace, InetSocketAddress server, Optional<SSLContext> tls, Duration limit)
+            throws IOException {
         try {
             return namespace.call(() -> {
-                try (Socket socket = new Socket()) {
+                Socket socket = new Socket();
+                try {
                     socket.connect(server, (int) limit.toMillis());
                     socket.setSoTimeout((int) limit.toMillis());
-                    try (Socket speaking = tls.isEmpty() ? socket : secured(socket, tls.get(), server)) {
-                        write(speaking.getOutputStream(), server, method, path, requestBody);
-                        return read(speaking.getInputStream());
-                    }
+                    socket.setTcpNoDelay(true);
+                    return new HttpExchange(server, tls.isEmpty() ? socket : secured(socket, tls.get(), server));
+                } catch (IOException e) {
+                    socket.close();
+                    throw e;
                 }
             });
         } catch (IOException | RuntimeException e) {
@@ -55,17 +78,32 @@ public final class HttpExchange {
         }
     }
 
+    /** The connection stays open. */
+    HttpReply get(String path) throws IOException {
+        write("GET", path, "", "keep-alive");
+        return read(in);
+    }
+
+    @Override
+    public void close() {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            // The other side has gone first.
+        }
+    }
+
     private static Socket secured(Socket socket, SSLContext tls, InetSocketAddress server) throws IOException {
         return tls.getSocketFactory().createSocket(socket, server.getHostString(), server.getPort(), true);
     }
 
-    private static void write(OutputStream out, InetSocketAddress server, String method, String path, String body)
-            throws IOException {
+    private void write(String method, String path, String body, String connection) throws IOException {
+        OutputStream out = socket.getOutputStream();
         byte[] content = body.getBytes(StandardCharsets.UTF_8);
         StringBuilder head = new StringBuilder()
                 .append("%s %s HTTP/1.1\r\n".formatted(method, path))
                 .append("Host: %s:%d\r\n".formatted(server.getHostString(), server.getPort()))
-                .append("Connection: close\r\n");
+                .append("Connection: %s\r\n".formatted(connection));
         if (content.length > 0) {
             head.append("Content-Type: application/json\r\nContent-Length: %d\r\n".formatted(content.length));
         }

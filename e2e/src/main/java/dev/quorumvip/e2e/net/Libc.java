@@ -3,7 +3,6 @@ package dev.quorumvip.e2e.net;
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Library;
 import com.sun.jna.Native;
-import com.sun.jna.NativeLong;
 
 /** The few system calls that Java has no word for. Each throws {@link LastErrorException} with errno when it fails. */
 public interface Libc extends Library {
@@ -40,7 +39,7 @@ public interface Libc extends Library {
     int socket(int domain, int type, int protocol) throws LastErrorException;
 
     /** @param address a {@code struct sockaddr} */
-    NativeLong sendto(int fd, byte[] message, NativeLong length, int flags, byte[] address, int addressLength)
+    long sendto(int fd, byte[] message, long length, int flags, byte[] address, int addressLength)
             throws LastErrorException;
 
     /**

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * How long processes of this machine have waited for a processor, as the kernel counts it (psi, {@code
- * Documentation/accounting/psi.rst}). It tells a slow machine from a slow program.
+ * Documentation/accounting/psi.rst}), or for the host of this virtual machine. It tells a slow machine from a slow program.
  */
 public final class ProcessorWaits {
     private static final Path PRESSURE = Path.of("/proc/pressure/cpu");
@@ -19,6 +19,7 @@ public final class ProcessorWaits {
 
     private final long startNanos = System.nanoTime();
     private final Duration waitedBefore = total();
+    private final ProcessorTimes timesBefore = ProcessorTimes.now();
 
     private ProcessorWaits() {}
 
@@ -33,7 +34,8 @@ public final class ProcessorWaits {
      */
     public double share() {
         double elapsed = Math.max(1, System.nanoTime() - startNanos);
-        return Math.clamp(total().minus(waitedBefore).toNanos() / elapsed, 0, 1);
+        double waited = total().minus(waitedBefore).toNanos() / elapsed;
+        return Math.clamp(waited + ProcessorTimes.now().stolenSince(timesBefore), 0, 1);
     }
 
     /** Waits until processes find a processor free when they want one, but no longer than the limit. */

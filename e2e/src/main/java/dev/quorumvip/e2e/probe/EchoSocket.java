@@ -3,7 +3,6 @@ package dev.quorumvip.e2e.probe;
 import static dev.quorumvip.e2e.net.Libc.C;
 
 import com.sun.jna.LastErrorException;
-import com.sun.jna.NativeLong;
 import dev.quorumvip.e2e.net.Libc;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import java.net.Inet6Address;
@@ -59,13 +58,7 @@ final class EchoSocket implements AutoCloseable {
     void send(int identifier, int sequence) {
         byte[] message = requests.of(identifier, sequence);
         try {
-            C.sendto(
-                    descriptor,
-                    message,
-                    new NativeLong(message.length),
-                    Libc.MSG_DONTWAIT,
-                    destination,
-                    destination.length);
+            C.sendto(descriptor, message, message.length, Libc.MSG_DONTWAIT, destination, destination.length);
         } catch (LastErrorException unreachable) {
             // EHOSTUNREACH while nobody answers for the address: the request is lost, and counts as that.
         }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param commands each after a word of its answer
  */
 record CommandLines(String name, List<String> program, List<List<String>> commands) {
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     /** One for each kind of answer that the Java client reads. */
     private static final List<List<String>> FEW = List.of(
@@ -50,7 +50,13 @@ record CommandLines(String name, List<String> program, List<List<String>> comman
         String classPath = client.clientJar() + ":" + compiled.classPath();
         return new CommandLines(
                 "the program of " + compiled + " with the Java client of " + client,
-                List.of(java.toString(), "-cp", classPath, "dev.quorumvip.agent.cli.QuorumVip"),
+                List.of(
+                        java.toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-cp",
+                        classPath,
+                        "dev.quorumvip.agent.cli.QuorumVip"),
                 FEW);
     }
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BenchIT {
     @Test
     void measuresOneTrialAndLeavesNothingBehind(@TempDir Path output) throws Exception {
-        List<String> before = NetworkNamespace.names();
+        List<String> before = namespacesOfThisProcess();
         int exit = FailoverBench.execute(
                 "--trials",
                 "1",
@@ -43,13 +43,13 @@ class BenchIT {
                 .isGreaterThan(40);
         assertThat(output.resolve("failover.md")).content().contains("| partition", "bin/bench failover");
         assertThat(output.resolve("failover.svg")).isNotEmptyFile();
-        assertThat(NetworkNamespace.names()).isSubsetOf(before);
+        assertThat(namespacesOfThisProcess()).isSubsetOf(before);
         assertThat(output.resolve("stages")).isEmptyDirectory();
     }
 
     @Test
     void measuresHowItGrowsAndLeavesNothingBehind(@TempDir Path output) throws Exception {
-        List<String> before = NetworkNamespace.names();
+        List<String> before = namespacesOfThisProcess();
         // The shorter leases of other profiles may run out on a busy machine, and the virtual IPs are spread otherwise
         // then.
         int exit = ScaleBench.execute(
@@ -75,6 +75,13 @@ class BenchIT {
                 .isBetween(50.0, 400.0);
         assertThat(cells.getLast()).as("with two").isEqualTo("0");
         assertThat(output.resolve("scale.svg")).isNotEmptyFile();
-        assertThat(NetworkNamespace.names()).isSubsetOf(before);
+        assertThat(namespacesOfThisProcess()).isSubsetOf(before);
+    }
+
+    /** Others on this machine may make theirs meanwhile. */
+    private static List<String> namespacesOfThisProcess() {
+        return NetworkNamespace.names().stream()
+                .filter(name -> name.contains("-" + ProcessHandle.current().pid() + "-"))
+                .toList();
     }
 }

@@ -3,8 +3,8 @@ package dev.quorumvip.e2e.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.quorumvip.e2e.agent.Launcher;
 import dev.quorumvip.e2e.net.Command;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 class PackageIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
-    /** What it mounts goes with its namespace; {@code $1} is a directory to work in, {@code $2} what to run in the copy. */
+    /** What it mounts goes with its namespace; {@code $1} is a directory to work in, {@code $2} what to run in the copy, {@code $3} the packages. */
     private static final String IN_COPY = """
             set -e
             mkdir -p "$1/changes" "$1/work" "$1/root"
@@ -36,28 +36,16 @@ class PackageIT {
             mount -t proc proc "$1/root/proc"
             mount -t tmpfs run "$1/root/run"
             mkdir -p "$1/root/dist"
-            mount --bind "$1/dist" "$1/root/dist"
+            mount --bind "$3" "$1/root/dist"
             exec chroot "$1/root" env DEBIAN_FRONTEND=noninteractive sh -c "$2"
             """;
 
     private final Path directory;
+    private final Path dist;
 
-    PackageIT(@TempDir Path directory) {
+    PackageIT(@TempDir Path directory) throws IOException {
         this.directory = directory;
-        Path script = Launcher.path().resolveSibling("package");
-        Command.Outcome built = Command.attempt(
-                List.of(
-                        script.toString(),
-                        "--no-build",
-                        "--no-cache",
-                        "--format",
-                        "deb",
-                        "--format",
-                        "rpm",
-                        "--output",
-                        directory + "/dist"),
-                LIMIT);
-        assertThat(built.exitCode()).as(built.output()).isZero();
+        this.dist = Packages.built();
     }
 
     @Test
@@ -133,7 +121,8 @@ class PackageIT {
                         IN_COPY,
                         "-",
                         directory.toString(),
-                        command),
+                        command,
+                        dist.toString()),
                 LIMIT);
     }
 }

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -35,13 +37,11 @@ import org.junit.jupiter.api.io.TempDir;
  * make them, they begin with copies of this machine's files.
  */
 @Tag("thorough")
-@Tag("later")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ThreeMachinesIT {
     private static final String TRACES = "ip address show; nft list tables";
     private static final String VIP = TestNetwork.SUBNET + "50";
-    private static final Duration BUILT = Duration.ofMinutes(5);
     private static final Duration DEBIAN_MADE = Duration.ofMinutes(10);
     private static final Duration MOVED = Duration.ofSeconds(30);
     private static final Duration JUST_NOW = WireProbe.INTERVAL.multipliedBy(20);
@@ -57,21 +57,9 @@ class ThreeMachinesIT {
     }
 
     @BeforeAll
+    @Timeout(value = 2 * Packages.LIMIT_MINUTES, unit = TimeUnit.MINUTES)
     void boot() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/systemd-nspawn")), "there is no systemd-nspawn here");
-        Command.Outcome built = Command.attempt(
-                List.of(
-                        Launcher.path().resolveSibling("package").toString(),
-                        "--no-build",
-                        "--no-cache",
-                        "--format",
-                        "deb",
-                        "--format",
-                        "rpm",
-                        "--output",
-                        directory + "/dist"),
-                BUILT);
-        assertThat(built.exitCode()).as(built.output()).isZero();
         network = TestNetwork.create(3);
         probe = WireProbe.start(network, VIP);
         start(1, debian("bookworm"), PackageFormat.DEB);
@@ -88,7 +76,7 @@ class ThreeMachinesIT {
     private void start(int number, Path files, PackageFormat format) throws Exception {
         Node node = network.nodes().get(number - 1);
         Machine machine = new Machine(
-                node, files, directory.resolve("dist"), Files.createDirectory(directory.resolve(node.name())), format);
+                node, files, Packages.built(), Files.createDirectory(directory.resolve(node.name())), format);
         machines.add(machine);
         machine.start();
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 /** Runs {@code bin/upgrade-test} with the first release, as somebody does who upgrades from it. */
 @Tag("thorough")
 @Tag("kubernetes")
-@Tag("later")
+@Tag("long")
 class UpgradeIT {
     private static final String FIRST_RELEASE = "0ac536c";
 
@@ -37,6 +37,6 @@ class UpgradeIT {
                 List.of(home.resolve("bin/upgrade-test").toString(), "--as-is", FIRST_RELEASE),
                 Duration.ofMinutes(LIMIT_MINUTES));
         System.out.println(upgrade.output());
-        assertThat(upgrade).matches(Command.Outcome::succeeded);
+        assertThat(upgrade.exitCode()).as(upgrade.output()).isZero();
     }
 }

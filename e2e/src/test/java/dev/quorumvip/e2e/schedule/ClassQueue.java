@@ -1,0 +1,76 @@
+package dev.quorumvip.e2e.schedule;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Decides which class begins next. One for each processor always runs. More begin only while processors are idle, because
+ * on an overloaded machine leases run out, and tests fail for what the machine did.
+ */
+final class ClassQueue {
+    /** More would not fit into the tests' heap. */
+    private static final int MOST = 8;
+
+    /** Of one processor. A cluster that only waits takes about half of that. */
+    private static final double ROOM = 0.7;
+
+    /** In the order in which they begin. Each but {@code OTHER} is a tag. */
+    enum Kind {
+        /** Takes minutes, and would keep all waiting if it began last. */
+        LONG,
+        OTHER,
+        /** Goes on with the cluster of another one. These run together, so that their clusters are not idle for long. */
+        SHARED,
+        /** Keeps all processors busy, or measures something. */
+        ALONE
+    }
+
+    record Entry(Kind kind, String name) {}
+
+    private final int processors;
+    private final NavigableSet<Entry> waiting =
+            new TreeSet<>(Comparator.comparing(Entry::kind).thenComparing(Entry::name));
+    private final Set<Entry> running = new HashSet<>();
+
+    ClassQueue(int processors) {
+        this.processors = processors;
+    }
+
+    void add(Entry entry) {
+        waiting.add(entry);
+    }
+
+    /**
+     * The class that begins now, if any.
+     *
+     * @param idle the share of the processors' time that was idle since the last one began
+     */
+    Optional<Entry> begin(double idle) {
+        if (waiting.isEmpty() || !hasRoomFor(waiting.first(), idle)) {
+            return Optional.empty();
+        }
+        Entry next = waiting.removeFirst();
+        running.add(next);
+        return Optional.of(next);
+    }
+
+    private boolean hasRoomFor(Entry next, double idle) {
+        if (next.kind() == Kind.ALONE || running.stream().anyMatch(each -> each.kind() == Kind.ALONE)) {
+            return running.isEmpty();
+        }
+        int allowed = idle * processors >= ROOM ? 2 * processors : processors;
+        return running.size() < Math.min(allowed, MOST);
+    }
+
+    boolean runs(Entry entry) {
+        return running.contains(entry);
+    }
+
+    void ended(Entry entry) {
+        running.remove(entry);
+    }
+}
