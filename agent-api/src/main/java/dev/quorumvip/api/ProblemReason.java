@@ -86,7 +86,7 @@ public enum ProblemReason {
     BODY_TOO_LARGE,
     /** 500: a fault of the agent; its log has more. */
     INTERNAL_ERROR,
-    /** 503: no majority of the voters answers, so nothing can be changed. */
+    /** 503: no majority of the voters answers, or this node cannot tell what it has decided. */
     NO_QUORUM,
     /** 503: no outcome within the time limit; a change may still take effect. */
     TIMEOUT,

@@ -46,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AgentClient implements AutoCloseable {
     private static final byte[] NOTHING = {};
+    private static final String UNTIL_A_MAJORITY_IS_BACK =
+            "; nothing can be changed until a majority of the voters is back";
 
     private final Endpoint endpoint;
     private final Duration timeout;
@@ -315,7 +317,10 @@ public final class AgentClient implements AutoCloseable {
         }
         String where = said.field() == null ? "" : said.field() + ": ";
         return switch (said.reason()) {
-            case NO_QUORUM -> where + said.detail() + "; nothing can be changed until a majority of the voters is back";
+            // Agents give this reason also where a majority lives: a spare that is asked for events, a node that
+            // starts.
+            case NO_QUORUM ->
+                where + said.detail() + (said.detail().contains("majority") ? UNTIL_A_MAJORITY_IS_BACK : "");
             case BUSY -> where + said.detail() + " in a second";
             default -> where + said.detail();
         };

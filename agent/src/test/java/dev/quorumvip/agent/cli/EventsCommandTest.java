@@ -37,6 +37,16 @@ class EventsCommandTest {
     }
 
     @Test
+    void aSpareDoesNotSayThatTheMajorityIsGone() {
+        server.plane.followsLog = false;
+
+        Execution refused = Execution.of("events", "--http", server.hostPort());
+
+        assertThat(refused.code()).isEqualTo(1);
+        assertThat(refused.err()).isEqualTo("error: this node has no copy of the log\n");
+    }
+
+    @Test
     void listsWhatHappenedALineEach() {
         assertThat(Execution.of("events", "--http", server.hostPort()).out()).isEmpty();
         server.plane.moved(3, "web", "first");
