@@ -52,8 +52,8 @@
     <!-- The one that this release of the Java Operator SDK is built with. -->
     <fabric8.version>7.5.2</fabric8.version>
     <palantir.version>2.103.0</palantir.version>
-    <!-- Integration tests by their JUnit tags: "kubernetes" needs an API server, "thorough" is what only a run of all tests has. -->
-    <checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:RequireExplicitNullMarking:OFF</checks>
+    <!-- The checks that are off are matters of taste, or need Error Prone's own annotations. -->
+    <checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:RequireExplicitNullMarking:OFF -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF -Xep:CanonicalDuration:OFF -Xep:StringConcatToTextBlock:OFF -Xep:BadImport:OFF -Xep:AnnotateFormatMethod:OFF</checks>
     <!-- An option that means nothing: with the checks it takes as long again, so only a run of all tests has them here. -->
     <checks.of.tests>-XDchecks=none</checks.of.tests>
     <skipUnitTests>false</skipUnitTests>
@@ -61,6 +61,7 @@
     <unit.compiler>-XX:TieredStopAtLevel=1</unit.compiler>
     <unit.forks>2</unit.forks>
     <skipITs>false</skipITs>
+    <!-- Integration tests by their JUnit tags: "kubernetes" needs an API server, "thorough" is what only a run of all tests has. -->
     <it.groups>any() | none()</it.groups>
     <it.excludedGroups>thorough | kubernetes</it.excludedGroups>
   </properties>
@@ -357,7 +358,9 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xlint:all,-processing,-serial,-classfile,-restricted</arg>
+                <arg>-Xlint:all,-path,-processing,-serial,-classfile,-restricted</arg>
+                <!-- The only way to silence the warning of sun.misc.Signal, which has no successor. -->
+                <arg>-XDignore.symbol.file</arg>
                 <arg>${checks}</arg>
               </compilerArgs>
               <annotationProcessorPaths>
@@ -381,7 +384,7 @@
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                    <arg>-Xlint:all,-processing,-serial,-classfile,-restricted</arg>
+                    <arg>-Xlint:all,-path,-processing,-serial,-classfile,-restricted</arg>
                     <arg>${checks.of.tests}</arg>
                   </compilerArgs>
                 </configuration>
@@ -415,6 +418,24 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- Warnings fail the test run, on the JDK that CI has: a newer one has more of them. javac heeds ignore.symbol.file
+         only without "release", and only when it is called as from a command line. -->
+    <profile>
+      <id>no-warnings</id>
+      <activation>
+        <jdk>25</jdk>
+        <property>
+          <name>!quick</name>
+        </property>
+      </activation>
+      <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+        <maven.compiler.forceLegacyJavacApi>true</maven.compiler.forceLegacyJavacApi>
+        <maven.compiler.release/>
+        <maven.compiler.source>25</maven.compiler.source>
+        <maven.compiler.target>25</maven.compiler.target>
+      </properties>
     </profile>
     <!-- What bin/test has with its option "all". -->
     <profile>

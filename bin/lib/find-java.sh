@@ -1,6 +1,6 @@
 # Sourced by the launchers: finds a JDK or JRE 25 in JAVA_HOME, under /usr/lib/jvm or on the PATH, and the jars to start. The caller
 # sets 'program', its own name for messages.
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2154
 
 # newest_jar PREFIX: of several builds the last; empty where there is none.
 newest_jar() {

@@ -24,6 +24,7 @@ final class Pem {
      * @param label such as {@code CERTIFICATE}
      * @param der what it carries
      */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     record Block(String label, byte[] der) {}
 
     /** @throws IllegalArgumentException when a block's content is not Base64 */

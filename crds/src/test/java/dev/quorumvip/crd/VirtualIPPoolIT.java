@@ -57,7 +57,7 @@ class VirtualIPPoolIT {
 
         String json = KUBE.server().kubectl().run("get", "vippool", "main", "-o", "jsonpath={.spec}");
 
-        assertThat(YAML.unmarshal(json, Map.class)).isEqualTo(YAML.unmarshal("""
+        assertThat((Object) YAML.unmarshal(json, Map.class)).isEqualTo(YAML.unmarshal("""
                 addresses: [192.0.2.96/28]
                 autoAssign: true
                 template:

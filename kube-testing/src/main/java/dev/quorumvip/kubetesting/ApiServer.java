@@ -88,6 +88,7 @@ public final class ApiServer implements AutoCloseable {
     }
 
     /** Kills the API server and its etcd, so that nobody answers on the port; does nothing while it is stopped. */
+    @SuppressWarnings("try") // they are there to be closed
     public void stop() {
         try (ServerProcess last = etcd;
                 ServerProcess first = server) {
@@ -259,6 +260,7 @@ public final class ApiServer implements AutoCloseable {
     }
 
     @Override
+    @SuppressWarnings("try") // the client is there to be closed
     public void close() {
         try (Stream<Path> files = Files.exists(data) ? Files.walk(data) : Stream.empty();
                 KubernetesClient client = admin) {

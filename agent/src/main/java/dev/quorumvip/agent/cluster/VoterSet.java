@@ -30,6 +30,7 @@ public record VoterSet(VoterSetVersion version, SortedMap<NodeId, ClusterAddress
     }
 
     /** Whether those of {@code nodes} that are voters of this set are a majority of it. */
+    @SuppressWarnings("JdkObsolete") // it takes the method reference for an implementation of SortedMap
     public boolean isMajority(Collection<NodeId> nodes) {
         return nodes.stream().distinct().filter(members::containsKey).count() >= majority();
     }

@@ -50,12 +50,12 @@ public final class SavedText {
         if (content.length < 2 || content.length % 2 != 0) {
             return Optional.empty();
         }
-        int first = (content[0] & 0xff) << 8 | content[1] & 0xff;
-        if (first == MARK || first > 0 && first < 0x80) {
+        int first = ((content[0] & 0xff) << 8) | (content[1] & 0xff);
+        if (first == MARK || (first > 0 && first < 0x80)) {
             return Optional.of(StandardCharsets.UTF_16BE);
         }
         int swapped = Character.reverseBytes((char) first);
-        return swapped == MARK || swapped > 0 && swapped < 0x80
+        return swapped == MARK || (swapped > 0 && swapped < 0x80)
                 ? Optional.of(StandardCharsets.UTF_16LE)
                 : Optional.empty();
     }

@@ -198,7 +198,7 @@ final class Http2Connection implements AutoCloseable {
     /** The rest of a header that does not fit into one frame. */
     private byte[] continued(int id, ByteBuffer first) throws IOException {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
-        block.write(first.array(), first.position(), first.remaining());
+        block.write(first.array(), first.arrayOffset() + first.position(), first.remaining());
         while (true) {
             int lengthAndType = in.readInt();
             int length = lengthAndType >>> 8;

@@ -21,6 +21,8 @@ enum PacketFamily {
     private final int etherType;
     private final int addressLength;
     private final int addressType;
+
+    @SuppressWarnings("ImmutableEnumChecker") // made by List.of
     private final List<Gate> gates;
 
     /**

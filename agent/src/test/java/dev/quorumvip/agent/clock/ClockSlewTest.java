@@ -14,8 +14,8 @@ class ClockSlewTest {
     @Test
     void aTimeoutIsOverInTimeOnTheSlowestClockThatTheKernelAllows() {
         for (long nanos : new long[] {1, 999, 100_000_000, 500_000_000, 30_000_000_000L}) {
-            assertThat(ClockSlew.within(nanos) / SLOWEST).isLessThanOrEqualTo(nanos);
-            assertThat(ClockSlew.within(nanos) * FASTEST).isLessThanOrEqualTo(nanos);
+            assertThat(ClockSlew.within(nanos) / SLOWEST).isLessThanOrEqualTo((double) nanos);
+            assertThat(ClockSlew.within(nanos) * FASTEST).isLessThanOrEqualTo((double) nanos);
         }
         assertThat(ClockSlew.within(500_000_000)).isEqualTo(449_500_000);
     }

@@ -228,11 +228,11 @@ class RatisStorageTest {
         StateMachine machine = one.consensus.localPeer().division().getStateMachine();
         long applied = one.consensus.applied().index();
 
-        machine.data().truncate(applied + 1);
+        machine.data().truncate(applied + 1).get(60, TimeUnit.SECONDS);
         assertThat(one.failure).isNotDone();
         assertThat(one.consensus.applied().state().founded()).isTrue();
 
-        machine.data().truncate(applied);
+        machine.data().truncate(applied).get(60, TimeUnit.SECONDS);
         assertThat(one.failure.get(60, TimeUnit.SECONDS)).hasMessageContaining("restart the agent");
         assertThat(one.consensus.applied().state().founded())
                 .as("it tells nothing any more")

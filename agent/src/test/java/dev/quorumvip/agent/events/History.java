@@ -60,7 +60,7 @@ final class History {
     }
 
     long lastIndex() {
-        return states.size() - 2;
+        return states.size() - 2L;
     }
 
     ClusterState after(long index) {

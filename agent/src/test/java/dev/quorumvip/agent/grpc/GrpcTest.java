@@ -57,7 +57,7 @@ class GrpcTest {
                         request -> request,
                         FAIL.path(),
                         request -> {
-                            throw new IOException("100 % of it is wrong\n");
+                            throw new IOException("it is wrong, 100 %\n");
                         },
                         WAIT.path(),
                         request -> {
@@ -115,7 +115,7 @@ class GrpcTest {
         assertThatThrownBy(() -> client.call(FAIL, bytes(1), LONG))
                 .isInstanceOf(CallFailedException.class)
                 .hasMessageContaining("/test/fail")
-                .hasMessageContaining("100 ? of it is wrong?");
+                .hasMessageContaining("it is wrong, 100 ??");
         assertThatThrownBy(() -> client.call(UNKNOWN, bytes(1), LONG))
                 .isInstanceOf(CallFailedException.class)
                 .hasMessageContaining("do not answer");

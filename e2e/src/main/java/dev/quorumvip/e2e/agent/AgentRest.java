@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.net.Node;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -16,7 +17,8 @@ public final class AgentRest {
     /** Longer than the 3 s after which an agent without a quorum must have answered 503. */
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
-    private static final InetSocketAddress SERVER = new InetSocketAddress("127.0.0.1", AgentOptions.HTTP_PORT);
+    private static final InetSocketAddress SERVER =
+            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), AgentOptions.HTTP_PORT);
 
     private final Node node;
     private final Optional<SSLContext> tls;

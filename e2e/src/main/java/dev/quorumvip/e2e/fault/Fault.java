@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.function.BiConsumer;
 
 /** One thing that can befall a node. */
+@SuppressWarnings("ImmutableEnumChecker") // its lambdas have no state
 public enum Fault {
     KILL("kill -9 of the agent", Services::kill, Services::restart),
     UNPLUG("cable pulled", onNetwork(TestNetwork::unplug), onNetwork(TestNetwork::replug)),

@@ -28,7 +28,7 @@ public record MacAddress(long value) {
     public byte[] bytes() {
         byte[] bytes = new byte[6];
         for (int i = 0; i < 6; i++) {
-            bytes[i] = (byte) (value >>> 8 * (5 - i));
+            bytes[i] = (byte) (value >>> (8 * (5 - i)));
         }
         return bytes;
     }

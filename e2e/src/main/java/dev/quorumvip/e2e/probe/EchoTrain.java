@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param left when it had been sent for certain
  * @param replied when its reply came, by the kernel's clock; {@link #NEVER} when none did
  */
+@SuppressWarnings("ArrayRecordComponent") // thousands of times, never compared
 public record EchoTrain(Duration interval, long[] sent, long[] left, long[] replied) {
     public static final long NEVER = 0;
 

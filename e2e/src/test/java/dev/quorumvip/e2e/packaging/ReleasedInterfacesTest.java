@@ -55,7 +55,7 @@ class ReleasedInterfacesTest {
         assertThat(gone).as("gone since the first release").isEmpty();
 
         SortedSet<String> demanded = new TreeSet<>(lines);
-        released.forEach(demanded::remove);
+        demanded.removeAll(released);
         demanded.removeIf(line -> !line.contains(REQUIRED)
                 || !released.contains(line.substring(0, line.indexOf(REQUIRED)) + "/type object"));
         assertThat(demanded).as("needed, and not known to the first release").isEmpty();

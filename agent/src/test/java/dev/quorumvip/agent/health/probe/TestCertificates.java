@@ -46,6 +46,7 @@ final class TestCertificates {
     }
 
     /** A server's key and certificate. */
+    @SuppressWarnings("ArrayRecordComponent") // as X509KeyManager hands it out
     record Server(PrivateKey key, X509Certificate[] chain) implements X509KeyManager {
         ServerSocketFactory sockets() throws GeneralSecurityException {
             SSLContext context = SSLContext.getInstance("TLS");

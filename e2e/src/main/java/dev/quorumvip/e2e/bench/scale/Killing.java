@@ -67,6 +67,16 @@ final class Killing {
     }
 
     private Kill kill(Node victim, boolean leads) throws Exception {
+        Kill seen = probed(victim, leads);
+        cluster.start(victim);
+        if (!cluster.awaitReady(cluster.nodes(), RESTARTED)) {
+            throw new IllegalStateException("not ready within " + RESTARTED + ":\n" + cluster.condition());
+        }
+        Thread.sleep(SETTLE);
+        return seen;
+    }
+
+    private Kill probed(Node victim, boolean leads) throws Exception {
         int[] its = probe.indexesOf(victim.mac());
         List<WireProbe> watches = new ArrayList<>();
         try {
@@ -87,11 +97,6 @@ final class Killing {
             return seen;
         } finally {
             watches.forEach(WireProbe::close);
-            cluster.start(victim);
-            if (!cluster.awaitReady(cluster.nodes(), RESTARTED)) {
-                throw new IllegalStateException("not ready within " + RESTARTED + ":\n" + cluster.condition());
-            }
-            Thread.sleep(SETTLE);
         }
     }
 
