@@ -52,6 +52,7 @@
     <!-- The one that this release of the Java Operator SDK is built with. -->
     <fabric8.version>7.5.2</fabric8.version>
     <palantir.version>2.103.0</palantir.version>
+    <lint>-Xlint:all,-path,-processing,-serial,-classfile,-restricted</lint>
     <!-- The checks that are off are matters of taste, or need Error Prone's own annotations. -->
     <checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:RequireExplicitNullMarking:OFF -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF -Xep:CanonicalDuration:OFF -Xep:StringConcatToTextBlock:OFF -Xep:BadImport:OFF -Xep:AnnotateFormatMethod:OFF</checks>
     <!-- An option that means nothing: with the checks it takes as long again, so only a run of all tests has them here. -->
@@ -358,7 +359,7 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xlint:all,-path,-processing,-serial,-classfile,-restricted</arg>
+                <arg>${lint}</arg>
                 <!-- The only way to silence the warning of sun.misc.Signal, which has no successor. -->
                 <arg>-XDignore.symbol.file</arg>
                 <arg>${checks}</arg>
@@ -384,7 +385,7 @@
                     <arg>-XDcompilePolicy=simple</arg>
                     <arg>--should-stop=ifError=FLOW</arg>
                     <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                    <arg>-Xlint:all,-path,-processing,-serial,-classfile,-restricted</arg>
+                    <arg>${lint}</arg>
                     <arg>${checks.of.tests}</arg>
                   </compilerArgs>
                 </configuration>
