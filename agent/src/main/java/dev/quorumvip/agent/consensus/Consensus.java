@@ -100,6 +100,11 @@ public interface Consensus extends AutoCloseable {
     @Override
     void close();
 
+    /** Stops when the process ends. It waits only for what must be on disk for the next start. */
+    default void closeForExit() {
+        close();
+    }
+
     /**
      * How far the log is applied.
      *

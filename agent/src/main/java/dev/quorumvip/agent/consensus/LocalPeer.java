@@ -151,7 +151,6 @@ record LocalPeer(RaftServer server, RaftServer.Division division) implements Aut
 
     @Override
     public void close() throws IOException {
-        rpc().finishInstallation();
         server.close();
     }
 }

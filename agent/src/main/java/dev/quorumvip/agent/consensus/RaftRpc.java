@@ -61,8 +61,8 @@ final class RaftRpc implements RaftServerRpc {
      */
     private static final Duration ANSWER = Duration.ofSeconds(10);
 
-    /** It is a write of some kilobytes. */
-    private static final Duration INSTALLATION = Duration.ofSeconds(2);
+    /** It is a write of some kilobytes, by code that runs for the first time. */
+    private static final Duration INSTALLATION = Duration.ofSeconds(3);
 
     private final RpcType type;
     private final InetSocketAddress address;
@@ -72,6 +72,8 @@ final class RaftRpc implements RaftServerRpc {
 
     /** Taken while a leader's snapshot is installed here. */
     private final Semaphore installation = new Semaphore(1);
+
+    private volatile boolean closing;
 
     /** The way to another peer. */
     private record Link(GrpcClient client, Semaphore reconnected) {
@@ -108,19 +110,28 @@ final class RaftRpc implements RaftServerRpc {
 
     private InstallSnapshotReplyProto install(RaftServer raft, InstallSnapshotRequestProto piece) throws IOException {
         if (!installation.tryAcquire()) {
-            throw new IOException("this peer is closing, or another leader's snapshot is being installed");
+            throw new IOException("another leader's snapshot is being installed");
         }
         try {
+            if (closing) {
+                throw new IOException("this peer is closing");
+            }
             return raft.installSnapshot(piece);
         } finally {
             installation.release();
         }
     }
 
-    /** Waits for a snapshot that is being installed, and refuses others: Ratis would close in the middle of it. */
+    /**
+     * Waits for a snapshot that is being installed, and refuses others. Ratis writes the snapshot first and its
+     * configuration later, and the first release does not start with only one of them.
+     */
     void finishInstallation() {
+        closing = true;
         try {
-            var unused = installation.tryAcquire(INSTALLATION.toMillis(), TimeUnit.MILLISECONDS);
+            if (installation.tryAcquire(INSTALLATION.toMillis(), TimeUnit.MILLISECONDS)) {
+                installation.release();
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

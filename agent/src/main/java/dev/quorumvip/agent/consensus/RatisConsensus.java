@@ -242,27 +242,39 @@ public final class RatisConsensus implements Consensus {
 
     @Override
     public void close() {
+        Thread closing = beginClosing();
+        try {
+            if (closing != null && !closing.join(CLOSING)) {
+                log.atWarn().addKeyValue("duration_ms", CLOSING.toMillis()).log("the Raft peer is still closing");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Ratis takes up to a second to close its log. All that this peer has promised to others is on disk before. */
+    @Override
+    public void closeForExit() {
+        beginClosing();
+    }
+
+    /** Returns the thread that closes Ratis, or null if that was never started. */
+    private @Nullable Thread beginClosing() {
         events.mute();
         Running now = running;
         if (now == null) {
-            return;
+            return null;
         }
         now.watch().close();
         now.changes().close();
         now.calls().close();
-        Thread closing = Thread.ofPlatform().daemon().name("raft-close").start(() -> {
+        now.peer().rpc().finishInstallation();
+        return Thread.ofPlatform().daemon().name("raft-close").start(() -> {
             try {
                 now.peer().close();
             } catch (IOException | RuntimeException e) {
                 log.atWarn().setCause(e).log("the Raft peer did not close cleanly");
             }
         });
-        try {
-            if (!closing.join(CLOSING)) {
-                log.atWarn().addKeyValue("duration_ms", CLOSING.toMillis()).log("the Raft peer is still closing");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -119,15 +119,12 @@ public final class SwitchedConsensus implements Consensus {
         }
     }
 
-    /**
-     * Call it when the process ends. It does not wait for Ratis, which takes up to a second to close its log. All that
-     * this peer has promised to others is on disk before.
-     */
+    /** Call it when the process ends. */
     @Override
     public void close() {
         Consensus consensus = use(null);
         if (consensus != null) {
-            Thread.ofPlatform().daemon().name("consensus-close").start(consensus::close);
+            consensus.closeForExit();
         }
     }
 

@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -34,6 +35,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,6 +43,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
 class RatisStorageTest {
+    /** Where Ratis runs a test's code: when a snapshot has arrived, and before any of it is written. */
+    private static final String INSTALL_SNAPSHOT = "RaftServerImpl.installSnapshot";
+
     private final Path directory;
     private final List<TestPeer> open = new ArrayList<>();
 
@@ -390,6 +395,39 @@ class RatisStorageTest {
         TestPeer.eventually("it has the state", () -> back.hasVip("v1"));
         TestPeer.eventually(
                 "it knows the members", () -> back.consensus.raftMembers().equals(TestPeer.members(one, back)));
+    }
+
+    /** The first release does not start with a snapshot that has no configuration, and users may go back to it. */
+    @Test
+    void theProcessEndsOnlyWhenTheFirstSnapshotIsWhole() throws Exception {
+        TestPeer one = withSnapshot(directory.resolve("one"));
+        TestPeer two = opened(joiner(2, directory.resolve("two"), one));
+        SwitchedConsensus agent = new SwitchedConsensus();
+        agent.use(two.consensus);
+        Path configuration = snapshots(directory.resolve("two")).resolveSibling("current/raft-meta.conf");
+        CompletableFuture<Boolean> wholeAtExit = new CompletableFuture<>();
+        CodeInjectionForTesting.put(INSTALL_SNAPSHOT, (peer, leader, request) -> {
+            if (agent.inUse()) {
+                Thread exit = Thread.ofPlatform().start(() -> {
+                    agent.close();
+                    wholeAtExit.complete(Files.exists(configuration));
+                });
+                TestPeer.eventually(
+                        "the agent waits or has ended",
+                        () -> wholeAtExit.isDone() || exit.getState() == Thread.State.TIMED_WAITING);
+            }
+            return true;
+        });
+        try {
+            TestPeer.eventually("a snapshot is sent", () -> {
+                var unused = one.consensus.changeRaftMembers(TestPeer.members(one, two));
+                return wholeAtExit.isDone();
+            });
+        } finally {
+            CodeInjectionForTesting.remove(INSTALL_SNAPSHOT);
+        }
+
+        assertThat(wholeAtExit).isCompletedWithValue(true);
     }
 
     @Test
