@@ -96,6 +96,12 @@ public interface Consensus extends AutoCloseable {
      */
     void reachableAgain(NodeId member);
 
+    /**
+     * Waits while this node's peer is being started or replaced, because proposals and queries fail at once until then.
+     * Never call it on the agent's loop.
+     */
+    default void awaitStart(Duration limit) throws InterruptedException {}
+
     /** Stops within a limited time. It may be called more than once. */
     @Override
     void close();

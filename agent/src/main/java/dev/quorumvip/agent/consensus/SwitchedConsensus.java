@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,13 +22,29 @@ public final class SwitchedConsensus implements Consensus {
     private static final Leadership NOBODY = new Leadership(false, null, 0);
 
     private volatile @Nullable Consensus current;
+    private volatile CountDownLatch starting = new CountDownLatch(0);
+
+    /** Says that another consensus is being started. Call it before the current one is taken away. */
+    public void expectNext() {
+        if (starting.getCount() == 0) {
+            starting = new CountDownLatch(1);
+        }
+    }
 
     /** Replaces the current consensus and returns the former one, which the caller has to close. */
     @Nullable
     public Consensus use(@Nullable Consensus next) {
         Consensus former = current;
         current = next;
+        if (next != null) {
+            starting.countDown();
+        }
         return former;
+    }
+
+    @Override
+    public void awaitStart(Duration limit) throws InterruptedException {
+        var unused = starting.await(limit.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     public boolean inUse() {
@@ -128,7 +146,10 @@ public final class SwitchedConsensus implements Consensus {
         }
     }
 
-    private static <T> CompletableFuture<T> none() {
-        return CompletableFuture.failedFuture(NoQuorumException.notSent("this node belongs to no cluster yet"));
+    private <T> CompletableFuture<T> none() {
+        return CompletableFuture.failedFuture(NoQuorumException.notSent(
+                starting.getCount() > 0
+                        ? "this node's Raft peer is being started: ask again"
+                        : "this node belongs to no cluster yet"));
     }
 }

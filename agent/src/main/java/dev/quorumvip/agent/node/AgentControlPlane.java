@@ -30,6 +30,7 @@ import dev.quorumvip.api.RebalancePolicy;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,13 +49,15 @@ abstract class AgentControlPlane implements ControlPlane {
     private static final Logger LOG = LoggerFactory.getLogger(AgentControlPlane.class);
 
     /** A little less than the server's time limit for a request, so that the client gets an answer with the reason. */
-    private static final long PATIENCE_MILLIS = 2_800;
+    private static final Duration PATIENCE = Duration.ofMillis(2_800);
 
+    private final Consensus consensus;
     private final GatheredProposals proposals;
     private final LeaseTiming timing;
 
     /** @param timing the times of this node's leases */
     AgentControlPlane(Consensus consensus, LeaseTiming timing) {
+        this.consensus = consensus;
         this.proposals = new GatheredProposals(consensus);
         this.timing = timing;
     }
@@ -284,19 +287,28 @@ abstract class AgentControlPlane implements ControlPlane {
 
     /** Commits one command. Returns the reason if the log refuses it. */
     private Optional<RefusalCause> propose(Command command) throws NoQuorumException {
-        CompletableFuture<Outcome> proposed = proposals.propose(command);
         try {
-            Outcome outcome = proposed.get(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+            Outcome outcome = commit(command);
             return outcome instanceof Outcome.Refused(RefusalCause cause) ? Optional.of(cause) : Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new NoQuorumException("the agent is stopping");
         } catch (TimeoutException e) {
-            proposed.cancel(false);
             throw new NoQuorumException("no majority of the voters answered in time; the change may still take effect");
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new NoQuorumException(String.valueOf(cause.getMessage()));
+        }
+    }
+
+    private Outcome commit(Command command) throws InterruptedException, ExecutionException, TimeoutException {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        consensus.awaitStart(PATIENCE.dividedBy(2));
+        CompletableFuture<Outcome> proposed = proposals.propose(command);
+        try {
+            return proposed.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } finally {
+            proposed.cancel(false);
         }
     }
 }

@@ -97,6 +97,7 @@ final class RaftPeerSupervisor {
     }
 
     void start(Membership membership) {
+        consensus.expectNext();
         boolean founder = foundedHere(membership);
         SortedMap<NodeId, RaftMember> known = voters;
         starter.execute(() -> {
@@ -153,6 +154,7 @@ final class RaftPeerSupervisor {
 
     /** Stops the current peer and starts a new one, with another incarnation number. */
     void restart(Membership membership) {
+        consensus.expectNext();
         stop();
         start(membership);
     }

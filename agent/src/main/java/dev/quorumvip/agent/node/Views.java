@@ -54,8 +54,7 @@ final class Views {
             return latest;
         }
         try {
-            byte[] answer = consensus.query(new byte[0]).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-            View view = Json.read(answer, View.class).seenBy(self);
+            View view = Json.read(askLeader(), View.class).seenBy(self);
             latest = Optional.of(view);
             latestAt = loop.now();
             return latest;
@@ -65,6 +64,17 @@ final class Views {
             // The last view is returned below, with all states unknown.
         }
         return latest.map(ClusterStatusReport::unknown);
+    }
+
+    /** A query fails when this node's peer is replaced. Then the next peer asks again, in the time that is left. */
+    private byte[] askLeader() throws InterruptedException, ExecutionException, TimeoutException {
+        long deadline = loop.now() + PATIENCE.toNanos();
+        try {
+            return consensus.query(new byte[0]).get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            consensus.awaitStart(Duration.ofNanos(deadline - loop.now()));
+            return consensus.query(new byte[0]).get(deadline - loop.now(), TimeUnit.NANOSECONDS);
+        }
     }
 
     /** Waits for an answer from the agent's loop; if there is none in time, returns {@code otherwise}. */

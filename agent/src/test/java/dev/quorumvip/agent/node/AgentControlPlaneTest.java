@@ -27,6 +27,7 @@ import dev.quorumvip.agent.testkit.ScriptedConsensus;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.HealthReport;
+import dev.quorumvip.api.Json;
 import dev.quorumvip.api.LaggingMember;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.NodeStatus;
@@ -165,6 +166,28 @@ class AgentControlPlaneTest {
     @Test
     void aLeaderThatNeverAnsweredGivesNoView() {
         assertThat(new Views(1, log, bench.loop).fromLeader()).isEmpty();
+    }
+
+    /** A former voter that returns replaces its Raft peer some seconds after it is ready. */
+    @Test
+    void aQuestionWaitsForARaftPeerThatIsReplaced() {
+        log.answer(Json.bytes(new View(List.of(), List.of(MEMBER), RebalanceStatus.OFF, null)));
+        log.starting();
+
+        assertThat(new Views(1, log, bench.loop).fromLeader().map(View::members))
+                .contains(List.of(MEMBER));
+    }
+
+    @Test
+    void aChangeWaitsForARaftPeerThatIsReplaced() throws Exception {
+        log.commitAtOnce();
+        Sample.found(log);
+        log.starting();
+
+        planeThatSees(Optional.of(new View(List.of(), List.of(), RebalanceStatus.OFF, null)))
+                .putVip("web", VipDefinition.of(VipAddress.parse("192.0.2.9/24")), false);
+
+        assertThat(log.applied().state().vip("web")).isPresent();
     }
 
     @Test

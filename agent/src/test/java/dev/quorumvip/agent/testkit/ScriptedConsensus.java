@@ -32,6 +32,8 @@ public final class ScriptedConsensus implements Consensus {
     private volatile Applied applied = new Applied(0, ClusterState.unfounded());
     private volatile Leadership leadership = new Leadership(false, null, 0);
     private volatile SortedMap<NodeId, RaftMember> raftMembers = new TreeMap<>();
+    private volatile boolean starting;
+    private volatile Optional<byte[]> answer = Optional.empty();
     private boolean atOnce;
 
     private record Proposal(List<Command> commands, CompletableFuture<List<Outcome>> answer) {}
@@ -39,6 +41,21 @@ public final class ScriptedConsensus implements Consensus {
     /** From now on proposals commit as they come. */
     public synchronized void commitAtOnce() {
         atOnce = true;
+    }
+
+    /** The peer is being started: requests fail until somebody has waited for it. */
+    public void starting() {
+        starting = true;
+    }
+
+    @Override
+    public void awaitStart(Duration limit) {
+        starting = false;
+    }
+
+    /** From now on the leader gives this answer to queries. */
+    public void answer(byte[] bytes) {
+        answer = Optional.of(bytes);
     }
 
     /** The oldest proposal under way commits. */
@@ -120,6 +137,9 @@ public final class ScriptedConsensus implements Consensus {
 
     @Override
     public synchronized CompletableFuture<List<Outcome>> propose(List<Command> commands) {
+        if (starting) {
+            return CompletableFuture.failedFuture(NoQuorumException.notSent("the peer is being started"));
+        }
         proposed.add(commands);
         if (atOnce) {
             return CompletableFuture.completedFuture(apply(commands));
@@ -131,7 +151,9 @@ public final class ScriptedConsensus implements Consensus {
 
     @Override
     public CompletableFuture<byte[]> query(byte[] question) {
-        return CompletableFuture.failedFuture(new NoQuorumException("nobody answers questions here"));
+        return answer.filter(bytes -> !starting)
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> CompletableFuture.failedFuture(new NoQuorumException("nobody answers")));
     }
 
     @Override
