@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
-/** Has clients of the API server's mock wait for as long as a busy machine needs: a first request alone can take ten seconds. */
+/** Has clients of the API server's mock wait for as long as a busy machine needs. */
 public final class PatientClient implements Consumer<KubernetesClientBuilder> {
     /** How long a test waits for what another thread does. */
     public static final Duration LIMIT = Duration.ofSeconds(60);

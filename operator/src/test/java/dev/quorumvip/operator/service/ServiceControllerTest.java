@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The keeper with an API server's mock, in which nothing else works but what tells of VirtualIPs that agents know them. */
-@EnableKubernetesMockClient(crud = true, kubernetesClientBuilderCustomizer = PatientClient.class)
+@EnableKubernetesMockClient(https = false, crud = true, kubernetesClientBuilderCustomizer = PatientClient.class)
 @SuppressWarnings("NullAway.Init") // JUnit and setUp fill them in
 class ServiceControllerTest {
     private static final String VIP = new ServiceKey("default", "web").vip();

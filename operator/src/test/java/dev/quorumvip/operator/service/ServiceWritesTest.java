@@ -13,7 +13,7 @@ import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import java.net.HttpURLConnection;
 import org.junit.jupiter.api.Test;
 
-@EnableKubernetesMockClient(kubernetesClientBuilderCustomizer = PatientClient.class)
+@EnableKubernetesMockClient(https = false, kubernetesClientBuilderCustomizer = PatientClient.class)
 @SuppressWarnings("NullAway.Init") // JUnit fills them in
 class ServiceWritesTest {
     private KubernetesClient client;
