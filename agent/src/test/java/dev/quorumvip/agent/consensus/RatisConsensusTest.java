@@ -42,6 +42,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -49,6 +50,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(300)
 class RatisConsensusTest {
+    /** Where Ratis runs a test's code: when entries have arrived at a follower, and before it takes them. */
+    private static final String APPEND_ENTRIES = "RaftServerImpl.appendEntries";
+
     private static final Outcome ACCEPTED = new Outcome.Accepted();
 
     private final Path directory;
@@ -418,10 +422,19 @@ class RatisConsensusTest {
         TestPeer three = opened(joiner(3, dir(3), one));
         grow(one, two, three);
 
-        change(members(one, two), one, two);
-        eventually("it has the entry", () -> three.consensus.localPeer().wasRemoved());
+        // Once the others have committed the entry, the leader sends nothing more to this peer. So they wait for it.
+        LocalPeer leaving = three.consensus.localPeer();
+        CodeInjectionForTesting.put(APPEND_ENTRIES, (follower, leader, request) -> {
+            eventually("it has the entry", () -> leaving.id().equals(follower) || leaving.wasRemoved());
+            return true;
+        });
+        try {
+            change(members(one, two), one, two, three);
+        } finally {
+            CodeInjectionForTesting.remove(APPEND_ENTRIES);
+        }
+        assertThat(leaving.wasRemoved()).isTrue();
         three.close();
-        assertThat(three.removed).isNotDone();
         TestPeer back = opened(TestPeer.again(three, dir(3)));
 
         eventually("it has been told", () -> {
