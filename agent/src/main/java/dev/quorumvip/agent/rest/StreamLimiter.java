@@ -60,6 +60,9 @@ final class StreamLimiter {
      * instead would close their connections in the middle of a write.
      */
     void close(Duration patience) {
+        if (closed) {
+            return;
+        }
         closed = true;
         open.forEach(Response.Stream::end);
         try {
