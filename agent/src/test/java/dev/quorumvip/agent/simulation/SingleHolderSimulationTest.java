@@ -17,11 +17,12 @@ import org.slf4j.LoggerFactory;
 /**
  * Random storms. {@code bin/simulate} runs more of them, longer ones, or one again, by the system properties
  * {@code simulation.seeds}, {@code simulation.from}, {@code simulation.seed}, {@code simulation.seconds} and
- * {@code simulation.jobs}.
+ * {@code simulation.jobs}. {@code bin/test --all} sets {@code simulation.everything}.
  */
 class SingleHolderSimulationTest {
     private static final Duration STORM = Duration.ofSeconds(90);
     private static final int STORMS_TO_FIND_OUT = 1_500;
+    private static final int FEW_STORMS = 10;
     private static final int STORMS_AT_LEAST = 60;
     private static final int STORMS_WITH_EVERYTHING = 400;
     private static final Logger AGENT = (Logger) LoggerFactory.getLogger("dev.quorumvip.agent");
@@ -45,8 +46,11 @@ class SingleHolderSimulationTest {
         Long seeds = again ? Long.valueOf(1) : Long.getLong("simulation.seeds");
         Duration storm = Duration.ofSeconds(Long.getLong("simulation.seconds", STORM.toSeconds()));
         StormSeries series = new StormSeries(storm, Integer.getInteger("simulation.jobs", 2));
-        if (seeds == null) {
+        if (seeds == null && Boolean.getBoolean("simulation.everything")) {
             runUntilThereWasEverything(series);
+        } else if (seeds == null) {
+            System.out.println(FEW_STORMS + " storms; bin/test --all goes on until every kind of fault has happened");
+            series.run(1, FEW_STORMS, () -> true, () -> {});
         } else {
             // The build is the same each time; bin/simulate goes where nobody has been.
             long anywhere = new Random().nextInt(Integer.MAX_VALUE);
