@@ -34,6 +34,7 @@ jobs:
             .cache/quorum-vip
           key: ${{ runner.os }}-${{ hashFiles('**/pom.xml', 'e2e/kube/go.sum') }}
           restore-keys: ${{ runner.os }}-
+      - run: go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
       - name: Test
         run: >-
           sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" CI=true
