@@ -41,6 +41,7 @@ class NftSourceNatTest {
     private VethPair net;
     private VethPair cable;
     private NftSourceNat nat;
+    private int nextPort = 20_000;
 
     @BeforeEach
     void open() throws Exception {
@@ -106,7 +107,7 @@ class NftSourceNatTest {
         assertThat(nat.problem()).isEmpty();
         assertThat(sourceAt(far, container)).isEqualTo(vip);
         assertThat(sourceAt(far, other)).isEqualTo(other);
-        assertThat(sourceOf(net.inNear(() -> socket(own, 0)), far))
+        assertThat(sourceOf(net.inNear(() -> sender(own)), far))
                 .as("from the machine itself")
                 .isEqualTo(own);
 
@@ -205,7 +206,7 @@ class NftSourceNatTest {
     }
 
     private String sourceAt(String far, String container) throws Exception {
-        return sourceOf(cable.inFar(() -> socket(container, 0)), far);
+        return sourceOf(cable.inFar(() -> sender(container)), far);
     }
 
     private String sourceOf(DatagramSocket from, String far) throws Exception {
@@ -217,6 +218,11 @@ class NftSourceNatTest {
             receiver.receive(packet);
             return IpText.of(packet.getAddress());
         }
+    }
+
+    /** Never the same port twice: the kernel would take that for the earlier flow, and keep its translation. */
+    private DatagramSocket sender(String ip) throws Exception {
+        return socket(ip, nextPort++);
     }
 
     private static DatagramSocket socket(String ip, int port) throws Exception {
