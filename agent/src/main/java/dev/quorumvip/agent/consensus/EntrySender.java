@@ -4,9 +4,13 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -83,7 +87,7 @@ final class EntrySender extends LogAppenderBase {
     }
 
     /** @return how long there is nothing more to send, unless there are new entries */
-    private long send() throws IOException {
+    private long send() throws IOException, InterruptedException {
         SnapshotInfo snapshot = shouldInstallSnapshot();
         if (snapshot != null) {
             send(snapshot);
@@ -104,7 +108,7 @@ final class EntrySender extends LogAppenderBase {
         return hasAppendEntries() ? 0 : getHeartbeatWaitTimeMs();
     }
 
-    private void take(AppendEntriesRequestProto request, AppendEntriesReplyProto reply) {
+    private void take(AppendEntriesRequestProto request, AppendEntriesReplyProto reply) throws InterruptedException {
         FollowerInfo follower = getFollower();
         getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
         switch (reply.getResult()) {
@@ -119,14 +123,12 @@ final class EntrySender extends LogAppenderBase {
                         request.getEntriesCount() > 0 ? request.getEntries(0).getIndex() : RaftLog.INVALID_LOG_INDEX;
                 follower.setNextIndex(getNextIndexForInconsistency(first, reply.getNextIndex()));
             }
-            case NOT_LEADER -> onFollowerTerm(reply.getTerm());
+            case NOT_LEADER -> reportTerm(reply.getTerm());
             default -> {
                 // Of a newer release: it says nothing about the log.
             }
         }
-        // A follower may have entries although its answer was lost. Those that it knows to be committed can be counted:
-        // they
-        // are committed already.
+        // A follower may have entries although its answer was lost. Those that it knows to be committed count.
         hasAll(reply.getFollowerCommit());
         getLeaderState().onAppendEntriesReply(this, reply);
     }
@@ -137,15 +139,18 @@ final class EntrySender extends LogAppenderBase {
         }
     }
 
-    private void send(SnapshotInfo snapshot) throws IOException {
+    private void send(SnapshotInfo snapshot) throws IOException, InterruptedException {
         FollowerInfo follower = getFollower();
-        for (InstallSnapshotRequestProto piece :
-                newInstallSnapshotRequests(UUID.randomUUID().toString(), snapshot)) {
+        Iterator<InstallSnapshotRequestProto> pieces = newInstallSnapshotRequests(
+                        UUID.randomUUID().toString(), snapshot)
+                .iterator();
+        while (pieces.hasNext()) {
+            InstallSnapshotRequestProto piece = interruptibly(pieces::next);
             follower.updateLastRpcSendTime(false);
             InstallSnapshotReplyProto reply = rpc.installSnapshot(piece);
             follower.updateLastRpcResponseTime();
             if (reply.getResult() == InstallSnapshotResult.NOT_LEADER) {
-                onFollowerTerm(reply.getTerm());
+                reportTerm(reply.getTerm());
                 return;
             }
             if (!reply.getServerReply().getSuccess()) {
@@ -154,5 +159,23 @@ final class EntrySender extends LogAppenderBase {
         }
         follower.setSnapshotIndex(snapshot.getTermIndex().getIndex());
         follower.setAttemptedToInstallSnapshot();
+    }
+
+    private void reportTerm(long term) throws InterruptedException {
+        interruptibly(() -> onFollowerTerm(term));
+    }
+
+    /**
+     * Makes a call that takes the server's lock on another thread. A leader that steps down holds that lock, interrupts
+     * its senders, and waits up to five seconds for their end. For that long it neither votes nor takes entries.
+     */
+    private static <T> T interruptibly(Supplier<T> call) throws InterruptedException {
+        FutureTask<T> task = new FutureTask<>(call::get);
+        Thread.ofVirtual().name("raft-sender-call").start(task);
+        try {
+            return task.get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
     }
 }
