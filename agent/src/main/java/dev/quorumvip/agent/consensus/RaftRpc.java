@@ -35,9 +35,11 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.ProtoUtils;
 
 /**
  * How Raft's peers call each other: by gRPC, with the methods and messages of Ratis' own transport ({@code Grpc.proto}), which
@@ -65,6 +67,7 @@ final class RaftRpc implements RaftServerRpc {
     private static final Duration INSTALLATION = Duration.ofSeconds(3);
 
     private final RpcType type;
+    private final RaftServer raft;
     private final InetSocketAddress address;
     private final Optional<SSLContext> tls;
     private final GrpcServer server;
@@ -85,6 +88,7 @@ final class RaftRpc implements RaftServerRpc {
 
     RaftRpc(RpcType type, RaftServer raft, ClusterAddress address, Optional<TlsIdentity> identity) throws IOException {
         this.type = type;
+        this.raft = raft;
         this.address = address.toSocketAddress();
         // Both sides have to prove with their certificates that they are agents.
         this.tls = identity.map(i -> i.context(i.trusting(TlsRole.AGENT)));
@@ -102,13 +106,12 @@ final class RaftRpc implements RaftServerRpc {
                         q -> get(raft.appendEntriesAsync(AppendEntriesRequestProto.parseFrom(q)))
                                 .toByteArray(),
                         INSTALL_SNAPSHOT.path(),
-                        q -> install(raft, InstallSnapshotRequestProto.parseFrom(q))
-                                .toByteArray(),
+                        q -> install(InstallSnapshotRequestProto.parseFrom(q)).toByteArray(),
                         ASK_LEADER.path(),
-                        q -> answer(raft, RaftClientRequestProto.parseFrom(q)).toByteArray()));
+                        q -> answer(RaftClientRequestProto.parseFrom(q)).toByteArray()));
     }
 
-    private InstallSnapshotReplyProto install(RaftServer raft, InstallSnapshotRequestProto piece) throws IOException {
+    private InstallSnapshotReplyProto install(InstallSnapshotRequestProto piece) throws IOException {
         if (!installation.tryAcquire()) {
             throw new IOException("another leader's snapshot is being installed");
         }
@@ -137,8 +140,7 @@ final class RaftRpc implements RaftServerRpc {
         }
     }
 
-    private static RaftClientReplyProto answer(RaftServer raft, RaftClientRequestProto request)
-            throws IOException, InterruptedException {
+    private RaftClientReplyProto answer(RaftClientRequestProto request) throws IOException, InterruptedException {
         return ClientProtoUtils.toRaftClientReplyProto(
                 get(raft.submitClientRequestAsync(ClientProtoUtils.toRaftClientRequest(request))));
     }
@@ -191,7 +193,11 @@ final class RaftRpc implements RaftServerRpc {
 
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-        return RequestVoteReplyProto.parseFrom(call(request.getServerRequest(), REQUEST_VOTE, request, VOTE));
+        RaftRpcRequestProto to = request.getServerRequest();
+        DivisionInfo self =
+                raft.getDivision(ProtoUtils.toRaftGroupId(to.getRaftGroupId())).getInfo();
+        return RequestVoteReplyProto.parseFrom(
+                VoteRequest.whileCandidate(self::isCandidate, () -> call(to, REQUEST_VOTE, request, VOTE)));
     }
 
     @Override
