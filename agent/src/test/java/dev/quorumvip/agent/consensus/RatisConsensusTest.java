@@ -53,6 +53,9 @@ class RatisConsensusTest {
     /** Where Ratis runs a test's code: when entries have arrived at a follower, and before it takes them. */
     private static final String APPEND_ENTRIES = "RaftServerImpl.appendEntries";
 
+    /** The same for a request for a vote. */
+    private static final String REQUEST_VOTE = "RaftServerImpl.requestVote";
+
     private static final Outcome ACCEPTED = new Outcome.Accepted();
 
     private final Path directory;
@@ -428,13 +431,22 @@ class RatisConsensusTest {
             eventually("it has the entry", () -> leaving.id().equals(follower) || leaving.wasRemoved());
             return true;
         });
+        // The answer to a request for votes would tell it before its restart.
+        CodeInjectionForTesting.put(REQUEST_VOTE, (voter, candidate, request) -> {
+            if (leaving.id().equals(candidate)) {
+                throw new IllegalStateException("lost");
+            }
+            return true;
+        });
         try {
             change(members(one, two), one, two, three);
+            assertThat(leaving.wasRemoved()).isTrue();
+            three.close();
         } finally {
             CodeInjectionForTesting.remove(APPEND_ENTRIES);
+            CodeInjectionForTesting.remove(REQUEST_VOTE);
         }
-        assertThat(leaving.wasRemoved()).isTrue();
-        three.close();
+        assertThat(three.removed).isNotDone();
         TestPeer back = opened(TestPeer.again(three, dir(3)));
 
         eventually("it has been told", () -> {
