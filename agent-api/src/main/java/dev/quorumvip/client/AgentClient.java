@@ -342,7 +342,7 @@ public final class AgentClient implements AutoCloseable {
         if (failure instanceof ConnectException refused) {
             // java.net.http leaves the message of a refused connection empty, and fills it in for other errors.
             String message = refused.getMessage();
-            return (message == null || message.equals("Connection refused") ? "connection refused" : message)
+            return (message == null || message.startsWith("Connection refused") ? "connection refused" : message)
                     + "; is it running?";
         }
         return failure == null || failure.getMessage() == null ? "the connection broke" : failure.getMessage();

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 final class Reasons {
     private static final int LONGEST = 200;
 
+    /** Java 25.0.5 adds this to the kernel's reason, and 25.0.3 does not. */
+    private static final String SYSTEM_CALL = " (connect failed)";
+
     private Reasons() {}
 
     static String of(IOException failure) {
@@ -20,7 +23,7 @@ final class Reasons {
             case EOFException e -> "connection closed before the whole answer";
             case HttpFormatException e -> "not an HTTP answer: " + e.getMessage();
             case SSLException e -> "TLS: " + OneLine.of(message(deepest(e)), LONGEST);
-            default -> OneLine.of(uncapitalized(message(failure)), LONGEST);
+            default -> OneLine.of(uncapitalized(message(failure).replace(SYSTEM_CALL, "")), LONGEST);
         };
     }
 
