@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,7 @@ public final class HookRunner implements AutoCloseable {
     private final Map<String, Hook> hooks;
     private final MonotonicClock clock;
     private final Duration patience;
+    private final Consumer<ProcessHandle> kill;
     private final Map<String, Turn> turns = new HashMap<>();
 
     /** The queue of one virtual IP's states. */
@@ -37,11 +39,15 @@ public final class HookRunner implements AutoCloseable {
         private Optional<HookState> told = Optional.empty();
     }
 
-    /** @param patience how long {@link #close} waits for programs before it kills them */
-    public HookRunner(Map<String, Hook> hooks, MonotonicClock clock, Duration patience) {
+    /**
+     * @param patience how long {@link #close} waits for programs before it kills them
+     * @param kill kills a process and its descendants
+     */
+    public HookRunner(Map<String, Hook> hooks, MonotonicClock clock, Duration patience, Consumer<ProcessHandle> kill) {
         this.hooks = Map.copyOf(hooks);
         this.clock = clock;
         this.patience = patience;
+        this.kill = kill;
     }
 
     /** Runs the virtual IP's programs as soon as earlier ones have ended. */
@@ -89,7 +95,7 @@ public final class HookRunner implements AutoCloseable {
         String reason;
         boolean well = false;
         try {
-            Program.Ended ended = new Program(command, call.environment(), timeout).run(clock);
+            Program.Ended ended = new Program(command, call.environment(), timeout, kill).run(clock);
             reason = ended.reason();
             well = ended.status().orElse(-1) == 0;
         } catch (IOException e) {

@@ -54,6 +54,8 @@ final class Libc {
 
     static native @Nullable Pointer signal(int signal, Callback handler);
 
+    static native int kill(int pid, int signal);
+
     static native int socket(int domain, int type, int protocol);
 
     static native int bind(int fd, byte[] address, int addressLength);

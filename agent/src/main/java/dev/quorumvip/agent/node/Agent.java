@@ -39,6 +39,7 @@ import dev.quorumvip.agent.metrics.AgentMetrics;
 import dev.quorumvip.agent.netlink.MonotonicRawClock;
 import dev.quorumvip.agent.netlink.NetlinkException;
 import dev.quorumvip.agent.netlink.ProcRouterRole;
+import dev.quorumvip.agent.netlink.ProcessTree;
 import dev.quorumvip.agent.netlink.RealTimeThreads;
 import dev.quorumvip.agent.netlink.RtnlAddressTable;
 import dev.quorumvip.agent.netlink.RtnlLinkTable;
@@ -135,7 +136,7 @@ public final class Agent implements AutoCloseable {
     public synchronized void start() throws AgentStartException {
         try {
             // Closed last, because the user's programs may take long. The VIPs are given back before.
-            HookRunner programs = closing(new HookRunner(config.hooks(), clock, HOOKS_AT_END));
+            HookRunner programs = closing(new HookRunner(config.hooks(), clock, HOOKS_AT_END, ProcessTree::kill));
             HookWatch hooks = new HookWatch(config.nodeName(), config.hooks().keySet(), programs::tell);
             ClusterAddress address = config.bindCluster();
             PcapFramePorts frames = new PcapFramePorts();

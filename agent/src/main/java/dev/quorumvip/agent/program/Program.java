@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -23,8 +24,10 @@ import java.util.regex.Pattern;
  *
  * @param command the program's absolute path and its arguments, which are used without a shell
  * @param environment variables besides path and language
+ * @param kill kills a process and its descendants
  */
-public record Program(List<String> command, Map<String, String> environment, Duration timeout) {
+public record Program(
+        List<String> command, Map<String, String> environment, Duration timeout, Consumer<ProcessHandle> kill) {
     private static final Map<String, String> USUAL_ENVIRONMENT = Map.of(
             "PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
             "LANG", "C.UTF-8");
@@ -65,7 +68,7 @@ public record Program(List<String> command, Map<String, String> environment, Dur
             throw new IOException("its output cannot be read: " + e.getMessage(), e);
         } finally {
             if (process.isAlive()) {
-                kill(process);
+                kill.accept(process.toHandle());
             }
         }
     }
@@ -83,7 +86,7 @@ public record Program(List<String> command, Map<String, String> environment, Dur
             left = timeout.toNanos() - (clock.nanos() - begun);
         }
         if (!ended) {
-            kill(process);
+            kill.accept(process.toHandle());
             // If even this does not end the program, it still runs, and so its run has not ended either.
             process.waitFor();
         }
@@ -106,13 +109,6 @@ public record Program(List<String> command, Map<String, String> environment, Dur
         } catch (IOException e) {
             throw new IOException("cannot be started: " + cause(e), e);
         }
-    }
-
-    private static void kill(Process process) {
-        // The descendants are listed before the program ends, because its children get another parent then.
-        List<ProcessHandle> descendants = process.descendants().toList();
-        process.destroyForcibly();
-        descendants.forEach(ProcessHandle::destroyForcibly);
     }
 
     private static String cause(IOException failure) {

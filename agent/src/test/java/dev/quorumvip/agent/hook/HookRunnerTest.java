@@ -3,6 +3,7 @@ package dev.quorumvip.agent.hook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.cluster.VipAddress;
+import dev.quorumvip.agent.netlink.ProcessTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ class HookRunnerTest {
     void keepsTheOrderAndLeavesOutWhatIsOver() throws Exception {
         Path told = said.resolveSibling("told");
         Hook hook = new Hook(Map.of(), shell("echo $3; until [ -e " + told + " ]; do sleep 0.05; done"), LONG);
-        try (HookRunner runner = new HookRunner(Map.of("web", hook), System::nanoTime, LONG)) {
+        try (HookRunner runner = new HookRunner(Map.of("web", hook), System::nanoTime, LONG, ProcessTree::kill)) {
             runner.tell(call(HookState.MASTER));
             awaitFirstWord();
             runner.tell(call(HookState.BACKUP));
@@ -83,7 +84,8 @@ class HookRunnerTest {
     void doesNotWaitForEverAtTheEnd() throws Exception {
         Hook hook = new Hook(Map.of(), shell("echo begun; sleep 300"), LONG);
         long closing;
-        try (HookRunner runner = new HookRunner(Map.of("web", hook), System::nanoTime, Duration.ofMillis(500))) {
+        try (HookRunner runner =
+                new HookRunner(Map.of("web", hook), System::nanoTime, Duration.ofMillis(500), ProcessTree::kill)) {
             runner.tell(call(HookState.STOP));
             awaitFirstWord();
             closing = System.nanoTime();
@@ -94,7 +96,7 @@ class HookRunnerTest {
 
     /** Tells these, and waits for {@code patience} until all are told. */
     private static void run(Duration patience, Hook hook, HookState... states) {
-        try (HookRunner runner = new HookRunner(Map.of("web", hook), System::nanoTime, patience)) {
+        try (HookRunner runner = new HookRunner(Map.of("web", hook), System::nanoTime, patience, ProcessTree::kill)) {
             for (HookState state : states) {
                 runner.tell(call(state));
             }

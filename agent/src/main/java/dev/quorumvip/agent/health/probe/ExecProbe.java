@@ -5,6 +5,7 @@ import dev.quorumvip.agent.health.ExecCheck;
 import dev.quorumvip.agent.health.Probe;
 import dev.quorumvip.agent.health.ProbeOutcome;
 import dev.quorumvip.agent.health.ProbeResult;
+import dev.quorumvip.agent.netlink.ProcessTree;
 import dev.quorumvip.agent.program.Program;
 import java.io.IOException;
 import java.time.Duration;
@@ -18,7 +19,7 @@ record ExecProbe(ExecCheck check, MonotonicClock clock) implements Probe {
         Deadline deadline = new Deadline(clock, timeout);
         Program.Ended ended;
         try {
-            ended = new Program(check.command(), Map.of(), timeout).run(clock);
+            ended = new Program(check.command(), Map.of(), timeout, ProcessTree::kill).run(clock);
         } catch (IOException e) {
             return ProbeResult.failed(String.valueOf(e.getMessage()), deadline.passed());
         }

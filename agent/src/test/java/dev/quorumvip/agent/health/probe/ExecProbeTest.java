@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.health.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorumvip.agent.health.ExecCheck;
 import dev.quorumvip.agent.health.ProbeOutcome;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -142,6 +144,24 @@ class ExecProbeTest {
         thread.interrupt();
         assertThat(interrupted.await(10, TimeUnit.SECONDS)).isTrue();
         awaitEnd(Long.parseLong(Files.readString(started).strip()));
+    }
+
+    @Test
+    void killsChildrenThatAreStartedDuringTheKill(@TempDir Path directory) throws Exception {
+        Path pids = Files.createFile(directory.resolve("pids"));
+        FutureTask<ProbeResult> probe = new FutureTask<>(
+                () -> shell("while :; do sleep 60 & echo $! >> " + pids + "; sleep 0.001; done", LONG));
+        Thread thread = Thread.ofVirtual().start(probe);
+        while (Files.readAllLines(pids).size() < 20) {
+            assertThat(thread.join(Duration.ofMillis(1))).isFalse();
+        }
+
+        thread.interrupt();
+
+        assertThatThrownBy(probe::get).hasCauseInstanceOf(InterruptedException.class);
+        for (String pid : Files.readAllLines(pids)) {
+            awaitEnd(Long.parseLong(pid));
+        }
     }
 
     private static void awaitEnd(long pid) throws Exception {
