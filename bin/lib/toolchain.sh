@@ -62,6 +62,23 @@ need_program() {
     command -v "$1" > /dev/null || apt_install "$2"
 }
 
+# conda_install DIRECTORY 'PACKAGE...' PROGRAM... : puts these programs of conda-forge's packages into DIRECTORY. Nothing else of
+# them stays. What micromamba said is in DIRECTORY/conda.log.
+conda_install() {
+    local target=$1 work=$1/.conda specs status=0
+    read -ra specs <<< "$2"
+    shift 2
+    mkdir -p -- "$target"
+    rm -rf -- "$work"
+    {
+        CONDA_PKGS_DIRS=$work/packages micromamba create --yes --no-deps --override-channels --channel conda-forge \
+            --prefix "$work/installed" "${specs[@]}" && (cd -- "$work/installed/bin" && mv -f -- "$@" "$target")
+    } > "$target/conda.log" 2>&1 || status=1
+    micromamba env remove --yes --quiet --prefix "$work/installed" >> "$target/conda.log" 2>&1 || true
+    rm -rf -- "$work"
+    ((status == 0)) || say "conda-forge did not serve $*: see $target/conda.log"
+}
+
 # Whether DIRECTORY is a whole JDK of at least JDK_FEATURE; its 'release' file tells the version.
 is_recent_jdk() {
     local major
@@ -154,6 +171,18 @@ maven() {
 # Names the classes in target/ that the checks of the test run have not seen.
 UNCHECKED=$ROOT/target/unchecked
 
+# Reads Maven's output, and says how far it is. Debian's awk would say it only at the end: it waits until its buffer is full.
+show_progress() {
+    local line fetched=0 module='^\[INFO\] Building quorum-vip ?(.*) [^ ]+ +(\[[0-9]+/[0-9]+\])$'
+    while IFS= read -r line; do
+        if [[ $line == *"Downloaded from "* ]] && ((++fetched % 50 == 0)); then
+            printf '   %d files fetched\n' "$fetched"
+        elif [[ $line =~ $module ]]; then
+            printf '   %s %s\n' "${BASH_REMATCH[2]}" "${BASH_REMATCH[1]:-parent}"
+        fi
+    done
+}
+
 # quick_maven GOAL-OR-OPTION... : without tests and checks, telling how far it is. All of Maven's output is in target/build.log,
 # whose errors are printed if it fails.
 quick_maven() {
@@ -161,11 +190,7 @@ quick_maven() {
     mkdir -p "$ROOT/target"
     remove_other_builds
     touch "$UNCHECKED"
-    # shellcheck disable=SC2016
-    (cd -- "$ROOT" && "$MAVEN" --batch-mode --threads 1C -Dquick -Dmaven.test.skip=true "$@") 2>&1 | tee "$log" | awk '
-        /^(\[INFO\] )?Downloaded from/ { if (++fetched % 50 == 0) show(fetched " files fetched") }
-        /^\[INFO\] Building quorum-vip .*\[[0-9]+\/[0-9]+\]$/ { number = $NF; $1 = $2 = $3 = $(NF - 1) = $NF = ""; $0 = $0; $1 = $1; show(number " " ($0 == "" ? "parent" : $0)) }
-        function show(text) { print "   " text > "/dev/stderr"; fflush("/dev/stderr") }' || {
+    (cd -- "$ROOT" && "$MAVEN" --batch-mode --threads 1C -Dquick -Dmaven.test.skip=true "$@") 2>&1 | tee "$log" | show_progress >&2 || {
         grep '^\[ERROR\]' "$log" | head -n 30 >&2
         die "the build failed; all that Maven said is in $log"
     }
