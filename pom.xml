@@ -250,6 +250,9 @@
               <configurationParameters>junit.jupiter.testmethod.order.default=</configurationParameters>
             </properties>
             <argLine>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+            <environmentVariables>
+              <LC_ALL>C.UTF-8</LC_ALL>
+            </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
           <executions>
@@ -331,6 +334,9 @@
             <configurationParameters>junit.jupiter.testmethod.order.default=</configurationParameters>
           </properties>
           <argLine>${unit.compiler} -XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
+          <environmentVariables>
+            <LC_ALL>C.UTF-8</LC_ALL>
+          </environmentVariables>
           <trimStackTrace>false</trimStackTrace>
           <skipTests>${skipUnitTests}</skipTests>
         </configuration>

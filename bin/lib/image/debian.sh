@@ -8,7 +8,7 @@ DEBIAN_MIRROR=${DEBIAN_MIRROR:-http://deb.debian.org}
 
 # What the image takes files from: the C library; libpcap and what it is linked with; setpriv and env, which start the agent;
 # and what says which Debian it is. Debian's JDK is linked with the C++ library and zlib.
-BASE_PACKAGES=(base-files libc6 libgcc-s1 libstdc++6 zlib1g libpcap0.8t64 libdbus-1-3 libsystemd0 libcap2 libcap-ng0 util-linux coreutils)
+BASE_PACKAGES=(base-files libc6 libc-bin libgcc-s1 libstdc++6 zlib1g libpcap0.8t64 libdbus-1-3 libsystemd0 libcap2 libcap-ng0 util-linux coreutils)
 JDK_PACKAGES=("openjdk-$JDK_FEATURE-jdk-headless" "openjdk-$JDK_FEATURE-jre-headless")
 
 # fetch_packages ARCH DIR PACKAGE...: the newest of the release, security updates included, verified by apt.

@@ -120,6 +120,13 @@ class ImageIT {
     }
 
     @Test
+    void keepsTextOutsideAscii() throws IOException {
+        Command.Outcome outcome =
+                Command.attempt(image.command(UnpackedImage.AGENT_RIGHTS, dataDirectory("text"), "--größe"), START);
+        assertThat(outcome.output()).contains("--größe");
+    }
+
+    @Test
     void withoutTheCapabilitiesItSaysWhatIsMissing() throws IOException {
         Command.Outcome outcome = Command.attempt(image.command("-all", dataDirectory("none"), "--version"), START);
         assertThat(outcome.exitCode()).isNotZero();

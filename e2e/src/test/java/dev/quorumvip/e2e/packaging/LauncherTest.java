@@ -1,6 +1,7 @@
 package dev.quorumvip.e2e.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorumvip.e2e.net.Command;
 import java.io.IOException;
@@ -13,6 +14,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code bin/quorumvip} as installed, with a JVM that only says how it was called. */
 @SuppressWarnings("NullAway.Init") // the fields are set before each test
@@ -94,6 +97,22 @@ class LauncherTest {
         assertThat(call())
                 .startsWith("packaged @" + installed.resolve("etc/command.jvm") + " ")
                 .contains("-XX:AOTCache=" + cache);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "LANG=,                  C.UTF-8",
+        "LC_ALL=POSIX,           C.UTF-8",
+        "LANG=xx_XX.UTF-8,       C.UTF-8",
+        "LC_ALL=de_DE.ISO-8859-1, de_DE.ISO-8859-1"
+    })
+    void javaHasUtf8UnlessAnotherCharacterSetIsNamed(String given, String locale) throws IOException {
+        assumeTrue(Files.isDirectory(Path.of("/usr/lib/locale/C.utf8")), "this machine lacks the locale C.UTF-8");
+        Path java = write("jre/bin/java", "#!/bin/sh\necho \"locale $LC_ALL\"\n");
+        assertThat(java.toFile().setExecutable(true)).isTrue();
+
+        assertThat(Command.run("env", "-i", given, launcher.toString(), "status"))
+                .contains("locale " + locale);
     }
 
     @Test
