@@ -69,6 +69,7 @@ need_cluster_tools() {
     need_program openssl openssl
     need_program ip iproute2
     need_program curl curl
+    need_program sysctl procps
     need_program ping iputils-ping
     need_jdk
     need_maven

@@ -200,11 +200,7 @@ class ConflictIT implements RepeatOnBusyMachine.Repeatable {
 
     /** Whether the stranger answers who asks for an address that it has. */
     private void answersQuestions(boolean answers) {
-        String setting = "net.ipv4.conf.all.arp_ignore=" + (answers ? 0 : 8);
-        assertThat(stranger.namespace()
-                        .attempt(List.of("sysctl", "-qw", setting), Duration.ofSeconds(5))
-                        .succeeded())
-                .isTrue();
+        stranger.namespace().sysctl("net.ipv4.conf.all.arp_ignore=" + (answers ? 0 : 8));
     }
 
     /** The stranger asks for a member from that address, which everybody on the segment hears. */

@@ -3,8 +3,6 @@ package dev.quorumvip.e2e;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
-import java.time.Duration;
-import java.util.List;
 
 /** A network namespace whose packets a node forwards. */
 record Container(Node node, NetworkNamespace namespace) implements AutoCloseable {
@@ -23,7 +21,7 @@ record Container(Node node, NetworkNamespace namespace) implements AutoCloseable
         inside.ip("address", "add", "10.88.0.2/24", "dev", Node.INTERFACE);
         inside.ip("link", "set", Node.INTERFACE, "up");
         inside.ip("route", "add", "default", "via", GATEWAY);
-        machine.attempt(List.of("sysctl", "-w", "net.ipv4.ip_forward=1"), Duration.ofSeconds(5));
+        machine.sysctl("net.ipv4.ip_forward=1");
         return new Container(node, inside);
     }
 

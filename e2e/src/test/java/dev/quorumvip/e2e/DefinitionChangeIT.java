@@ -132,8 +132,7 @@ class DefinitionChangeIT extends SharedClusterFixture {
         node.namespace().ip("link", "set", "nowhere", "up");
         node.namespace().ip("link", "set", "spare0", "up");
         try {
-            node.namespace()
-                    .attempt(List.of("sysctl", "-q", "-w", "net.ipv4.conf.all.arp_ignore=1"), Duration.ofSeconds(5));
+            node.namespace().sysctl("net.ipv4.conf.all.arp_ignore=1");
             set(",\"interface\":\"spare*\"", VIP);
             awaitTrue("it is on the spare interface", Duration.ofSeconds(10), () -> on(node, "spare0"));
             awaitTrue("nobody answers on the segment", CHANGED, () -> !answers(probe));

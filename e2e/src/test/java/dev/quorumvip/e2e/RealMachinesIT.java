@@ -61,10 +61,7 @@ class RealMachinesIT extends ClusterFixture {
         cluster.agent(template).kill();
         for (Node node : members()) {
             copy(cluster.dataDir(template), cluster.dataDir(node));
-            assertThat(node.namespace()
-                            .attempt(List.of("sysctl", "-w", "net.ipv4.ip_nonlocal_bind=1"), TRIED)
-                            .succeeded())
-                    .isTrue();
+            node.namespace().sysctl("net.ipv4.ip_nonlocal_bind=1");
             applications.put(node, HttpApplication.start(node.namespace(), VIP, PORT));
         }
         cluster.wipe(template);

@@ -90,6 +90,11 @@ public record NetworkNamespace(String name) {
         return Command.run(command);
     }
 
+    /** Sets one of the kernel's parameters, such as {@code net.ipv4.ip_forward=1}. Throws if that fails. */
+    public void sysctl(String setting) {
+        Command.run(inside(List.of("sysctl", "-qw", setting)));
+    }
+
     /**
      * {@code command} as one that runs inside; {@code ip netns exec} execs it, so that the process keeps the started
      * one's pid.

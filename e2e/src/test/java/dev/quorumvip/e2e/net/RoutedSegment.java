@@ -1,8 +1,5 @@
 package dev.quorumvip.e2e.net;
 
-import java.time.Duration;
-import java.util.List;
-
 /**
  * A second segment, on which every node has an interface {@code eth1} without an address, and a router that serves both
  * segments and the clients behind it. It checks sources: a packet that comes from the wrong side is dropped. The nodes'
@@ -18,7 +15,6 @@ public final class RoutedSegment implements AutoCloseable {
     public static final String GATEWAY6 = "fd00:203::1";
 
     private static final String BRIDGE = "second";
-    private static final Duration LIMIT = Duration.ofSeconds(5);
 
     private final NetworkNamespace router;
     private final NetworkNamespace client;
@@ -58,13 +54,9 @@ public final class RoutedSegment implements AutoCloseable {
         client.ip("address", "add", "fd00:198::2/64", "dev", "eth0", "nodad");
         client.ip("route", "add", "default", "via", "198.51.100.1");
         client.ip("route", "add", "default", "via", "fd00:198::1");
-        for (String setting :
-                List.of("net.ipv4.ip_forward=1", "net.ipv6.conf.all.forwarding=1", "net.ipv4.conf.all.rp_filter=1")) {
-            Command.Outcome outcome = router.attempt(List.of("sysctl", "-qw", setting), LIMIT);
-            if (!outcome.succeeded()) {
-                throw new IllegalStateException(outcome.output());
-            }
-        }
+        router.sysctl("net.ipv4.ip_forward=1");
+        router.sysctl("net.ipv6.conf.all.forwarding=1");
+        router.sysctl("net.ipv4.conf.all.rp_filter=1");
     }
 
     private static void plug(
