@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The .deb and the .rpm of the jars that are there, built once for all tests. */
 final class Packages {
@@ -42,5 +44,13 @@ final class Packages {
             built = true;
         }
         return DIST;
+    }
+
+    /** The N of the glibc 2.N that the .deb depends on. */
+    static int glibcMinor() throws IOException {
+        String depends = Command.run("sh", "-c", "dpkg-deb --field \"$0\"/*.deb Depends", built().toString());
+        Matcher glibc = Pattern.compile("libc6 \\(>= 2\\.([0-9]+)").matcher(depends);
+        assertThat(glibc.find()).as(depends).isTrue();
+        return Integer.parseInt(glibc.group(1));
     }
 }

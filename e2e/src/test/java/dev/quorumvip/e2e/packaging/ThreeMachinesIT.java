@@ -9,6 +9,7 @@ import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.WireProbe;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ThreeMachinesIT {
     private static final String TRACES = "ip address show; nft list tables";
     private static final String VIP = TestNetwork.SUBNET + "50";
+    private static final int BOOKWORM_GLIBC_MINOR = 36;
     private static final Duration DEBIAN_MADE = Duration.ofMinutes(10);
     private static final Duration MOVED = Duration.ofSeconds(30);
     private static final Duration JUST_NOW = WireProbe.INTERVAL.multipliedBy(20);
@@ -62,9 +64,18 @@ class ThreeMachinesIT {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/systemd-nspawn")), "there is no systemd-nspawn here");
         network = TestNetwork.create(3);
         probe = WireProbe.start(network, VIP);
-        start(1, debian("bookworm"), PackageFormat.DEB);
+        start(1, debian(oldestSuite()), PackageFormat.DEB);
         start(2, debian("trixie"), PackageFormat.DEB);
         start(3, debian("trixie"), PackageFormat.RPM);
+    }
+
+    /** A package that is built with Debian 13's own JDK needs that release's C library, and says so. */
+    private static String oldestSuite() throws IOException {
+        if (Packages.glibcMinor() <= BOOKWORM_GLIBC_MINOR) {
+            return "bookworm";
+        }
+        System.out.println("this JDK needs a newer C library than Debian 12 has: that release is SKIPPED");
+        return "trixie";
     }
 
     private static Path debian(String suite) {
