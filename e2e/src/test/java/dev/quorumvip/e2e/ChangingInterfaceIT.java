@@ -51,7 +51,7 @@ class ChangingInterfaceIT extends ClusterFixture {
     void theVipFollowsIntoABridgeAndBack() {
         Node holder = holder();
         String address = holder.address() + "/24";
-        run(holder, "sysctl -qw net.ipv4.conf.all.arp_ignore=1");
+        holder.namespace().sysctl("net.ipv4.conf.all.arp_ignore=1");
         Instant bridged = Instant.now();
         run(
                 holder,
@@ -87,7 +87,7 @@ class ChangingInterfaceIT extends ClusterFixture {
                 "ip address add " + address + " dev eth0",
                 "ip link delete br0");
         assertReachable(unbridged);
-        run(holder, "sysctl -qw net.ipv4.conf.all.arp_ignore=0");
+        holder.namespace().sysctl("net.ipv4.conf.all.arp_ignore=0");
         awaitAllReady();
     }
 

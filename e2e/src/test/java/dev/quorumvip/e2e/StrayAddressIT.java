@@ -153,7 +153,7 @@ class StrayAddressIT implements RepeatOnBusyMachine.Repeatable {
     @Test
     void whatAMemberHasForItselfAloneIsNoConflict() throws Exception {
         String vip = "10.77.0.73";
-        run(node(3), "sysctl -q -w net.ipv4.conf.all.arp_ignore=1");
+        node(3).namespace().sysctl("net.ipv4.conf.all.arp_ignore=1");
         run(node(3), "ip address add " + vip + "/32 dev lo");
         watch(vip);
         define("direct", "{\"address\":\"" + vip + "/24\"}");

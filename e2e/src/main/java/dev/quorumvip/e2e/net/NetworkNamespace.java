@@ -92,7 +92,10 @@ public record NetworkNamespace(String name) {
 
     /** Sets one of the kernel's parameters, such as {@code net.ipv4.ip_forward=1}. Throws if that fails. */
     public void sysctl(String setting) {
-        Command.run(inside(List.of("sysctl", "-qw", setting)));
+        Command.Outcome outcome = attempt(List.of("sysctl", "-qw", setting), Duration.ofSeconds(5));
+        if (!outcome.succeeded()) {
+            throw new IllegalStateException("sysctl " + setting + ": " + outcome.output());
+        }
     }
 
     /**
