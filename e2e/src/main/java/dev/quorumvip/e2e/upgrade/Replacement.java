@@ -2,6 +2,7 @@ package dev.quorumvip.e2e.upgrade;
 
 import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.AgentProcess;
+import dev.quorumvip.e2e.agent.AgentRest;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.agent.HttpReply;
 import dev.quorumvip.e2e.fault.Fault;
@@ -13,10 +14,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -63,17 +65,19 @@ final class Replacement {
     private final String profile;
     private final boolean strict;
     private final Watch watch;
+    private final Release former;
     private final Report report;
 
-    /** Where an agent is to run. */
-    private final Set<Node> started = new TreeSet<>(Comparator.comparing(Node::name));
+    /** Where an agent is to run, and of which release. */
+    private final Map<Node, Release> started = new TreeMap<>(Comparator.comparing(Node::name));
 
     /** @param strict whether it counts how often a virtual IP moved, and how long it was away */
-    Replacement(Cluster cluster, String profile, boolean strict, Watch watch, Report report) {
+    Replacement(Cluster cluster, String profile, boolean strict, Watch watch, Release former, Report report) {
         this.cluster = cluster;
         this.profile = profile;
         this.strict = strict;
         this.watch = watch;
+        this.former = former;
         this.report = report;
     }
 
@@ -225,20 +229,45 @@ final class Replacement {
     }
 
     AgentProcess start(Node node, Release release, AgentOptions options) {
-        started.add(node);
+        started.put(node, release);
         cluster.install(node, release.launcher());
         return cluster.start(node, options.with("--failover-profile", profile));
     }
 
     private void awaitReady() {
-        if (!cluster.awaitReady(List.copyOf(started), READY)) {
+        if (!Cluster.await(READY, () -> started.keySet().stream().allMatch(this::isReady))) {
             report.trouble("not all agents were ready within " + READY + ":\n" + cluster.condition());
         }
     }
 
+    private boolean isReady(Node node) {
+        AgentRest agent = cluster.rest(node);
+        if (agent.ready()) {
+            return true;
+        }
+        boolean known = former.equals(started.get(node)) && isSpareWithStaleLog(agent);
+        if (known) {
+            report.say("SKIPPED: the readiness of %s, a spare of %s with a stale log (docs/UPGRADE.md)", node, former);
+        }
+        return known;
+    }
+
+    /**
+     * A fault of the first release. If a leader ends while it makes a spare a voter, the spare keeps a log that nobody continues,
+     * and never says that it is ready again. It has its lease and holds VIPs all the same. This happens when a voter needs over
+     * ten seconds to restart, as on a busy machine.
+     */
+    private static boolean isSpareWithStaleLog(AgentRest agent) {
+        Set<Long> voters = agent.voters();
+        return !voters.isEmpty()
+                && !voters.contains(agent.id())
+                && agent.metric("quorumvip_lease_valid", "") == 1
+                && agent.get("/readyz").body().contains("[\"no majority of the voters answers this node\"]");
+    }
+
     /** Three vote: until then the death of one may leave no majority. */
     private boolean threeVote() {
-        return started.stream()
+        return started.keySet().stream()
                 .map(cluster::rest)
                 .allMatch(rest -> rest.voters().size() == 3 && rest.metric("quorumvip_voters_settling", "") == 0);
     }
@@ -288,7 +317,7 @@ final class Replacement {
                 }
             }
         }
-        started.stream()
+        started.keySet().stream()
                 .filter(node -> !cluster.runs(node))
                 .forEach(node -> report.trouble("the agent on " + node + " ended by itself; see " + cluster.log(node)));
     }
