@@ -165,7 +165,7 @@ final class GroupChanges implements AutoCloseable {
                     done.completeExceptionally(
                             new RaftChangeException(Reason.TIMED_OUT, "no end within " + limit.toMillis() + " ms", e));
                 } catch (InterruptedException e) {
-                    done.completeExceptionally(new RaftChangeException(Reason.TIMED_OUT, "closed meanwhile", e));
+                    done.completeExceptionally(new RaftChangeException(Reason.NOT_LEADER, "closed meanwhile", e));
                 } catch (ExecutionException | IOException | RuntimeException e) {
                     done.completeExceptionally(failure(Causes.of(e)));
                 }

@@ -127,6 +127,7 @@ public final class LeaderController {
     private boolean rehearsing;
     private long lastEntryAt;
     private boolean stepping;
+    private boolean stopping;
     private boolean looksAgain;
     private final Alarm nextLook;
 
@@ -349,11 +350,13 @@ public final class LeaderController {
     }
 
     /**
-     * Prepares the leader for its stop. It waits until every VIP that can have a holder has one, and then transfers
-     * leadership to a live voter, so that no election is needed. Does nothing on other nodes. It gives up after some
-     * time, because safety does not depend on it.
+     * Prepares the leader for its stop. It waits until every VIP that can have a holder has one, and until a change of
+     * the membership that it has begun is done: Ratis transfers no leadership during one. Then it transfers leadership to a live
+     * voter, so that no election is needed. Does nothing on other nodes. It gives up after some time, because safety does not
+     * depend on it.
      */
     public CompletableFuture<Void> handOver() {
+        stopping = true;
         CompletableFuture<Void> done = new CompletableFuture<>();
         handOver(loop.now() + HAND_OVER_WITHIN.toNanos(), done);
         return done;
@@ -363,7 +366,7 @@ public final class LeaderController {
         tick();
         if (!leading || loop.now() - deadline >= 0) {
             done.complete(null);
-        } else if (proposing) {
+        } else if (proposing || stepping) {
             loop.after(HAND_OVER_LOOK, () -> handOver(deadline, done));
         } else {
             heir().ifPresentOrElse(
@@ -523,7 +526,7 @@ public final class LeaderController {
     }
 
     private void membership(ClusterState state, long now) {
-        if (stepping || proposing || now - nextMembershipStep < 0) {
+        if (stopping || stepping || proposing || now - nextMembershipStep < 0) {
             return;
         }
         nextMembershipStep = now + MEMBERSHIP_INTERVAL.toNanos();

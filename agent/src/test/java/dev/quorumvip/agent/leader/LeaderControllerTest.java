@@ -538,6 +538,21 @@ class LeaderControllerTest {
         assertThat(log.raftChanges()).hasSize(1);
     }
 
+    @Test
+    void aLeaderThatStopsFinishesItsMembershipStepAndBeginsNoOther() {
+        log.append(new Command.StartRemoval(B));
+        joinDAsAMember();
+        bench.run(() -> {
+            var unused = controller.handOver();
+        });
+        keepAliveFor(Duration.ofMillis(100), A, B, C, D);
+        assertThat(log.heirs()).as("not during the step").isEmpty();
+        opensAReconfiguration(1);
+        keepAliveFor(Duration.ofSeconds(1), A, B, C, D);
+        assertThat(log.heirs()).hasSize(1);
+        assertThat(log.raftChanges()).as("left to the next leader").isEmpty();
+    }
+
     private void joinDAsAMember() {
         log.append(new Command.AddMember(D, "d", address(D)), new Command.OpenSession(session(D, 1)));
         bench.run(() -> controller.observe(log.state()));
