@@ -194,7 +194,8 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
                 this);
         this.renewals = new RenewalPace(parts.loop(), parts.timing().renewInterval(), this::renew);
         this.deadline = new Alarm(parts.loop(), this::watchDeadline);
-        this.announcements = new Alarm(parts.loop(), this::announce);
+        // As a signal: a timer that is always due again would keep renewals waiting.
+        this.announcements = new Alarm(parts.loop(), parts.loop().signal(this::announce)::raise);
         this.interfaces = new Alarm(parts.loop(), this::interfacesChanged);
         this.abilities = new EligibilityReporter(
                 parts.loop(), parts.timing(), parts.checks(), keeper::withoutInterface, this::tellAbilities);

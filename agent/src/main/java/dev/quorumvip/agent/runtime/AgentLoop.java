@@ -205,11 +205,25 @@ public final class AgentLoop implements AutoCloseable {
         try {
             while (!closed) {
                 turn(queue.poll(untilNextTimer(), TimeUnit.NANOSECONDS));
+                catchUp();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException | Error e) {
             faults.accept(e);
+        }
+    }
+
+    /**
+     * Runs the work that has queued up during a turn, before signals run again. With many VIPs a signal takes tens of
+     * milliseconds and is raised all the time. With one datagram after each, renewals would wait until leases expire.
+     *
+     * <p>The last piece stays in the queue, so that the next turn follows at once.
+     */
+    private void catchUp() {
+        for (int waiting = queue.size(); waiting > 1 && !closed; waiting--) {
+            runDue(timers, clock.nanos() - origin);
+            runWithOutcomes(queue.poll());
         }
     }
 
@@ -223,6 +237,10 @@ public final class AgentLoop implements AutoCloseable {
         runDue(timers, now);
         runDue(patient, now);
         signals.forEach(Signal::runIfRaised);
+        runWithOutcomes(work);
+    }
+
+    private void runWithOutcomes(@Nullable Runnable work) {
         for (Runnable outcome = completions.poll(); outcome != null; outcome = completions.poll()) {
             outcome.run();
         }

@@ -142,6 +142,19 @@ class AgentLoopTest {
     }
 
     @Test
+    void aSignalThatIsAlwaysRaisedDoesNotRunBeforeEachPieceOfWaitingWork() throws Exception {
+        AtomicInteger runs = new AtomicInteger();
+        AgentLoop.Signal signal = loop.signal(runs::incrementAndGet);
+        hold();
+        for (int i = 0; i < 100; i++) {
+            loop.offer(signal::raise);
+        }
+        CompletableFuture<Integer> runsBeforeTheLast = loop.ask(runs::get);
+        gate.countDown();
+        assertThat(runsBeforeTheLast.get(10, TimeUnit.SECONDS)).isOne();
+    }
+
+    @Test
     void neverDropsDeliveredWork() throws Exception {
         fill(() -> {});
         CountDownLatch delivered = new CountDownLatch(20_000);
