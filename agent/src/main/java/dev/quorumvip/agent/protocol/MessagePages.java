@@ -200,7 +200,8 @@ public final class MessagePages {
         return pages;
     }
 
-    private static Knowledge with(Knowledge whole, List<AssignedVip> page) {
+    /** {@code whole} with other assignments. */
+    public static Knowledge with(Knowledge whole, List<AssignedVip> page) {
         return new Knowledge(
                 whole.about(),
                 whole.appliedIndex(),

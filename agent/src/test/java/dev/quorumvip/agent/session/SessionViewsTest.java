@@ -119,8 +119,28 @@ class SessionViewsTest {
                 .hasSizeBetween(12, 13);
 
         log.append(new Command.Revoke("vip7", new GrantNumber(8), TransitionReason.VIP_CHANGED));
-        assertThat(part(B).assignments()).as("from the start after a change").isNotEmpty();
-        assertThat(part(B).assignments()).isNotEmpty();
+        for (int i = 0; i < 3; i++) {
+            assertThat(part(B).assignments())
+                    .as("only what has changed")
+                    .containsExactly(sample("vip7", 8, "192.0.2.7/24", true));
+        }
+    }
+
+    @Test
+    void sendsEachAssignmentSoonThoughNewOnesKeepComing() {
+        Sample.found(log);
+        log.append(new Command.OpenSession(session(B, 1)));
+        for (int i = 0; i < 100; i++) {
+            set("old" + i, i);
+            assign("old" + i, B, 1);
+        }
+        List<AssignedVip> told = new ArrayList<>();
+        for (int i = 0; i < 10; i++) {
+            set("new" + i, 100 + i);
+            assign("new" + i, B, 1);
+            told.addAll(part(B).assignments());
+        }
+        assertThat(told).containsExactlyInAnyOrderElementsOf(about(B).assignments());
     }
 
     @Test

@@ -1,0 +1,69 @@
+package dev.quorumvip.agent.session;
+
+import dev.quorumvip.agent.protocol.Message.AssignedVip;
+import dev.quorumvip.agent.protocol.Message.Knowledge;
+import dev.quorumvip.agent.protocol.MessagePages;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses which assignments go into each answer to one node. A few go into every answer. Of more, the new ones are sent a few
+ * times, and after that most answers contain none: encrypting full datagrams would cause most of an agent's load.
+ */
+final class AssignmentPages {
+    /** Up to this many assignments cost so little that every answer has them. */
+    private static final int FEW = 4;
+
+    /** How often new assignments are sent. The node also learns them from the leader and from its own replica. */
+    private static final int REPEATS = 3;
+
+    /** After that every eighth answer has a page of all assignments, in case the node has missed some. */
+    private static final int PAGE_EVERY = 8;
+
+    private @Nullable Knowledge last;
+    private List<List<AssignedVip>> news = List.of();
+    private int newsSent;
+
+    /** Made when they are next needed; null after a change. */
+    private @Nullable List<List<AssignedVip>> all;
+
+    private long answers;
+
+    /** {@code whole} with the assignments for the next answer. */
+    Knowledge next(Knowledge whole) {
+        if (last == null
+                || !last.assignments().equals(whole.assignments())
+                || !last.voters().equals(whole.voters())) {
+            changed(whole);
+        }
+        if (newsSent < news.size() * REPEATS) {
+            return MessagePages.knowledge(whole, news, newsSent++);
+        }
+        long turn = answers++;
+        int every = whole.assignments().size() <= FEW ? 1 : PAGE_EVERY;
+        if (turn % every != 0) {
+            return MessagePages.with(whole, List.of());
+        }
+        if (all == null) {
+            all = MessagePages.assignments(whole);
+        }
+        return MessagePages.knowledge(whole, all, turn / every);
+    }
+
+    private void changed(Knowledge whole) {
+        List<AssignedVip> unsent = whole.assignments().size() <= FEW ? List.of() : unsent(whole);
+        news = unsent.isEmpty() ? List.of() : MessagePages.assignments(MessagePages.with(whole, unsent));
+        newsSent = 0;
+        all = null;
+        last = whole;
+    }
+
+    /** The assignments that were in no answer yet. */
+    private List<AssignedVip> unsent(Knowledge whole) {
+        Set<AssignedVip> sent = new HashSet<>(last == null ? List.of() : last.assignments());
+        news.stream().skip(newsSent).flatMap(List::stream).forEach(sent::remove);
+        return whole.assignments().stream().filter(vip -> !sent.contains(vip)).toList();
+    }
+}
