@@ -4,7 +4,6 @@ import dev.quorumvip.agent.address.MacAddress;
 import dev.quorumvip.agent.announcement.NeighbourClaim;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,7 +13,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
  * Asks which machines have the addresses that other nodes hold, one address after the other, and keeps the answers.
@@ -93,6 +91,11 @@ public final class Witness {
         return Optional.of(next.address());
     }
 
+    /** The addresses whose claims are being collected. */
+    Set<InetAddress> asked() {
+        return Set.copyOf(windows.keySet());
+    }
+
     /** A claim was heard on the segment. */
     public void heard(NeighbourClaim claim) {
         Window window = windows.get(claim.address());
@@ -101,16 +104,9 @@ public final class Witness {
         }
     }
 
-    /**
-     * The last sighting of each watched address, by the VIP's name. Addresses that were not asked for yet are missing.
-     */
-    public Map<String, List<Sighting>> sightings() {
-        Map<String, List<Sighting>> byVip = new TreeMap<>();
-        sightings
-                .values()
-                .forEach(seen -> byVip.computeIfAbsent(seen.vip(), vip -> new ArrayList<>())
-                        .add(seen));
-        return byVip;
+    /** The last sighting of each watched address. Addresses that were not asked for yet are missing. */
+    public List<Sighting> sightings() {
+        return List.copyOf(sightings.values());
     }
 
     /** The last sighting of {@code address}; empty if it is not watched or was not asked for yet. */

@@ -71,9 +71,12 @@ final class WitnessMonitor {
         }
     }
 
-    /** The addresses whose ARP and neighbour discovery frames this class needs. A set that was returned never changes. */
+    /**
+     * The addresses whose ARP and neighbour discovery frames this class needs now: those that it has just asked for. A set that
+     * was returned never changes.
+     */
     Set<InetAddress> addresses() {
-        return links.keySet();
+        return witness.asked();
     }
 
     /** A claim was heard on the segment. */
@@ -107,11 +110,9 @@ final class WitnessMonitor {
 
     private void judge() {
         Map<String, Claimant> now = new HashMap<>();
-        witness.sightings()
-                .forEach((vip, seen) -> seen.stream()
-                        .flatMap(sighting -> intruder(sighting, segment.holderOf(vip)).stream())
-                        .findFirst()
-                        .ifPresent(claimant -> now.put(vip, claimant)));
+        for (Sighting seen : witness.sightings()) {
+            intruder(seen).ifPresent(claimant -> now.putIfAbsent(seen.vip(), claimant));
+        }
         now.forEach(this::alarm);
         for (String vip : Set.copyOf(alarms.keySet())) {
             if (!now.containsKey(vip)) {
@@ -140,8 +141,8 @@ final class WitnessMonitor {
         segment.tellLeader(vip, Optional.of(claimant));
     }
 
-    /** @param holderNow the present holder's hardware addresses, which may have changed since the request */
-    private Optional<Claimant> intruder(Sighting seen, Set<MacAddress> holderNow) {
+    /** Neither the holder at the time of the request is one, nor the present holder. */
+    private Optional<Claimant> intruder(Sighting seen) {
         if (seen.holder().isEmpty()) {
             return Optional.empty();
         }
@@ -150,7 +151,8 @@ final class WitnessMonitor {
             case NOBODY, HOLDER -> Optional.empty();
             case ANOTHER, SEVERAL ->
                 seen.macs().stream()
-                        .filter(mac -> !seen.holder().contains(mac) && !holderNow.contains(mac))
+                        .filter(mac -> !seen.holder().contains(mac)
+                                && !segment.holderOf(seen.vip()).contains(mac))
                         .filter(mac -> twice || known.whose(mac) == KnownMacs.Whose.STRANGER)
                         .min(Comparator.comparingLong(MacAddress::bits))
                         .map(mac -> new Claimant(seen.address(), mac.bits(), ConflictKind.SEEN_BY_WITNESS));

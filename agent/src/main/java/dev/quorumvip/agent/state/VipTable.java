@@ -2,7 +2,9 @@ package dev.quorumvip.agent.state;
 
 import java.net.InetAddress;
 import java.util.AbstractMap;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +24,9 @@ final class VipTable extends AbstractMap<String, Vip> implements SortedMap<Strin
 
     private final TreePMap<String, Vip> byName;
     private final HashPMap<InetAddress, String> byAddress;
+
+    /** Made when it is first needed. Two threads may each make one. */
+    private volatile @Nullable List<Vip> inOrder;
 
     private VipTable(TreePMap<String, Vip> byName, HashPMap<InetAddress, String> byAddress) {
         this.byName = byName;
@@ -72,6 +77,17 @@ final class VipTable extends AbstractMap<String, Vip> implements SortedMap<Strin
     @Override
     public Set<Map.Entry<String, Vip>> entrySet() {
         return byName.entrySet();
+    }
+
+    /** As a list, because the leader goes through all VIPs again and again, and the tree is slow at that. */
+    @Override
+    public Collection<Vip> values() {
+        List<Vip> known = inOrder;
+        if (known == null) {
+            known = List.copyOf(byName.values());
+            inOrder = known;
+        }
+        return known;
     }
 
     @Override

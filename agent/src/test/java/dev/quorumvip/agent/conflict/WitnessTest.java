@@ -44,7 +44,7 @@ class WitnessTest {
         Sighting seen = sighting(Set.of(MEMBER), MEMBER, T0, T0);
         assertThat(witness.tick(now + WINDOW)).isEmpty();
         assertThat(seen.verdict()).isEqualTo(Verdict.HOLDER);
-        assertThat(witness.sightings()).isEqualTo(Map.of("web", List.of(seen)));
+        assertThat(witness.sightings()).containsExactly(seen);
         assertThat(witness.nextTickNanos()).hasValue(T0 + INTERVAL);
         assertThat(witness.tick(T0 + INTERVAL - 1)).isEmpty();
         assertThat(witness.tick(T0 + INTERVAL)).contains(VIP);
@@ -183,8 +183,8 @@ class WitnessTest {
         assertThat(asked.values()).as("two rounds of 50 s").containsOnly(2);
         assertThat(witness.sightings())
                 .hasSize(1_000)
-                .allSatisfy((vip, seen) ->
-                        assertThat(seen).extracting(Sighting::verdict).containsExactly(Verdict.HOLDER));
+                .extracting(Sighting::verdict)
+                .containsOnly(Verdict.HOLDER);
     }
 
     @Test
@@ -196,7 +196,7 @@ class WitnessTest {
         assertThat(witness.tick(T0 + INTERVAL / 2)).contains(VIP6);
         witness.tick(T0 + INTERVAL / 2 + WINDOW);
         assertThat(witness.tick(T0 + INTERVAL)).contains(VIP);
-        assertThat(witness.sightings().get("web")).as("one for each address").hasSize(2);
+        assertThat(witness.sightings()).as("one for each address").hasSize(2);
     }
 
     @Test
@@ -232,7 +232,7 @@ class WitnessTest {
     }
 
     private Sighting only() {
-        return witness.sightings().values().iterator().next().getFirst();
+        return witness.sightings().getFirst();
     }
 
     private static Watched web(MacAddress holder) {

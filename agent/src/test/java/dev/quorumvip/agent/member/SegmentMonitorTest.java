@@ -45,13 +45,24 @@ class SegmentMonitorTest {
             bench.confirm();
             bench.log.append(new Command.OpenSession(session(B, 1)));
             assignWeb(bench, B);
-            bench.confirmedFor(Duration.ofSeconds(2));
-            assertThat(bench.cluster().segment().listensFor(WEB.ip())).isTrue();
+            assertThat(stepsListeningForWeb(bench))
+                    .as("only after each request")
+                    .isBetween(1, 20);
             bench.log.empty();
             bench.moved();
             bench.loop.advance(Duration.ofSeconds(2));
-            assertThat(bench.cluster().segment().listensFor(WEB.ip())).isFalse();
+            assertThat(stepsListeningForWeb(bench)).isZero();
         }
+    }
+
+    /** Of a hundred steps of 100 ms, in which a witness asks twice. */
+    private static int stepsListeningForWeb(MemberBench bench) {
+        int listening = 0;
+        for (int step = 0; step < 100; step++) {
+            bench.loop.advance(Duration.ofMillis(100));
+            listening += bench.cluster().segment().listensFor(WEB.ip()) ? 1 : 0;
+        }
+        return listening;
     }
 
     @ParameterizedTest
