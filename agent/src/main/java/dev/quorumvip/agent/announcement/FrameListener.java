@@ -1,16 +1,13 @@
 package dev.quorumvip.agent.announcement;
 
-import java.time.Instant;
-
 /** Gets the frames that arrive at a {@link FramePort}. It is called on the port's own thread, and must not block it. */
 public interface FrameListener {
     /**
      * An ARP or IPv6 neighbour discovery frame has arrived from another machine.
      *
      * @param frame the whole Ethernet frame, not yet validated. The listener may keep the array
-     * @param receivedAt when the kernel received it, by the wall clock: for logs and measurements, not for decisions
      */
-    default void onFrame(byte[] frame, Instant receivedAt) {}
+    default void onFrame(byte[] frame) {}
 
     /** The port has failed and receives nothing more. The listener should close it. Not called after a close. */
     default void onFailure(FramePortException failure) {}

@@ -27,7 +27,6 @@ import dev.quorumvip.agent.nftables.NftFence;
 import dev.quorumvip.api.IpText;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -220,7 +219,7 @@ final class BoundVip implements AutoCloseable {
         private volatile Consumer<FramePortException> handler = failure -> {};
 
         @Override
-        public void onFrame(byte[] frame, Instant receivedAt) {}
+        public void onFrame(byte[] frame) {}
 
         @Override
         public void onFailure(FramePortException failure) {

@@ -4,13 +4,11 @@ import dev.quorumvip.agent.announcement.FrameListener;
 import dev.quorumvip.agent.announcement.FramePort;
 import dev.quorumvip.agent.announcement.FramePortException;
 import dev.quorumvip.agent.announcement.FramePortException.Reason;
-import java.io.EOFException;
-import java.time.Instant;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
 import org.pcap4j.core.NotOpenException;
 import org.pcap4j.core.PcapHandle;
 import org.pcap4j.core.PcapNativeException;
+import org.pcap4j.core.RawPacketListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +20,7 @@ import org.slf4j.LoggerFactory;
 final class PcapFramePort implements FramePort {
     private static final Logger log = LoggerFactory.getLogger(PcapFramePort.class);
     private static final long LONGEST_CLOSE_MILLIS = 1000;
+    private static final int WITHOUT_END = -1; // pcap_loop(3PCAP)
 
     private final String interfaceName;
     private final PcapHandle handle;
@@ -88,10 +87,10 @@ final class PcapFramePort implements FramePort {
 
     private void receive() {
         try {
-            while (!closed) {
-                receiveOne();
-            }
-        } catch (EOFException | NotOpenException e) {
+            // Not getNextRawPacketEx: it allocates native memory for each frame, and for each time-out.
+            handle.loop(WITHOUT_END, (RawPacketListener) this::received);
+        } catch (InterruptedException | NotOpenException e) {
+            // This is how pcap4j reports breakLoop.
             log.atDebug().addKeyValue("interface", interfaceName).log("no more frames");
         } catch (PcapNativeException e) {
             if (!closed) {
@@ -104,16 +103,9 @@ final class PcapFramePort implements FramePort {
         }
     }
 
-    private void receiveOne() throws PcapNativeException, NotOpenException, EOFException {
-        byte[] frame;
+    private void received(byte[] frame) {
         try {
-            frame = handle.getNextRawPacketEx();
-        } catch (TimeoutException e) {
-            return;
-        }
-        Instant receivedAt = handle.getTimestamp().toInstant();
-        try {
-            listener.onFrame(frame, receivedAt);
+            listener.onFrame(frame);
         } catch (RuntimeException e) {
             log.atError().setCause(e).addKeyValue("interface", interfaceName).log("the listener failed on a frame");
         }

@@ -16,7 +16,6 @@ import dev.quorumvip.agent.announcement.FramePortException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +89,7 @@ final class NoNetwork {
         public void send(byte[] frame) {}
 
         @Override
-        public void onFrame(byte[] frame, Instant receivedAt) {}
+        public void onFrame(byte[] frame) {}
 
         @Override
         public void onFailure(FramePortException failure) {}

@@ -508,7 +508,7 @@ public final class Agent implements AutoCloseable {
     /** Passes on what other machines say by ARP or neighbour discovery about addresses that concern this node. */
     private final class SegmentEar implements FrameListener {
         @Override
-        public void onFrame(byte[] frame, Instant receivedAt) {
+        public void onFrame(byte[] frame) {
             AgentLoop owner = loop;
             Optional<ClusterMember> member = member();
             if (owner == null || member.isEmpty()) {

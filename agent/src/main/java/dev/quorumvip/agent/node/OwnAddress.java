@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -91,7 +90,7 @@ record OwnAddress(InetAddress ip, FramePorts ports) {
     private record Ear(InetAddress ip, Set<MacAddress> own, CompletableFuture<MacAddress> other)
             implements FrameListener {
         @Override
-        public void onFrame(byte[] frame, Instant receivedAt) {
+        public void onFrame(byte[] frame) {
             try {
                 if (NeighbourMessage.read(frame) instanceof NeighbourClaim claim
                         && claim.address().equals(ip)

@@ -8,7 +8,6 @@ import dev.quorumvip.agent.announcement.FrameListener;
 import dev.quorumvip.agent.announcement.FramePortException;
 import dev.quorumvip.agent.announcement.NeighbourPacket;
 import dev.quorumvip.agent.packet.PacketFormatException;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -20,20 +19,18 @@ import java.util.function.Predicate;
 final class Frames implements FrameListener {
     private static final long PATIENCE_SECONDS = 5;
 
-    private final LinkedBlockingQueue<Received<NeighbourPacket>> arrived = new LinkedBlockingQueue<>();
+    private final LinkedBlockingQueue<NeighbourPacket> arrived = new LinkedBlockingQueue<>();
     private final LinkedBlockingQueue<FramePortException> failures = new LinkedBlockingQueue<>();
     private final LinkedBlockingQueue<PacketFormatException> unreadable = new LinkedBlockingQueue<>();
     private final AtomicBoolean throwOnNext = new AtomicBoolean();
 
-    record Received<P extends NeighbourPacket>(P packet, Instant receivedAt) {}
-
     @Override
-    public void onFrame(byte[] frame, Instant receivedAt) {
+    public void onFrame(byte[] frame) {
         if (throwOnNext.getAndSet(false)) {
             throw new IllegalStateException("the listener of a test");
         }
         try {
-            arrived.add(new Received<>(NeighbourPacket.parse(frame), receivedAt));
+            arrived.add(NeighbourPacket.parse(frame));
         } catch (PacketFormatException e) {
             unreadable.add(e);
         }
@@ -49,19 +46,19 @@ final class Frames implements FrameListener {
     }
 
     /** The next ARP frame that fulfils the condition; others before it are passed over. */
-    Received<ArpPacket> await(Predicate<ArpPacket> condition) throws InterruptedException {
+    ArpPacket await(Predicate<ArpPacket> condition) throws InterruptedException {
         return await(ArpPacket.class, condition);
     }
 
     /** The next frame of that kind that fulfils the condition; others before it are passed over. */
-    <P extends NeighbourPacket> Received<P> await(Class<P> kind, Predicate<P> condition) throws InterruptedException {
+    <P extends NeighbourPacket> P await(Class<P> kind, Predicate<P> condition) throws InterruptedException {
         while (true) {
-            Received<NeighbourPacket> received = arrived.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            NeighbourPacket received = arrived.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
             if (received == null) {
                 return fail("no such frame for %d s", PATIENCE_SECONDS);
             }
-            if (kind.isInstance(received.packet()) && condition.test(kind.cast(received.packet()))) {
-                return new Received<>(kind.cast(received.packet()), received.receivedAt());
+            if (kind.isInstance(received) && condition.test(kind.cast(received))) {
+                return kind.cast(received);
             }
         }
     }

@@ -22,7 +22,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -61,15 +60,12 @@ class PcapFramePortsTest {
         try (FramePort near = openNear();
                 FramePort far = openFar()) {
             assertThat(far).isNotSameAs(near);
-            Instant before = Instant.now();
             near.send(ArpPacket.gratuitousRequest(nearMac, vip).toBytes());
             near.send(ArpPacket.gratuitousReply(nearMac, vip).toBytes());
-            Frames.Received<ArpPacket> request =
-                    farFrames.await(frame -> frame.operation() == ArpPacket.Operation.REQUEST);
-            Frames.Received<ArpPacket> reply = farFrames.await(frame -> frame.operation() == ArpPacket.Operation.REPLY);
-            assertThat(request.packet()).isEqualTo(ArpPacket.gratuitousRequest(nearMac, vip));
-            assertThat(reply.packet()).isEqualTo(ArpPacket.gratuitousReply(nearMac, vip));
-            assertThat(request.receivedAt()).isBetween(before.minusMillis(1), Instant.now());
+            ArpPacket request = farFrames.await(frame -> frame.operation() == ArpPacket.Operation.REQUEST);
+            ArpPacket reply = farFrames.await(frame -> frame.operation() == ArpPacket.Operation.REPLY);
+            assertThat(request).isEqualTo(ArpPacket.gratuitousRequest(nearMac, vip));
+            assertThat(reply).isEqualTo(ArpPacket.gratuitousReply(nearMac, vip));
         }
     }
 
@@ -91,9 +87,7 @@ class PcapFramePortsTest {
         net.ipFar("address add 192.0.2.10/32 dev eth0");
         try (FramePort near = openNear()) {
             near.send(ArpPacket.probe(nearMac, vip).toBytes());
-            ArpPacket answer = nearFrames
-                    .await(frame -> frame.operation() == ArpPacket.Operation.REPLY)
-                    .packet();
+            ArpPacket answer = nearFrames.await(frame -> frame.operation() == ArpPacket.Operation.REPLY);
             assertThat(answer.senderIp()).isEqualTo(vip);
             assertThat(answer.targetMac()).isEqualTo(nearMac);
         }
@@ -108,9 +102,7 @@ class PcapFramePortsTest {
             assertThat(far).isNotNull();
             NdpPacket announcement = NdpPacket.unsolicited(nearMac, vip6, false);
             near.send(announcement.toBytes());
-            assertThat(farFrames
-                            .await(NdpPacket.class, heard -> isAbout(heard, Kind.ADVERTISEMENT))
-                            .packet())
+            assertThat(farFrames.await(NdpPacket.class, heard -> isAbout(heard, Kind.ADVERTISEMENT)))
                     .isEqualTo(announcement);
             assertThat(net.ipFar("neigh show 2001:db8::10")).contains(nearMac.toString());
         }
@@ -142,9 +134,7 @@ class PcapFramePortsTest {
         MacAddress farMac = farMac();
         try (FramePort near = openNear()) {
             near.send(NdpPacket.probe(nearMac, vip6).toBytes());
-            NdpPacket answer = nearFrames
-                    .await(NdpPacket.class, heard -> isAbout(heard, Kind.ADVERTISEMENT))
-                    .packet();
+            NdpPacket answer = nearFrames.await(NdpPacket.class, heard -> isAbout(heard, Kind.ADVERTISEMENT));
             assertThat(answer.linkLayer()).contains(farMac);
             assertThat(answer.receiver()).isEqualTo(InetAddress.ofLiteral("ff02::1"));
             assertThat(answer.has(NdpPacket.SOLICITED)).isFalse();
@@ -159,9 +149,7 @@ class PcapFramePortsTest {
         Inet6Address own = (Inet6Address) InetAddress.ofLiteral("fe80::77");
         try (FramePort near = openNear()) {
             near.send(NdpPacket.question(nearMac, own, vip6).toBytes());
-            NdpPacket answer = nearFrames
-                    .await(NdpPacket.class, heard -> isAbout(heard, Kind.ADVERTISEMENT))
-                    .packet();
+            NdpPacket answer = nearFrames.await(NdpPacket.class, heard -> isAbout(heard, Kind.ADVERTISEMENT));
             assertThat(answer.linkLayer()).contains(farMac);
             assertThat(answer.receiver()).isEqualTo(own);
             assertThat(answer.has(NdpPacket.SOLICITED)).isTrue();
@@ -174,9 +162,7 @@ class PcapFramePortsTest {
         try (FramePort near = openNear()) {
             assertThat(near).isNotNull();
             net.ipFar("address add 2001:db8::10/64 dev eth0");
-            NdpPacket probe = nearFrames
-                    .await(NdpPacket.class, heard -> isAbout(heard, Kind.SOLICITATION))
-                    .packet();
+            NdpPacket probe = nearFrames.await(NdpPacket.class, heard -> isAbout(heard, Kind.SOLICITATION));
             assertThat(probe.isProbe()).isTrue();
             assertThat(probe.source()).isEqualTo(farMac());
         }
@@ -207,10 +193,10 @@ class PcapFramePortsTest {
             near.send(ArpPacket.probe(nearMac, vip).toBytes());
             sameMachine.send(ArpPacket.probe(nearMac, vip).toBytes());
             far.send(ArpPacket.gratuitousReply(nearMac, vip).toBytes());
-            assertThat(farFrames.await(frame -> true).packet())
+            assertThat(farFrames.await(frame -> true))
                     .as("the frame of another protocol, sent before, did not come")
                     .isEqualTo(ArpPacket.probe(nearMac, vip));
-            assertThat(nearFrames.await(frame -> true).packet())
+            assertThat(nearFrames.await(frame -> true))
                     .as("this machine's own probes, sent before, did not come")
                     .isEqualTo(ArpPacket.gratuitousReply(nearMac, vip));
         }

@@ -17,7 +17,6 @@ import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -266,7 +265,7 @@ class AnnouncerTest {
 
     private static final class Deaf implements FrameListener {
         @Override
-        public void onFrame(byte[] frame, Instant receivedAt) {}
+        public void onFrame(byte[] frame) {}
 
         @Override
         public void onFailure(FramePortException failure) {}

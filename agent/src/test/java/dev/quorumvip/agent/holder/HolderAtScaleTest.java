@@ -26,7 +26,6 @@ import dev.quorumvip.agent.state.TransitionReason;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -285,7 +284,7 @@ class HolderAtScaleTest {
     /** Notes when an address was announced for the first time. */
     private record Ear(Map<InetAddress, Long> heard) implements FrameListener {
         @Override
-        public void onFrame(byte[] frame, Instant receivedAt) {
+        public void onFrame(byte[] frame) {
             try {
                 heard.putIfAbsent(ArpPacket.parse(frame).senderIp(), System.nanoTime());
             } catch (PacketFormatException e) {

@@ -224,7 +224,7 @@ final class HolderBench implements HolderListener {
 
     private static final class Deaf implements FrameListener {
         @Override
-        public void onFrame(byte[] frame, Instant receivedAt) {}
+        public void onFrame(byte[] frame) {}
 
         @Override
         public void onFailure(FramePortException failure) {}

@@ -189,7 +189,7 @@ final class MemberBench implements AutoCloseable {
 
     private static final class Deaf implements FrameListener {
         @Override
-        public void onFrame(byte[] frame, Instant receivedAt) {}
+        public void onFrame(byte[] frame) {}
 
         @Override
         public void onFailure(FramePortException failure) {}

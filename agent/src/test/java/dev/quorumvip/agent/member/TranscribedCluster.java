@@ -509,7 +509,7 @@ final class TranscribedCluster {
 
     private static final class Deaf implements FrameListener {
         @Override
-        public void onFrame(byte[] frame, Instant receivedAt) {}
+        public void onFrame(byte[] frame) {}
 
         @Override
         public void onFailure(FramePortException failure) {}

@@ -226,7 +226,7 @@ class VipHoldTest {
 
     private static final class NoFrames implements FrameListener {
         @Override
-        public void onFrame(byte[] frame, Instant receivedAt) {}
+        public void onFrame(byte[] frame) {}
 
         @Override
         public void onFailure(FramePortException failure) {}
