@@ -141,7 +141,7 @@ final class WitnessMonitor {
         segment.tellLeader(vip, Optional.of(claimant));
     }
 
-    /** Neither the holder at the time of the request is one, nor the present holder. */
+    /** A machine that answered, and is neither the holder at the time of the request nor the present one. */
     private Optional<Claimant> intruder(Sighting seen) {
         if (seen.holder().isEmpty()) {
             return Optional.empty();
