@@ -301,9 +301,7 @@ abstract class ClusterFixture implements RepeatOnBusyMachine.Repeatable {
         awaitTrue(
                 "the VIP answers on a node other than " + former,
                 limit,
-                () -> probe.answering(WireProbe.INTERVAL.multipliedBy(5))
-                        .filter(mac -> !mac.equals(former.mac()))
-                        .isPresent());
+                probe.answersFromNowOn(mac -> !mac.equals(former.mac())));
         return holder();
     }
 

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -154,12 +155,8 @@ class DualStackIT extends SharedClusterFixture {
     }
 
     private void awaitBothOn(Node node, Duration limit) {
-        awaitTrue("both addresses are on " + node, limit, () -> answers(probe, node) && answers(probe6, node));
-    }
-
-    private static boolean answers(WireProbe probe, Node node) {
-        return probe.answering(WireProbe.INTERVAL.multipliedBy(5))
-                .filter(node.mac()::equals)
-                .isPresent();
+        BooleanSupplier first = probe.answersFromNowOn(node.mac()::equals);
+        BooleanSupplier second = probe6.answersFromNowOn(node.mac()::equals);
+        awaitTrue("both addresses are on " + node, limit, () -> first.getAsBoolean() && second.getAsBoolean());
     }
 }

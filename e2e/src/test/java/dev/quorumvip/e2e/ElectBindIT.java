@@ -106,10 +106,8 @@ class ElectBindIT extends ElectFixture {
         awaitTrue(
                 "the leader answers, and nobody else",
                 READY,
-                () -> probe.answering(Duration.ofMillis(100))
-                        .flatMap(network::nodeOf)
-                        .filter(this::leads)
-                        .isPresent());
+                probe.answersFromNowOn(
+                        mac -> network.nodeOf(mac).filter(this::leads).isPresent()));
     }
 
     @Test
@@ -220,9 +218,6 @@ class ElectBindIT extends ElectFixture {
     }
 
     private void awaitServedBy(Node node, Duration limit) {
-        awaitTrue(
-                node + " answers for the VIP",
-                limit,
-                () -> probe.answering(Duration.ofMillis(100)).equals(Optional.of(node.mac())));
+        awaitTrue(node + " answers for the VIP", limit, probe.answersFromNowOn(node.mac()::equals));
     }
 }

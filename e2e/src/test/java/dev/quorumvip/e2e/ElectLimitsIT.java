@@ -52,12 +52,7 @@ class ElectLimitsIT extends ElectFixture {
         awaitLeader(first(), READY);
         electors.start(other(first()), "--bind");
         awaitLogged(other(first()), "another node leads", READY);
-        awaitTrue(
-                first() + " answers for the VIP",
-                READY,
-                () -> probe.answering(Duration.ofMillis(100))
-                        .filter(first().mac()::equals)
-                        .isPresent());
+        awaitTrue(first() + " answers for the VIP", READY, probe.answersFromNowOn(first().mac()::equals));
         int refused = limited.refused();
         Instant from = Instant.now();
         for (Manner manner : MANNERS) {

@@ -8,7 +8,6 @@ import dev.quorumvip.e2e.agent.HttpReply;
 import dev.quorumvip.e2e.app.HttpApplication;
 import dev.quorumvip.e2e.app.HttpApplication.Manner;
 import dev.quorumvip.e2e.net.Node;
-import dev.quorumvip.e2e.probe.WireProbe;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -176,7 +175,7 @@ class HealthIT extends SharedClusterFixture {
         Duration delay = delayed ? Duration.ofMillis(2_500) : Duration.ZERO;
         defineAnew(",\"priorities\":{\"n1\":200},\"preemption\":{\"mode\":\"" + (delayed ? "delayed" : "always") + "\""
                 + (delayed ? ",\"delay\":\"2500ms\"" : "") + "}");
-        awaitTrue("n1 has it", MOVED.plus(delay), () -> served(node(1)));
+        awaitTrue("n1 has it", MOVED.plus(delay), probe.answersFromNowOn(node(1).mac()::equals));
         application(node(1)).answers(Manner.status(500));
         Node successor = awaitMovedFrom(node(1), MOVED);
         long before = transitions(successor);
@@ -220,7 +219,7 @@ class HealthIT extends SharedClusterFixture {
     @Tag("thorough")
     void aFlappingApplicationMovesItNoMoreOftenThanTheDampingAllows() throws Exception {
         defineAnew(",\"priorities\":{\"n1\":200},\"preemption\":{\"mode\":\"always\"}");
-        awaitTrue("n1 has it", MOVED, () -> served(node(1)));
+        awaitTrue("n1 has it", MOVED, probe.answersFromNowOn(node(1).mac()::equals));
         long before = transitions(node(1));
         for (int second = 0; second < 10; second++) {
             application(node(1)).answers(second % 2 == 0 ? Manner.status(500) : Manner.well());
@@ -276,12 +275,6 @@ class HealthIT extends SharedClusterFixture {
     private void heal(Node node) throws Exception {
         application(node).listen();
         application(node).answers(Manner.well());
-    }
-
-    private boolean served(Node node) {
-        return probe.answering(WireProbe.INTERVAL.multipliedBy(5))
-                .filter(node.mac()::equals)
-                .isPresent();
     }
 
     /** As the first node has them, once it knows that {@code holder} has the VIP. */

@@ -204,9 +204,7 @@ class ServiceIT extends KubernetesFixture {
             awaitTrue(
                     "the address is on the other node with endpoints",
                     MOVED,
-                    () -> wire.answering(Duration.ofMillis(50))
-                            .filter(other.mac()::equals)
-                            .isPresent());
+                    wire.answersFromNowOn(other.mac()::equals));
             kubernetes.restart();
             awaitReadyOn(vip, other, READY);
             delete("shop");
@@ -305,12 +303,7 @@ class ServiceIT extends KubernetesFixture {
         service("shop", OURS);
 
         awaitIngress("shop", FIRST);
-        awaitTrue(
-                "the address is on " + only,
-                GIVEN,
-                () -> wire.answering(Duration.ofMillis(50))
-                        .filter(only.mac()::equals)
-                        .isPresent());
+        awaitTrue("the address is on " + only, GIVEN, wire.answersFromNowOn(only.mac()::equals));
         delete("shop");
         allBut(only).forEach(node -> kubernetes.kubectl().run("label", "node", node.name(), label + "-"));
     }

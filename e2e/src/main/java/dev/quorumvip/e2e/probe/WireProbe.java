@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -113,7 +115,19 @@ public final class WireProbe implements AutoCloseable {
      * it.
      */
     public Optional<MacAddress> answering(Duration age) {
-        Instant since = Instant.now().minus(age);
+        return answeringSince(Instant.now().minus(age));
+    }
+
+    /**
+     * A condition to wait for: the latest answer is to a request sent from now on, and is of such a node. Unlike {@link
+     * #answering} with a short age, it also comes true on a busy machine, where the probe reads every frame late.
+     */
+    public BooleanSupplier answersFromNowOn(Predicate<MacAddress> node) {
+        Instant since = Instant.now();
+        return () -> answeringSince(since).filter(node).isPresent();
+    }
+
+    private Optional<MacAddress> answeringSince(Instant since) {
         return log.latest().filter(answer -> answer.sentAt().isAfter(since)).map(Answer::mac);
     }
 
