@@ -68,7 +68,7 @@ final class Replacement {
     private final Release former;
     private final Report report;
 
-    /** Where an agent is to run, and of which release. */
+    /** The nodes that should run an agent, each with its release. */
     private final Map<Node, Release> started = new TreeMap<>(Comparator.comparing(Node::name));
 
     /** @param strict whether it counts how often a virtual IP moved, and how long it was away */
@@ -254,7 +254,7 @@ final class Replacement {
 
     /**
      * A fault of the first release. If a leader ends while it makes a spare a voter, the spare keeps a log that nobody continues,
-     * and never says that it is ready again. It has its lease and holds VIPs all the same. This happens when a voter needs over
+     * and never becomes ready again. It still has its lease and can hold VIPs. This happens when a voter needs over
      * ten seconds to restart, as on a busy machine.
      */
     private static boolean isSpareWithStaleLog(AgentRest agent) {
