@@ -4,8 +4,9 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,7 +22,7 @@ public final class ThreadPriority {
     private static final Path OWN_THREADS = Path.of("/proc/self/task");
 
     /** HotSpot's names are "C1 CompilerThread0" and so on. The kernel keeps the first 15 bytes (comm in proc(5)). */
-    private static final String COMPILER = "C[12] CompilerThre";
+    private static final Set<String> COMPILERS = Set.of("C1 CompilerThre", "C2 CompilerThre");
 
     /** Collects the garbage, while all Java threads stand still. */
     private static final String COLLECTOR = "VM Thread";
@@ -55,8 +56,13 @@ public final class ThreadPriority {
      * handover, and would slow down the very code that they compile. Later compiler threads inherit the priority.
      */
     public static void adjustJvm() {
-        named(COLLECTOR).forEach(ThreadPriority::raise);
-        named(COMPILER).forEach(thread -> set(thread, PATIENT));
+        names().forEach((thread, name) -> {
+            if (name.equals(COLLECTOR)) {
+                raise(thread);
+            } else if (COMPILERS.contains(name)) {
+                set(thread, PATIENT);
+            }
+        });
     }
 
     /** A priority or policy that the user has given the process stays. */
@@ -75,14 +81,12 @@ public final class ThreadPriority {
         }
     }
 
-    /** The ids of this process's threads whose names match. */
-    static List<Integer> named(String pattern) {
-        List<Integer> found = new ArrayList<>();
+    /** The names of this process's threads, by id. */
+    static Map<Integer, String> names() {
+        Map<Integer, String> found = new HashMap<>();
         try (DirectoryStream<Path> threads = Files.newDirectoryStream(OWN_THREADS)) {
             for (Path thread : threads) {
-                if (nameOf(thread).matches(pattern)) {
-                    found.add(Integer.parseInt(thread.getFileName().toString()));
-                }
+                found.put(Integer.valueOf(thread.getFileName().toString()), nameOf(thread));
             }
         } catch (IOException e) {
             LOG.atDebug().addKeyValue("reason", e.getMessage()).log("cannot list the JVM's threads");

@@ -65,8 +65,9 @@ class ThreadPriorityTest {
     }
 
     private static List<Integer> niceOf(String name) {
-        return ThreadPriority.named(name).stream()
-                .map(ThreadPriorityTest::niceOf)
+        return ThreadPriority.names().entrySet().stream()
+                .filter(thread -> thread.getValue().matches(name))
+                .map(thread -> niceOf(thread.getKey()))
                 .toList();
     }
 
