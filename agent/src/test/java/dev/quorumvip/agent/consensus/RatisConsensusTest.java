@@ -326,18 +326,19 @@ class RatisConsensusTest {
         grow(one, two, three);
         three.close();
 
+        int batchSize = 25;
         List<CompletableFuture<List<Outcome>>> batch = new ArrayList<>();
         for (int i = 0; i < 4_000; i++) {
             int first = 5 * (i % 20);
             batch.add(one.consensus.propose(IntStream.range(first, first + 5)
                     .<Command>mapToObj(number -> vip("v" + number, number))
                     .toList()));
-            if (batch.size() == 25) {
+            if (batch.size() == batchSize) {
                 CompletableFuture.allOf(batch.toArray(CompletableFuture[]::new)).get(60, TimeUnit.SECONDS);
                 batch.clear();
                 // A peer that falls behind applies all that it has missed before its next snapshot. It may then have no
                 // snapshot old enough to tell earlier entries from.
-                int allButTheLastBatch = i - 25;
+                int allButTheLastBatch = i - batchSize;
                 eventually("the follower keeps up", () -> two.applied.index() >= allButTheLastBatch);
             }
         }
