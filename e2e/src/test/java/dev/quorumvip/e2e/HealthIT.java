@@ -226,10 +226,9 @@ class HealthIT extends SharedClusterFixture {
             Thread.sleep(1_000);
         }
         assertThat(transitions(holder())).isGreaterThan(before);
-        // If n1 fails while the VIP is on its way to it, the VIP turns back. That does not count.
+        // If n1 fails while the VIP is on its way to it, the VIP stays on its node. That is no move.
         List<JsonNode> moves = movesSince(before).stream()
-                .filter(move -> move.path("from").asText().equals("n1")
-                        || move.path("to").asText().equals("n1"))
+                .filter(move -> !move.path("from").equals(move.path("to")))
                 .toList();
         // It leaves three times, and comes back after 1, 2 and 4 s at the soonest, the last time perhaps just now.
         assertThat(moves).hasSizeBetween(1, 6);
@@ -239,7 +238,7 @@ class HealthIT extends SharedClusterFixture {
             Instant at = Instant.parse(transition.path("at").asText());
             if (transition.path("from").asText().equals("n1")) {
                 left = Optional.of(at);
-            } else if (left.isPresent()) {
+            } else if (transition.path("to").asText().equals("n1") && left.isPresent()) {
                 assertThat(Duration.between(left.get(), at))
                         .as("%s in %s", transition, moves)
                         .isGreaterThan(away.minus(GRAIN));
