@@ -38,6 +38,15 @@ public interface Libc extends Library {
 
     int socket(int domain, int type, int protocol) throws LastErrorException;
 
+    /** Returns 0 if there is no such interface. */
+    int if_nametoindex(String name);
+
+    int bind(int fd, byte[] address, int addressLength) throws LastErrorException;
+
+    int setsockopt(int fd, int level, int option, int[] value, int valueLength) throws LastErrorException;
+
+    int getsockopt(int fd, int level, int option, int[] value, int[] valueLength) throws LastErrorException;
+
     /** @param address a {@code struct sockaddr} */
     long sendto(int fd, byte[] message, long length, int flags, byte[] address, int addressLength)
             throws LastErrorException;

@@ -37,15 +37,6 @@ final class PacketSocket implements AutoCloseable {
             Native.register(Calls.class, "c");
         }
 
-        static native int if_nametoindex(String name);
-
-        static native int bind(int fd, byte[] address, int length) throws LastErrorException;
-
-        static native int setsockopt(int fd, int level, int option, int[] value, int length) throws LastErrorException;
-
-        static native int getsockopt(int fd, int level, int option, int[] value, int[] length)
-                throws LastErrorException;
-
         static native long send(int fd, byte[] frame, long length, int flags);
 
         static native long recv(int fd, byte[] frame, long length, int flags);
@@ -57,9 +48,13 @@ final class PacketSocket implements AutoCloseable {
 
     static PacketSocket open(NetworkNamespace namespace, String interfaceName) throws Exception {
         return namespace.call(() -> {
+            int index = Libc.C.if_nametoindex(interfaceName);
+            if (index == 0) { // bind(2) would take that for all interfaces
+                throw new IllegalArgumentException("there is no interface " + interfaceName);
+            }
             PacketSocket socket = new PacketSocket(Libc.C.socket(AF_PACKET, Libc.SOCK_RAW | Libc.O_CLOEXEC, 0));
             try {
-                socket.bind(Calls.if_nametoindex(interfaceName));
+                socket.bind(index);
                 return socket;
             } catch (LastErrorException e) {
                 socket.close();
@@ -77,8 +72,8 @@ final class PacketSocket implements AutoCloseable {
                 .order(ByteOrder.nativeOrder())
                 .putInt(interfaceIndex)
                 .array();
-        Calls.setsockopt(descriptor, SOL_SOCKET, SO_RCVBUFFORCE, new int[] {BUFFER_BYTES}, Integer.BYTES);
-        Calls.bind(descriptor, address, address.length);
+        Libc.C.setsockopt(descriptor, SOL_SOCKET, SO_RCVBUFFORCE, new int[] {BUFFER_BYTES}, Integer.BYTES);
+        Libc.C.bind(descriptor, address, address.length);
     }
 
     /** A frame that the kernel refuses is lost. */
@@ -97,7 +92,7 @@ final class PacketSocket implements AutoCloseable {
     /** Frames that the kernel has dropped so far because the buffer was full. */
     synchronized long dropped() {
         int[] sinceLastAsked = new int[2]; // struct tpacket_stats: received, dropped
-        Calls.getsockopt(descriptor, SOL_PACKET, PACKET_STATISTICS, sinceLastAsked, new int[] {2 * Integer.BYTES});
+        Libc.C.getsockopt(descriptor, SOL_PACKET, PACKET_STATISTICS, sinceLastAsked, new int[] {2 * Integer.BYTES});
         dropped += sinceLastAsked[1];
         return dropped;
     }
