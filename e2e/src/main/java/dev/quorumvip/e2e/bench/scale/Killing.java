@@ -12,6 +12,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -113,23 +114,21 @@ final class Killing {
         probe.ping(false);
         long to = log.next() - UNDER_WAY;
         boolean[] moved = new boolean[fleet.size()];
-        Duration first = watched;
-        Duration last = Duration.ZERO;
+        List<Duration> back = new ArrayList<>();
         int away = 0;
         for (int index : its) {
             moved[index] = true;
             // The killed node's kernel answers until its lease ends, so a VIP may move between two pings.
             Duration announced = Duration.ofNanos(probe.movedAt(index) - killedAt);
-            Duration answered = log.back(index, killedAt, atKill, to);
-            Duration back = answered.compareTo(announced) > 0 ? answered : announced;
-            first = back.compareTo(first) < 0 ? back : first;
-            last = back.compareTo(last) > 0 ? back : last;
+            back.add(Collections.max(List.of(announced, log.back(index, killedAt, atKill, to))));
             away += log.lost(index, to - 1, to);
         }
         int lost = 0;
         for (int index = 0; index < fleet.size(); index++) {
             lost += moved[index] ? 0 : log.lost(index, from, to);
         }
+        Duration first = back.stream().min(Comparator.naturalOrder()).orElse(watched);
+        Duration last = back.stream().max(Comparator.naturalOrder()).orElse(Duration.ZERO);
         return new Kill(leads, its.length, first, last, away, lost, 0, probe.missedFrames() - missedBefore);
     }
 
