@@ -68,13 +68,17 @@ public record Summary(
     /** A median divided by another, and where it lies but for chance. */
     record Ratio(double value, Statistics.Interval interval) {}
 
-    /** This median outage by that of another system after the same event; empty when that is unknown or next to nothing. */
+    /**
+     * This median outage by that of another system after the same event. Empty when that one is unknown, next to nothing, or
+     * could be zero by chance.
+     */
     Optional<Ratio> ratioTo(String other, List<Summary> all) {
         return all.stream()
                 .filter(each -> each.event.equals(event) && each.system.equals(other))
                 .map(Summary::outage)
                 .filter(theirs -> theirs.median() >= NOTICED_MILLIS)
                 .map(theirs -> new Ratio(outage.median() / theirs.median(), outage.ratioOfMedians(theirs)))
+                .filter(ratio -> Double.isFinite(ratio.interval().high()))
                 .findFirst();
     }
 }

@@ -50,6 +50,18 @@ class ReportTest {
     }
 
     @Test
+    void tableHasNoRatioToAMedianThatCouldBeZero() {
+        List<Summary> all = Summary.of(List.of(
+                measured("healed", "a", 0, 0),
+                measured("healed", "c", 20, 0),
+                measured("healed", "b", 0, 0),
+                measured("healed", "b", 3000, 0)));
+        String table = new ResultTable(all, List.of("b")).markdown();
+        assertThat(row(table, "healed", "a")).endsWith("");
+        assertThat(row(table, "healed", "c")).endsWith("");
+    }
+
+    @Test
     void eventThatNobodyNoticedIsNotForThePlot() {
         List<Summary> all = Summary.of(
                 List.of(measured("kill", "a", 0, 0), measured("kill", "b", 50, 0), measured("healed", "a", 3, 0)));
