@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Another release, for tests that upgrade from it: built once on a machine. Sourced after toolchain.sh.
+# Another release, for tests that upgrade from it and benchmarks beside it: built once on a machine. Sourced after toolchain.sh.
 
 # The first one, which clusters run.
 # shellcheck disable=SC2034

@@ -1,6 +1,7 @@
 package dev.quorumvip.e2e.bench.calm;
 
 import dev.quorumvip.e2e.bench.BenchProgram;
+import dev.quorumvip.e2e.bench.BusyLoops;
 import dev.quorumvip.e2e.bench.contender.QuorumVip;
 import dev.quorumvip.e2e.bench.failover.Stage;
 import dev.quorumvip.e2e.bench.report.MachineFacts;
@@ -84,7 +85,7 @@ public final class CalmBench extends BenchProgram {
             DatagramLoss.begin(stage.standing().services().network().nodes(), lossPercent);
         }
         CalmRun run = new CalmRun(stage.eyes(), holder.get(), System.out);
-        try (BusyLoops loops = BusyLoops.start(busy ? Runtime.getRuntime().availableProcessors() : 0)) {
+        try (BusyLoops loops = BusyLoops.start(busy)) {
             run.run(Duration.ofMinutes(minutes));
         }
         System.out.println(run.calm() ? "CALM: " + run : "NOT CALM: " + run);

@@ -16,6 +16,11 @@ public interface Contender {
     /** Whether it has to keep what quorum-vip promises. */
     boolean ours();
 
+    /** Whether it has a leader apart from the holder, which faults can strike. */
+    default boolean hasLeader() {
+        return ours();
+    }
+
     /** How long a fault has to last for the VIP to have moved, if it moves, and to have been looked at afterwards. */
     Duration faultLasts();
 

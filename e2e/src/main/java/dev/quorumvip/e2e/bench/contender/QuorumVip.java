@@ -52,18 +52,27 @@ public enum QuorumVip implements Contender {
 
     @Override
     public Standing start(TestNetwork network, Path directory) throws IOException {
-        return new Agents(serving(network, directory, ""));
+        return start(Cluster.on(network, directory));
+    }
+
+    /** @param cluster has no agents yet */
+    Standing start(Cluster cluster) {
+        return new Agents(serving(cluster));
     }
 
     /**
-     * As {@link #start}.
+     * As {@link #start(TestNetwork, Path)}.
      *
      * @param javaOptions more options of the agents' JVMs; empty for none
      */
     public Cluster serving(TestNetwork network, Path directory, String javaOptions) throws IOException {
         Cluster cluster = Cluster.on(network, directory);
+        cluster.javaOptions(javaOptions);
+        return serving(cluster);
+    }
+
+    private Cluster serving(Cluster cluster) {
         try {
-            cluster.javaOptions(javaOptions);
             cluster.found(cluster.nodes(), "--failover-profile", profile());
             if (!cluster.awaitFounded(FORMED)) {
                 throw new IllegalStateException("no cluster within " + FORMED + ":\n" + cluster.condition());

@@ -1,6 +1,7 @@
 package dev.quorumvip.e2e.bench.failover;
 
 import dev.quorumvip.e2e.bench.contender.Contender;
+import dev.quorumvip.e2e.bench.contender.FirstRelease;
 import dev.quorumvip.e2e.bench.contender.QuorumVip;
 import dev.quorumvip.e2e.bench.keepalived.Keepalived;
 import dev.quorumvip.e2e.bench.kubernetes.Kubernetes;
@@ -19,11 +20,15 @@ final class AgainstOptions {
     private static final String SPEAKER = "--metallb-speaker";
     private static final String CRDS = "--metallb-crds";
 
+    /** The system property in which {@code bin/bench} names the first release's launcher. */
+    private static final String RELEASE = "quorumvip.release";
+
     @Option(
             names = "--against",
             split = ",",
             paramLabel = "RIVAL",
-            description = "measure in turn keepalived, kube-vip, metallb, or ours driven by kubernetes")
+            description =
+                    "measure in turn keepalived, kube-vip, metallb, our first release, or ours driven by kubernetes")
     private List<String> names = List.of();
 
     @Option(names = KUBE_VIP, paramLabel = "FILE", description = "the program kube-vip")
@@ -61,10 +66,11 @@ final class AgainstOptions {
             case "keepalived" -> Opponents.rival(List.of(Keepalived.DEFAULT, Keepalived.QUICK), Keepalived.version());
             case "kube-vip" -> kubeVip();
             case "metallb" -> metalLb();
+            case "release" -> release(timings);
             case "kubernetes" -> kubernetes(timings);
             default ->
-                throw new IllegalArgumentException(
-                        "--against: '" + name + "' is unknown; there are keepalived, kube-vip, metallb, kubernetes");
+                throw new IllegalArgumentException("--against: '" + name
+                        + "' is unknown; there are keepalived, kube-vip, metallb, release, kubernetes");
         };
     }
 
@@ -77,6 +83,16 @@ final class AgainstOptions {
     private Opponents metalLb() {
         MetalLb metalLb = new MetalLb(program(SPEAKER, speaker), existing(CRDS, crds), assets());
         return Opponents.rival(List.of(metalLb), metalLb.version(), Kubernetes.version(metalLb.assets()));
+    }
+
+    private static Opponents release(List<QuorumVip> timings) {
+        String launcher = System.getProperty(RELEASE);
+        if (launcher == null) {
+            throw new IllegalArgumentException("--against: the first release is not built; bin/bench builds it");
+        }
+        return Opponents.rival(timings.stream()
+                .map(timing -> new FirstRelease(timing, Path.of(launcher)))
+                .toList());
     }
 
     /** They are ours too, so ours without Kubernetes are what they are set in proportion to. */

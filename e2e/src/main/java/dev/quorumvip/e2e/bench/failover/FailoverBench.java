@@ -2,6 +2,7 @@ package dev.quorumvip.e2e.bench.failover;
 
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.bench.BenchProgram;
+import dev.quorumvip.e2e.bench.BusyLoops;
 import dev.quorumvip.e2e.bench.contender.Contender;
 import dev.quorumvip.e2e.bench.contender.QuorumVip;
 import dev.quorumvip.e2e.bench.report.MachineFacts;
@@ -67,6 +68,9 @@ public final class FailoverBench extends BenchProgram {
                     "default: all but cut-off, and leader-holder-kill and leader-holder-link-down, in which the holder leads")
     private List<String> faults = Mishap.USUAL.stream().map(Mishap::key).toList();
 
+    @Option(names = "--busy", description = "with as many busy loops as there are cores")
+    private boolean busy;
+
     @Option(names = "--seed", paramLabel = "N", description = "repeats the order and the phases of that run")
     private @Nullable Long seed;
 
@@ -87,6 +91,7 @@ public final class FailoverBench extends BenchProgram {
     }
 
     @Override
+    @SuppressWarnings("try") // the loops are there to be busy
     public Integer call() throws Exception {
         List<Mishap> mishaps = mishaps();
         Opponents opponents = opponents();
@@ -102,7 +107,8 @@ public final class FailoverBench extends BenchProgram {
         Path place = output == null ? Files.createTempDirectory("quorumvip-bench-") : output;
         Files.createDirectories(place);
         System.out.printf("seed %d, results in %s%n", chosen, place);
-        try (RawResults raw = new RawResults(place.resolve("trials.csv"))) {
+        try (RawResults raw = new RawResults(place.resolve("trials.csv"));
+                BusyLoops loops = BusyLoops.start(busy)) {
             Path stages = place.resolve("stages").toAbsolutePath();
             Cluster.deleteTree(stages);
             FailoverRun run = new FailoverRun(contenders, mishaps, stages, keepLogs, chosen, raw, System.out);
@@ -187,9 +193,10 @@ public final class FailoverBench extends BenchProgram {
     }
 
     private String command(long chosen) {
-        return "bin/bench failover%s --trials %d%s --profiles %s --faults %s --seed %d"
+        return "bin/bench failover%s%s --trials %d%s --profiles %s --faults %s --seed %d"
                 .formatted(
                         against.words(),
+                        busy ? " --busy" : "",
                         trials,
                         inARow == 1 ? "" : " --in-a-row " + inARow,
                         String.join(",", profiles),

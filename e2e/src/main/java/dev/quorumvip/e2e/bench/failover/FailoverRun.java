@@ -91,7 +91,7 @@ final class FailoverRun {
     /** Without a leader there is none to lose. */
     private List<Mishap> mishapsOf(Contender contender) {
         return mishaps.stream()
-                .filter(mishap -> contender.ours() || !(mishap.befallsLeader() || mishap.befallsLeadingHolder()))
+                .filter(mishap -> contender.hasLeader() || !(mishap.befallsLeader() || mishap.befallsLeadingHolder()))
                 .toList();
     }
 

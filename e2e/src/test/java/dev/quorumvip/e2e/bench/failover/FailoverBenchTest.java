@@ -17,6 +17,7 @@ class FailoverBenchTest {
                 "--faults meteor | --faults: 'meteor' is unknown; there are kill, stop, link-down",
                 "--profiles hasty | --profiles: 'hasty' is unknown; there are fast, balanced, conservative",
                 "--against heartbeat | --against: 'heartbeat' is unknown; there are keepalived, kube-vip, metallb,",
+                "--against release | --against: the first release is not built",
                 "--against kube-vip | --kube-vip: is missing",
                 "--against kube-vip --kube-vip nowhere | --kube-vip: there is no nowhere",
                 "--against kube-vip --kube-vip pom.xml | --kube-vip: pom.xml is not a program",

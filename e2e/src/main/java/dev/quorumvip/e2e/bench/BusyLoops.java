@@ -1,4 +1,4 @@
-package dev.quorumvip.e2e.bench.calm;
+package dev.quorumvip.e2e.bench;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -6,13 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Processes that do nothing but take processor time, one for each core. They end when closed, and with the JVM. */
-final class BusyLoops implements AutoCloseable {
+public final class BusyLoops implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
     private final Thread end = new Thread(this::end, "end-busy-loops");
 
     private BusyLoops() {}
 
-    static BusyLoops start(int count) throws IOException {
+    /** @param wanted false starts none */
+    public static BusyLoops start(boolean wanted) throws IOException {
+        int count = wanted ? Runtime.getRuntime().availableProcessors() : 0;
         BusyLoops loops = new BusyLoops();
         Runtime.getRuntime().addShutdownHook(loops.end);
         for (int i = 0; i < count; i++) {

@@ -1,0 +1,42 @@
+package dev.quorumvip.e2e.bench.contender;
+
+import dev.quorumvip.e2e.agent.Cluster;
+import dev.quorumvip.e2e.net.TestNetwork;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * The agents of the first release, set up like ours. Beside them, a run shows whether this checkout has become slower.
+ *
+ * @param launcher that release's {@code bin/quorumvip}
+ */
+public record FirstRelease(QuorumVip timing, Path launcher) implements Contender {
+    @Override
+    public String label() {
+        return "first release " + timing.profile();
+    }
+
+    /** Its faults cannot be mended here, so they do not fail a run. */
+    @Override
+    public boolean ours() {
+        return false;
+    }
+
+    @Override
+    public boolean hasLeader() {
+        return true;
+    }
+
+    @Override
+    public Duration faultLasts() {
+        return timing.faultLasts();
+    }
+
+    @Override
+    public Standing start(TestNetwork network, Path directory) throws IOException {
+        Cluster cluster = Cluster.on(network, directory);
+        cluster.nodes().forEach(node -> cluster.install(node, launcher));
+        return timing.start(cluster);
+    }
+}
