@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.app.HttpApplication;
 import dev.quorumvip.e2e.app.HttpApplication.Manner;
@@ -173,10 +174,27 @@ abstract class ElectFixture implements RepeatOnBusyMachine.Repeatable {
 
     /** Starts one on each machine, the first of which leads. */
     void startBoth(String... options) {
+        machines().forEach(this::deregisterKilledElectors);
         electors.start(first(), options);
         awaitLeader(first(), READY);
         electors.start(other(first()), options);
         awaitLogged(other(first()), "another node leads", READY);
+    }
+
+    /**
+     * Consul's agent would do it a minute after the kill. If the servers have no leader just then, it waits for one and takes no
+     * reports meanwhile. So the liveness check of a running elector would fail.
+     */
+    private void deregisterKilledElectors(Node node) {
+        for (JsonNode service : consul.done(node, "GET", "/v1/agent/services", "")) {
+            if (service.path("Service").asText().equals("quorumvip-elect")) {
+                consul.done(
+                        node,
+                        "PUT",
+                        "/v1/agent/service/deregister/" + service.path("ID").asText(),
+                        "");
+            }
+        }
     }
 
     void awaitLeader(Node node, Duration limit) {

@@ -177,6 +177,9 @@ public final class ConsulCluster implements AutoCloseable {
                         Map.of("master", MANAGEMENT, "agent", MANAGEMENT)));
         if (server) {
             config.put("bootstrap_expect", servers.size());
+            // Otherwise a killed server is removed, and has no vote for a while after its start. If the next test kills
+            // another one then, there is no quorum.
+            config.put("autopilot", Map.of("cleanup_dead_servers", false));
         }
         return JSON.writeValueAsString(config);
     }
