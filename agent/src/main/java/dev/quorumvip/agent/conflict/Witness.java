@@ -15,11 +15,11 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * Asks which machines have the addresses that other nodes hold, one address after the other, and keeps the answers.
+ * Asks which machines have the addresses that other nodes hold, in turn, and keeps the answers.
  *
  * <ul>
- *   <li>After a while, it asks for the next address.
- *   <li>Claims of that address within the window are collected.
+ *   <li>After a while, it asks for the next address, or the next few.
+ *   <li>Claims of an address within the window are collected.
  *   <li>At the end of the window they are a sighting.
  * </ul>
  *
@@ -32,8 +32,11 @@ public final class Witness {
     /** How long answers to a request are collected. A machine that has the address answers within a millisecond. */
     private static final Duration WINDOW = Duration.ofMillis(300);
 
-    /** The least time between two requests for any addresses. So each of a thousand is asked for every 50 s. */
+    /** The least average time between two requests. So each of a thousand addresses is asked for every 50 s. */
     private static final Duration SPACING = Duration.ofMillis(50);
+
+    /** The requests of so long are sent together. Each wakes all agents on the segment, which costs more than reading it. */
+    private static final Duration BATCH = Duration.ofSeconds(1);
 
     /** The most machines that are recorded for one address. */
     private static final int MOST_MACS = 8;
@@ -70,8 +73,8 @@ public final class Witness {
         return OptionalLong.of(windowEnds.isPresent() ? Math.min(windowEnds.getAsLong(), nextNanos) : nextNanos);
     }
 
-    /** Ends the windows that are over. Returns an address if it is time to ask which machine has it. */
-    public Optional<InetAddress> tick(long now) {
+    /** Ends the windows that are over. Returns the addresses to ask for now. */
+    public List<InetAddress> tick(long now) {
         windows.values().removeIf(window -> {
             boolean over = now - window.endsNanos >= 0;
             if (over) {
@@ -80,15 +83,20 @@ public final class Witness {
             return over;
         });
         if (watched.isEmpty() || now - nextNanos < 0) {
-            return Optional.empty();
+            return List.of();
         }
-        Watched next = watched.firstEntry().getValue();
-        watched.putLast(next.address(), next);
-        windows.put(next.address(), new Window(next, now, now + WINDOW.toNanos()));
+        long spacing = Math.max(INTERVAL.toNanos() / watched.size(), SPACING.toNanos());
+        List<Watched> batch = watched.values().stream()
+                .limit(Math.max(1, BATCH.toNanos() / spacing))
+                .toList();
+        for (Watched next : batch) {
+            watched.putLast(next.address(), next);
+            windows.put(next.address(), new Window(next, now, now + WINDOW.toNanos()));
+        }
         // Counted from now and not from when it was due, so that a pause of this process does not cause many requests
         // at once.
-        nextNanos = now + Math.max(INTERVAL.toNanos() / watched.size(), SPACING.toNanos());
-        return Optional.of(next.address());
+        nextNanos = now + batch.size() * spacing;
+        return batch.stream().map(Watched::address).toList();
     }
 
     /** The addresses whose claims are being collected. */

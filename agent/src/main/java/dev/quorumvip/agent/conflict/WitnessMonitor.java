@@ -91,7 +91,7 @@ final class WitnessMonitor {
 
     private void tick() {
         witness.tick(loop.now())
-                .ifPresent(ip -> Optional.ofNullable(links.get(ip)).ifPresent(link -> segment.askWho(link.now(), ip)));
+                .forEach(ip -> Optional.ofNullable(links.get(ip)).ifPresent(link -> segment.askWho(link.now(), ip)));
         next();
     }
 

@@ -37,7 +37,7 @@ class WitnessTest {
 
     @Test
     void asksOnceEachIntervalAndTellsWhoAnswered() {
-        assertThat(witness.tick(now)).contains(VIP);
+        assertThat(witness.tick(now)).containsExactly(VIP);
         witness.heard(Segment.answer(VIP, MEMBER));
         assertThat(witness.tick(now + WINDOW - 1)).isEmpty();
         assertThat(witness.sightings()).isEmpty();
@@ -47,7 +47,7 @@ class WitnessTest {
         assertThat(witness.sightings()).containsExactly(seen);
         assertThat(witness.nextTickNanos()).hasValue(T0 + INTERVAL);
         assertThat(witness.tick(T0 + INTERVAL - 1)).isEmpty();
-        assertThat(witness.tick(T0 + INTERVAL)).contains(VIP);
+        assertThat(witness.tick(T0 + INTERVAL)).containsExactly(VIP);
     }
 
     @Test
@@ -129,7 +129,7 @@ class WitnessTest {
 
     @Test
     void makesNothingOfAWindowInWhichTheVipMoved() {
-        assertThat(witness.tick(now)).contains(VIP);
+        assertThat(witness.tick(now)).containsExactly(VIP);
         witness.heard(Segment.answer(VIP, MEMBER));
         witness.watch(List.of(web(NEXT_HOLDER)));
         assertThat(witness.tick(now + WINDOW)).isEmpty();
@@ -144,7 +144,7 @@ class WitnessTest {
     @Test
     void makesNothingOfAWindowThatTheProcessWasHeldUpFor() {
         round(Segment.answer(VIP, MEMBER));
-        assertThat(witness.tick(now)).contains(VIP);
+        assertThat(witness.tick(now)).containsExactly(VIP);
         long late = now + 2 * WINDOW + 1;
         assertThat(witness.tick(late)).isEmpty();
         assertThat(only().askedNanos()).as("as old as it is").isEqualTo(T0);
@@ -153,7 +153,7 @@ class WitnessTest {
     @Test
     void owesOneQuestionAfterAPauseAndNotAFlood() {
         long later = T0 + 100 * INTERVAL;
-        assertThat(witness.tick(later)).contains(VIP);
+        assertThat(witness.tick(later)).containsExactly(VIP);
         assertThat(witness.tick(later + 1)).isEmpty();
         assertThat(witness.nextTickNanos()).hasValue(later + WINDOW);
     }
@@ -170,7 +170,7 @@ class WitnessTest {
         for (int second = 0; second < seconds; second++) {
             int before = asked.values().stream().mapToInt(Integer::intValue).sum();
             while (now < T0 + (second + 1) * 1_000L * MILLI) {
-                witness.tick(now).ifPresent(address -> {
+                witness.tick(now).forEach(address -> {
                     asked.merge(address, 1, Integer::sum);
                     witness.heard(Segment.answer(address, MEMBER));
                 });
@@ -188,21 +188,33 @@ class WitnessTest {
     }
 
     @Test
+    void asksForManyAddressesInOneBatchEachSecond() {
+        witness.watch(IntStream.range(0, 50)
+                .mapToObj(i -> new Watched("vip-" + i, address(i), Set.of(MEMBER)))
+                .toList());
+        assertThat(witness.tick(T0)).hasSize(10).startsWith(address(0));
+        assertThat(witness.nextTickNanos()).hasValue(T0 + WINDOW);
+        assertThat(witness.tick(T0 + WINDOW)).isEmpty();
+        assertThat(witness.nextTickNanos()).hasValue(T0 + 1_000 * MILLI);
+        assertThat(witness.tick(T0 + 1_000 * MILLI)).hasSize(10).startsWith(address(10));
+    }
+
+    @Test
     void spreadsAFewAddressesOverTheInterval() {
         witness.watch(List.of(web(MEMBER), new Watched("web", VIP6, Set.of(MEMBER))));
-        assertThat(witness.tick(T0)).contains(VIP);
+        assertThat(witness.tick(T0)).containsExactly(VIP);
         witness.tick(T0 + WINDOW);
         assertThat(witness.nextTickNanos()).hasValue(T0 + INTERVAL / 2);
-        assertThat(witness.tick(T0 + INTERVAL / 2)).contains(VIP6);
+        assertThat(witness.tick(T0 + INTERVAL / 2)).containsExactly(VIP6);
         witness.tick(T0 + INTERVAL / 2 + WINDOW);
-        assertThat(witness.tick(T0 + INTERVAL)).contains(VIP);
+        assertThat(witness.tick(T0 + INTERVAL)).containsExactly(VIP);
         assertThat(witness.sightings()).as("one for each address").hasSize(2);
     }
 
     @Test
     void forgetsWhatIsNotWatchedAnyMore() {
         round(Segment.answer(VIP, MEMBER));
-        assertThat(witness.tick(now)).contains(VIP);
+        assertThat(witness.tick(now)).containsExactly(VIP);
         witness.watch(List.of());
         assertThat(witness.sightings()).isEmpty();
         assertThat(witness.tick(now + WINDOW)).isEmpty();
@@ -222,7 +234,7 @@ class WitnessTest {
 
     /** One question with its answers, to the end of its window; then the next is due. */
     private Sighting round(NeighbourClaim... answers) {
-        assertThat(witness.tick(now)).isPresent();
+        assertThat(witness.tick(now)).hasSize(1);
         for (NeighbourClaim answer : answers) {
             witness.heard(answer);
         }

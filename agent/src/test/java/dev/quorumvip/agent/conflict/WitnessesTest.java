@@ -84,7 +84,7 @@ class WitnessesTest {
                 .toList());
         int asked = 0;
         for (long now = 0; now < MINUTE; now = witness.nextTickNanos().orElse(MINUTE)) {
-            asked += witness.tick(now).isPresent() ? 1 : 0;
+            asked += witness.tick(now).size();
         }
         return asked;
     }
