@@ -45,6 +45,12 @@ public final class Announcer implements AutoCloseable {
 
     private static final Duration PAUSE = Duration.ofMillis(5);
 
+    /**
+     * A refresh may come this part of its interval early, together with another announcement. Each frame wakes all agents on
+     * the segment, and a batch wakes them once.
+     */
+    private static final int EARLY_BY_ONE_IN = 10;
+
     private final FramePorts ports;
     private final MonotonicClock clock;
     private final RouterRole role;
@@ -174,7 +180,7 @@ public final class Announcer implements AutoCloseable {
         }
         if (now - nextLook >= 0) {
             List<Course> due = courses.values().stream()
-                    .filter(c -> now - c.next >= 0)
+                    .filter(c -> now - c.earliest >= 0)
                     .sorted(Comparator.comparing((Course c) -> c.sent > 0).thenComparingLong(c -> c.next - now))
                     .toList();
             due.stream().takeWhile(c -> pace.take(now)).forEach(this::send);
@@ -292,6 +298,8 @@ public final class Announcer implements AutoCloseable {
         /** Stored, because every tick reads it for all VIPs. */
         private long next;
 
+        private long earliest;
+
         Course(Held held, Supplier<AnnouncementSchedule> schedules, long now, Runnable firstSent) {
             this.held = held;
             this.schedules = schedules;
@@ -312,7 +320,9 @@ public final class Announcer implements AutoCloseable {
         }
 
         void schedule() {
-            next = schedules.get().nextSendNanos(lastNanos, sent);
+            AnnouncementSchedule schedule = schedules.get();
+            next = schedule.nextSendNanos(lastNanos, sent);
+            earliest = sent < schedule.burstCount() ? next : next - (next - lastNanos) / EARLY_BY_ONE_IN;
         }
 
         void left() {

@@ -87,6 +87,31 @@ class AnnouncerTest {
         assertThat(nextIn()).as("sooner than was planned").isEqualTo(Duration.ofSeconds(5));
     }
 
+    @Test
+    void sendsRefreshesTogetherThatAreDueWithinATenthOfTheirInterval() {
+        schedule = new AnnouncementSchedule(1, BURST, REFRESH);
+        start(web);
+        clock.advance(Duration.ofSeconds(1));
+        start(held("near", 2, "192.0.2.11/24"));
+        clock.advance(Duration.ofMillis(1));
+        start(six);
+        counted.clear();
+        assertThat(nextIn()).isEqualTo(Duration.ofMillis(8_999));
+        assertThat(counted).containsExactly("request", "reply", "request", "reply");
+        assertThat(nextIn()).isEqualTo(Duration.ofMillis(1_001));
+        assertThat(counted).hasSize(5).endsWith("advertisement");
+    }
+
+    @Test
+    void sendsNoFrameOfABurstEarly() {
+        start(web);
+        clock.advance(Duration.ofMillis(1));
+        start(six);
+        counted.clear();
+        assertThat(nextIn()).isEqualTo(Duration.ofMillis(99));
+        assertThat(counted).containsExactly("request", "reply");
+    }
+
     /** How long it is until something is due, which it lets pass. */
     private Duration nextIn() {
         Duration in = Duration.ofNanos(announcer.tick().orElseThrow() - clock.nanos());
