@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.netlink;
 
 import com.sun.jna.Memory;
+import com.sun.jna.Pointer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -79,6 +80,20 @@ public final class NetlinkSocket implements AutoCloseable {
             socket.setOption(Libc.SOL_SOCKET, Libc.SO_RCVBUF, receiveBufferBytes);
         }
         return socket;
+    }
+
+    /** Attaches {@link OwnAddressFilter}. If the kernel refuses it, all notifications pass. */
+    void dropOwnAdditions() {
+        byte[] instructions = OwnAddressFilter.instructions();
+        try (Memory program = new Memory(instructions.length)) {
+            program.write(0, instructions, 0, instructions.length);
+            byte[] sockFprog = ByteBuffer.allocate(2 * Long.BYTES)
+                    .order(ByteOrder.nativeOrder())
+                    .putShort(0, (short) (instructions.length / OwnAddressFilter.INSTRUCTION_BYTES))
+                    .putLong(Long.BYTES, Pointer.nativeValue(program))
+                    .array();
+            setOption(Libc.SOL_SOCKET, Libc.SO_ATTACH_FILTER, sockFprog);
+        }
     }
 
     /** Makes the kernel filter a list by the fields of the request. Kernels before 4.20 list everything. */

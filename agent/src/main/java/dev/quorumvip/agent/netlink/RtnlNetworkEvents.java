@@ -31,6 +31,7 @@ public final class RtnlNetworkEvents implements AutoCloseable {
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(1);
 
     private final int receiveBufferBytes;
+    private final boolean ownAdditions;
     private volatile boolean closed;
     private @Nullable Thread thread;
 
@@ -38,11 +39,17 @@ public final class RtnlNetworkEvents implements AutoCloseable {
     private @Nullable NetlinkSocket socket;
 
     public RtnlNetworkEvents() {
-        this(RECEIVE_BUFFER_BYTES);
+        this(RECEIVE_BUFFER_BYTES, true);
     }
 
-    RtnlNetworkEvents(int receiveBufferBytes) {
+    RtnlNetworkEvents(int receiveBufferBytes, boolean ownAdditions) {
         this.receiveBufferBytes = receiveBufferBytes;
+        this.ownAdditions = ownAdditions;
+    }
+
+    /** Leaves out that an address of ours was added or its lifetime extended, where the kernel can tell. */
+    public static RtnlNetworkEvents withoutOwnAdditions() {
+        return new RtnlNetworkEvents(RECEIVE_BUFFER_BYTES, false);
     }
 
     /**
@@ -56,6 +63,9 @@ public final class RtnlNetworkEvents implements AutoCloseable {
             throw new IllegalStateException("network events were started before");
         }
         NetlinkSocket opened = NetlinkSocket.forNotifications(GROUPS, receiveBufferBytes);
+        if (!ownAdditions) {
+            opened.dropOwnAdditions();
+        }
         socket = opened;
         thread = Thread.ofPlatform().daemon().name("network-events").start(() -> run(opened, listener));
     }

@@ -1,8 +1,6 @@
 package dev.quorumvip.agent.node;
 
-import dev.quorumvip.agent.address.BoundAddress;
 import dev.quorumvip.agent.address.Link;
-import dev.quorumvip.agent.address.NetworkEvent;
 import dev.quorumvip.agent.announcement.FrameListener;
 import dev.quorumvip.agent.announcement.FramePortException;
 import dev.quorumvip.agent.announcement.NeighbourMessage;
@@ -255,9 +253,9 @@ public final class Agent implements AutoCloseable {
                 prepare(speaker, link.get());
             }
             boolean warmsUp = WarmUp.wanted() && link.isPresent();
-            RtnlNetworkEvents events = closing(new RtnlNetworkEvents());
+            RtnlNetworkEvents events = closing(RtnlNetworkEvents.withoutOwnAdditions());
             owner.start();
-            events.start(event -> observed(owner, home, event));
+            events.start(event -> owner.deliver(() -> home.cluster().ifPresent(in -> in.observe(event))));
             await(owner.ask(() -> {
                 hooks.start();
                 home.begin();
@@ -458,13 +456,6 @@ public final class Agent implements AutoCloseable {
     /** This node as a member of its cluster; empty before it is one. Any thread may call it. */
     private Optional<ClusterMember> member() {
         return Optional.ofNullable(residence).flatMap(NodeLifecycle::cluster);
-    }
-
-    /** Passes an event on, unless it only says that the lifetime of one of this node's VIPs was extended. */
-    private void observed(AgentLoop owner, NodeLifecycle home, NetworkEvent event) {
-        if (!(event instanceof NetworkEvent.AddressAdded(BoundAddress address) && address.ours())) {
-            owner.deliver(() -> home.cluster().ifPresent(in -> in.observe(event)));
-        }
     }
 
     private <T extends AutoCloseable> T closing(T resource) {

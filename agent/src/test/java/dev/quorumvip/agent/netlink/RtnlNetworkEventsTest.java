@@ -2,7 +2,9 @@ package dev.quorumvip.agent.netlink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.quorumvip.agent.address.BoundAddress;
 import dev.quorumvip.agent.address.Link;
 import dev.quorumvip.agent.address.NetworkEvent;
 import dev.quorumvip.agent.address.NetworkEvent.AddressAdded;
@@ -16,12 +18,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RtnlNetworkEventsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -72,6 +77,34 @@ class RtnlNetworkEventsTest {
         AddressRemoved removed =
                 events.await(AddressRemoved.class, PATIENCE, event -> event.ip().equals(vip));
         assertThat(removed.prefixLength()).isEqualTo(128);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.0.2.10, 192.0.2.11, 32", "2001:db8::10, 2001:db8::11, 128"})
+    void canLeaveOutOurAdditionsAndNothingElse(String vip, String other, int prefixLength) throws Exception {
+        InetAddress ours = InetAddress.ofLiteral(vip);
+        notifications = RtnlNetworkEvents.withoutOwnAdditions();
+        List<InetAddress> added = new CopyOnWriteArrayList<>();
+        start(event -> {
+            if (event instanceof AddressAdded addition) {
+                added.add(addition.address().ip());
+            }
+            events.add(event);
+        });
+        try (RtnlAddressTable table = net.inNear(RtnlAddressTable::open)) {
+            table.bind(eth0.index(), ours, prefixLength, PATIENCE);
+            table.extend(eth0.index(), ours, prefixLength, PATIENCE);
+            assumeTrue(
+                    table.list().stream().anyMatch(BoundAddress::ours),
+                    "skipped: before Linux 5.18 the kernel does not say whose an address is");
+            table.unbind(eth0.index(), ours, prefixLength);
+        }
+        events.await(AddressRemoved.class, PATIENCE, event -> event.ip().equals(ours));
+        net.ipNear("address add " + other + "/" + prefixLength + " dev eth0");
+        events.await(AddressAdded.class, PATIENCE, event -> event.address().ip().equals(InetAddress.ofLiteral(other)));
+        net.ipNear("link del eth0");
+        events.await(LinkRemoved.class, PATIENCE, event -> event.index() == eth0.index());
+        assertThat(added).doesNotContain(ours);
     }
 
     @Test
@@ -128,7 +161,7 @@ class RtnlNetworkEventsTest {
 
     @Test
     void requestsAResyncAfterAnOverflowAndReportsLaterChanges() throws Exception {
-        notifications = new RtnlNetworkEvents(4096);
+        notifications = new RtnlNetworkEvents(4096, true);
         CountDownLatch busy = new CountDownLatch(1);
         CountDownLatch overrun = new CountDownLatch(1);
         CountDownLatch listing = new CountDownLatch(1);
