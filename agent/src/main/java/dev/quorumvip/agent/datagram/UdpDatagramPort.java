@@ -6,6 +6,7 @@ import dev.quorumvip.agent.datagram.Opening.Dropped;
 import dev.quorumvip.agent.datagram.Opening.Opened;
 import dev.quorumvip.agent.protocol.Message;
 import dev.quorumvip.agent.protocol.MessageType;
+import dev.quorumvip.agent.runtime.Outbox;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Inet4Address;
@@ -18,6 +19,10 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -29,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Sends and receives sealed datagrams on the cluster's UDP port, between {@link #start} and {@link #close}. It receives
  * on a thread of its own. Any thread may send, also an interrupted one. It cannot be started again.
  */
-public final class UdpDatagramPort implements AutoCloseable {
+public final class UdpDatagramPort implements Outbox, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(UdpDatagramPort.class);
 
     /** Keeps a burst while the receiving thread is not scheduled. The kernel limits it to net.core.rmem_max. */
@@ -146,9 +151,22 @@ public final class UdpDatagramPort implements AutoCloseable {
      * @throws IllegalArgumentException if {@link dev.quorumvip.agent.protocol.MessageCodec#encode} cannot encode the
      *     message
      */
+    @Override
     public void send(ClusterAddress to, Message message) {
-        MessageType type = MessageType.of(message);
-        byte[] datagram = sealer.seal(message, opener.heardWith(to.ip()));
+        transmit(to, MessageType.of(message), sealer.seal(message, opener.heardWith(to.ip())));
+    }
+
+    /** Seals the message once for all that have the same secret. Each address gets one copy: a second would be a replay. */
+    @Override
+    public void sendToAll(Collection<ClusterAddress> recipients, Message message) {
+        Map<DatagramKeys, byte[]> sealed = new HashMap<>();
+        for (ClusterAddress to : new LinkedHashSet<>(recipients)) {
+            byte[] datagram = sealed.computeIfAbsent(opener.heardWith(to.ip()), keys -> sealer.seal(message, keys));
+            transmit(to, MessageType.of(message), datagram);
+        }
+    }
+
+    private void transmit(ClusterAddress to, MessageType type, byte[] datagram) {
         Open now = open;
         if (now == null) {
             counters.sendFailed(type);

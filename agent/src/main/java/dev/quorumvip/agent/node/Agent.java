@@ -225,7 +225,7 @@ public final class Agent implements AutoCloseable {
                     owner,
                     clock,
                     wallClock,
-                    datagrams::send,
+                    datagrams,
                     consensus,
                     journal,
                     leaseVoter,

@@ -2,9 +2,14 @@ package dev.quorumvip.agent.runtime;
 
 import dev.quorumvip.agent.cluster.ClusterAddress;
 import dev.quorumvip.agent.protocol.Message;
+import java.util.Collection;
 
 /** Sends datagrams to other agents; never waits and never fails. */
 @FunctionalInterface
 public interface Outbox {
     void send(ClusterAddress to, Message message);
+
+    default void sendToAll(Collection<ClusterAddress> recipients, Message message) {
+        recipients.forEach(to -> send(to, message));
+    }
 }

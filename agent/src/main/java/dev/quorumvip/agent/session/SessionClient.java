@@ -291,7 +291,7 @@ public final class SessionClient {
         Map<NodeId, ClusterAddress> recipients = new TreeMap<>(current.voters().members());
         recipients.putAll(voters.members());
         recipients.remove(self);
-        recipients.values().forEach(voter -> outbox.send(voter, message));
+        outbox.sendToAll(recipients.values(), message);
         views.partAbout(self, consensus.applied(), leader, Optional.of(voters))
                 .ifPresent(known -> ownVoter.renew(message, known, reply -> answered(self, reply)));
     }

@@ -129,6 +129,32 @@ class UdpDatagramPortTest {
     }
 
     @Test
+    void sealsAMessageToManyOnceAndSendsEachOneCopy() throws InterruptedException {
+        near.sendToAll(List.of(farAddress, nearAddress, farAddress), message(1));
+
+        Opened first = new Opened(NEAR, 1, 1, message(1));
+        assertThat(take(farSeen.arrived).opened()).isEqualTo(first);
+        assertThat(take(nearSeen.arrived).opened()).isEqualTo(first);
+        assertThat(nearSeen.counted("sent SETTLE")).isEqualTo(2);
+    }
+
+    @Test
+    void sealsAMessageToManyWithTheSecretOfEach() throws IOException, InterruptedException {
+        ClusterAddress otherAddress = loopback();
+        Seen otherSeen = new Seen();
+        UdpDatagramPort other = port(otherAddress, new NodeId(3), OTHER_KEYS, otherSeen, otherSeen);
+        other.start();
+        near.accept(OTHER_KEYS);
+        other.send(nearAddress, message(1));
+        take(nearSeen.arrived);
+
+        near.sendToAll(List.of(farAddress, otherAddress), message(2));
+
+        assertThat(take(farSeen.arrived).opened().message()).isEqualTo(message(2));
+        assertThat(take(otherSeen.arrived).opened().message()).isEqualTo(message(2));
+    }
+
+    @Test
     void carriesMessagesToItselfAndOverIpv6() throws IOException, InterruptedException {
         near.send(nearAddress, message(1));
         assertThat(take(nearSeen.arrived).opened().sender()).isEqualTo(NEAR);
