@@ -46,10 +46,10 @@ public final class Announcer implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(5);
 
     /**
-     * A refresh may come this part of its interval early, together with another announcement. Each frame wakes all agents on
+     * How much of its interval a refresh may come early, together with another announcement. Each frame wakes all agents on
      * the segment, and a batch wakes them once.
      */
-    private static final int EARLY_BY_ONE_IN = 10;
+    private static final int EARLY_PERCENT = 10;
 
     private final FramePorts ports;
     private final MonotonicClock clock;
@@ -298,6 +298,7 @@ public final class Announcer implements AutoCloseable {
         /** Stored, because every tick reads it for all VIPs. */
         private long next;
 
+        /** From when on it is sent together with another one that is due. */
         private long earliest;
 
         Course(Held held, Supplier<AnnouncementSchedule> schedules, long now, Runnable firstSent) {
@@ -322,7 +323,7 @@ public final class Announcer implements AutoCloseable {
         void schedule() {
             AnnouncementSchedule schedule = schedules.get();
             next = schedule.nextSendNanos(lastNanos, sent);
-            earliest = sent < schedule.burstCount() ? next : next - (next - lastNanos) / EARLY_BY_ONE_IN;
+            earliest = sent < schedule.burstCount() ? next : next - (next - lastNanos) / 100 * EARLY_PERCENT;
         }
 
         void left() {
