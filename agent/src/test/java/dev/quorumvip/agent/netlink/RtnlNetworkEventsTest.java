@@ -102,6 +102,11 @@ class RtnlNetworkEventsTest {
         events.await(AddressRemoved.class, PATIENCE, event -> event.ip().equals(ours));
         net.ipNear("address add " + other + "/" + prefixLength + " dev eth0");
         events.await(AddressAdded.class, PATIENCE, event -> event.address().ip().equals(InetAddress.ofLiteral(other)));
+        // The kernel's link-local addresses have a protocol number too.
+        net.ipNear("link set eth0 down");
+        net.ipNear("link set eth0 addrgenmode eui64");
+        net.ipNear("link set eth0 up");
+        events.await(AddressAdded.class, PATIENCE, event -> event.address().ip().isLinkLocalAddress());
         net.ipNear("link del eth0");
         events.await(LinkRemoved.class, PATIENCE, event -> event.index() == eth0.index());
         assertThat(added).doesNotContain(ours);
