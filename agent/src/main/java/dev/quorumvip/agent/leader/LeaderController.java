@@ -616,12 +616,10 @@ public final class LeaderController {
      * works.
      */
     private void toVoters(VoterSet voters, Message message) {
-        voters.members().forEach((node, address) -> {
-            if (!node.equals(self)) {
-                outbox.send(address, message);
-            }
-        });
-        if (!voters.members().containsKey(self)) {
+        var others = new TreeMap<>(voters.members());
+        others.remove(self);
+        outbox.sendToAll(others.values(), message);
+        if (!voters.contains(self)) {
             return;
         }
         if (message instanceof Message.Close close) {
