@@ -319,10 +319,10 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
         announcer.ask(link, question);
     }
 
-    /** Asks on this interface which machine has the address. */
+    /** Asks on this interface which machine has the address. Call {@link #listen} before. */
     void askWho(Link link, InetAddress ip) {
         Optional<Inet6Address> from = ip instanceof Inet6Address ? linkLocalOf(link) : Optional.empty();
-        ask(link, NeighbourPacket.question(link.mac(), from, ip));
+        announcer.ask(link, NeighbourPacket.question(link.mac(), from, ip));
     }
 
     /** The hardware addresses of the VIP's holder, as they are in the log now. */
@@ -414,7 +414,8 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
         listen();
     }
 
-    private void listen() {
+    /** Brings {@link #listensFor} up to date. */
+    void listen() {
         held = conflicts.held();
         askedFor = conflicts.askedFor();
         witnessed = witness.addresses();

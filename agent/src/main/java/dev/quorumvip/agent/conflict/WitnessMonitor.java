@@ -90,8 +90,9 @@ final class WitnessMonitor {
     }
 
     private void tick() {
-        witness.tick(loop.now())
-                .forEach(ip -> Optional.ofNullable(links.get(ip)).ifPresent(link -> segment.askWho(link.now(), ip)));
+        List<InetAddress> due = witness.tick(loop.now());
+        segment.listen();
+        due.forEach(ip -> Optional.ofNullable(links.get(ip)).ifPresent(link -> segment.askWho(link.now(), ip)));
         next();
     }
 
