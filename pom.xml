@@ -330,8 +330,13 @@
           <forkCount>${unit.forks}</forkCount>
           <runOrder>alphabetical</runOrder>
           <properties>
-            <!-- Of classes, not of the tests in them. -->
-            <configurationParameters>junit.jupiter.testmethod.order.default=</configurationParameters>
+            <!-- The order is that of classes. Tests that mostly wait may ask to run side by side. -->
+            <configurationParameters>
+              junit.jupiter.testmethod.order.default=
+              junit.jupiter.execution.parallel.enabled=true
+              junit.jupiter.execution.parallel.config.strategy=fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism=8
+            </configurationParameters>
           </properties>
           <argLine>${unit.compiler} -XX:+UseSerialGC -Xmx1g --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
           <environmentVariables>

@@ -17,6 +17,8 @@ import java.util.random.RandomGeneratorFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Clients that are slow, greedy, broken or hostile. The server answers or drops each of them in time, and keeps serving the
@@ -81,6 +83,7 @@ class RudeClientsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void dropsAClientThatSendsNothing() throws Exception {
         try (Socket socket = server.connect()) {
             assertThat(answer(socket)).isEmpty();
@@ -88,6 +91,7 @@ class RudeClientsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void dropsAClientThatSendsHalfTheHeaders() throws Exception {
         try (Socket socket = server.connect()) {
             write(socket, "GET /status HTTP/1.1\r\nHost:");
@@ -96,6 +100,7 @@ class RudeClientsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void dropsAClientThatSendsHalfTheBody() throws Exception {
         try (Socket socket = server.connect()) {
             write(socket, "PUT /vip HTTP/1.1\r\nHost: x\r\nContent-Length: 20\r\n\r\n{\"vip\":");
@@ -156,6 +161,7 @@ class RudeClientsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void dropsAClientThatDoesNotReadItsAnswer() throws Exception {
         fillEvents(40, 300_000);
         try (Socket socket = server.connect()) {
@@ -167,6 +173,7 @@ class RudeClientsTest {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void dropsAnEventStreamThatIsNotRead() throws Exception {
         try (Socket socket = server.connect()) {
             socket.setReceiveBufferSize(SMALL);

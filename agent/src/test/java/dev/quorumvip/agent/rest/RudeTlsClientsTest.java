@@ -20,6 +20,8 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** The same over TLS, and clients that do not finish the handshake. */
 class RudeTlsClientsTest extends RudeClientsTest {
@@ -41,6 +43,7 @@ class RudeTlsClientsTest extends RudeClientsTest {
 
     /** All at the same time, because the server waits some seconds for each. */
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     void dropsClientsThatDoNotFinishTheHandshake() throws Exception {
         byte[] hello = hello();
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -21,12 +21,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The monitor with real HTTP checks: after each kind of fault, the state changes exactly once. */
 @Timeout(180)
+@Execution(ExecutionMode.CONCURRENT)
 class HttpHealthTest {
     /** Also the timeout, so that good checks do not fail on a busy machine. */
     private static final Duration INTERVAL = Duration.ofMillis(500);
