@@ -57,6 +57,8 @@
     <checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=false -Xep:RequireExplicitNullMarking:OFF -Xep:MissingSummary:OFF -Xep:InlineFormatString:OFF -Xep:CanonicalDuration:OFF -Xep:StringConcatToTextBlock:OFF -Xep:BadImport:OFF -Xep:AnnotateFormatMethod:OFF</checks>
     <!-- An option that means nothing: with the checks it takes as long again, so only a run of all tests has them here. -->
     <checks.of.tests>-XDchecks=none</checks.of.tests>
+    <!-- A commit: the formatter leaves out the files that are still as they were in it. -->
+    <format.since>NONE</format.since>
     <skipUnitTests>false</skipUnitTests>
     <!-- The second compiler takes more time than it saves where nothing is computed for long. -->
     <unit.compiler>-XX:TieredStopAtLevel=1</unit.compiler>
@@ -408,6 +410,7 @@
             <artifactId>spotless-maven-plugin</artifactId>
             <version>3.11.0</version>
             <configuration>
+              <ratchetFrom>${format.since}</ratchetFrom>
               <java>
                 <palantirJavaFormat>
                   <version>${palantir.version}</version>
