@@ -157,9 +157,17 @@ final class OperatorProcess {
                     .withRequestRetryBackoffLimit(0)
                     .build();
             return new KubernetesClientBuilder().withConfig(config).build();
-        } catch (KubernetesClientException e) {
-            throw new StartException("Kubernetes' API cannot be used: " + e.getMessage(), e);
+        } catch (RuntimeException e) {
+            // Fabric8 passes on what its parsers throw.
+            throw new StartException(
+                    "Kubernetes' API cannot be used: check the service account or KUBECONFIG: " + reason(e), e);
         }
+    }
+
+    /** Fabric8's own message is mostly "An error has occurred". Only one line, because a parser's next ones quote the file. */
+    private static String reason(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return cause == null ? failure.toString().lines().findFirst().orElseThrow() : reason(cause);
     }
 
     /** Lets go of everything; false if that was done before. */

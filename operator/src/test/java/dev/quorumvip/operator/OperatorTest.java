@@ -2,6 +2,7 @@ package dev.quorumvip.operator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import dev.quorumvip.operator.secrets.SecretNames;
 import dev.quorumvip.tls.TlsFiles;
@@ -11,8 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
@@ -70,6 +75,35 @@ class OperatorTest {
         assertThat(settings("--tls-cert-file=" + there, "--tls-key-file=" + missing, "--tls-ca-file=" + there)
                         .tls())
                 .isEqualTo(Optional.of(new TlsFiles(there, missing, there)));
+    }
+
+    static Stream<Arguments> badKubeconfigs() {
+        String withoutItsCa = """
+                current-context: c
+                contexts: [{name: c, context: {cluster: c}}]
+                clusters: [{name: c, cluster: {server: "https://127.0.0.1:1", certificate-authority: no-such-file}}]
+                """;
+        return Stream.of(
+                arguments(withoutItsCa, "no-such-file"),
+                arguments("junk", "Cannot construct instance"),
+                arguments("users: [{token: hush", "while parsing"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("badKubeconfigs")
+    void saysWhyItCannotUseTheApi(String kubeconfig, String reason, @TempDir Path temp) throws Exception {
+        Path file = Files.writeString(temp.resolve("kubeconfig"), kubeconfig);
+        OperatorProcess process = new OperatorProcess(settings("--http-port=0"));
+        System.setProperty("kubeconfig", file.toString());
+        try {
+            assertThatThrownBy(process::start)
+                    .isInstanceOf(OperatorProcess.StartException.class)
+                    .hasMessageContainingAll("KUBECONFIG", reason)
+                    .hasMessageNotContaining("hush");
+        } finally {
+            System.clearProperty("kubeconfig");
+            process.stop();
+        }
     }
 
     @Test
