@@ -156,6 +156,7 @@
             <configuration>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <includeScope>runtime</includeScope>
+              <excludeArtifactIds>${unused.jars}</excludeArtifactIds>
             </configuration>
           </execution>
         </executions>

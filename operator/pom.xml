@@ -114,6 +114,7 @@
             <configuration>
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <includeScope>runtime</includeScope>
+              <excludeArtifactIds>${unused.jars}</excludeArtifactIds>
             </configuration>
           </execution>
         </executions>
