@@ -12,6 +12,8 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,6 +60,28 @@ class ImageIT {
             bytes += Files.size(image.root().resolve(file));
         }
         assertThat(bytes).isLessThan(MOST_BYTES);
+    }
+
+    @Test
+    void eachProgramHasOnlyItsOwnJars() throws IOException {
+        List<Path> ofAgent = classPath("quorumvip");
+        List<Path> ofOperator = classPath("quorumvip-operator");
+        assertThat(ofAgent).noneMatch(jar -> jar.toString().contains("kubernetes-"));
+        assertThat(ofOperator).noneMatch(jar -> jar.toString().contains("ratis-"));
+        assertThat(Stream.concat(ofAgent.stream(), ofOperator.stream()))
+                .hasSameElementsAs(image.files().stream()
+                        .filter(file -> file.startsWith("opt/quorumvip/lib"))
+                        .toList());
+    }
+
+    private List<Path> classPath(String program) throws IOException {
+        Path file = Path.of("opt/quorumvip/bin", program);
+        try (JarFile launcher = new JarFile(image.root().resolve(file).toFile())) {
+            String jars = launcher.getManifest().getMainAttributes().getValue("Class-Path");
+            return Stream.of(jars.strip().split(" +"))
+                    .map(jar -> file.resolveSibling(jar).normalize())
+                    .toList();
+        }
     }
 
     @Test
