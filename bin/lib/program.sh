@@ -51,5 +51,5 @@ lay_out_jars() {
     done
     cp "$ROOT"/packaging/*.jvm "$program/etc/"
     cp "$ROOT/LICENSE" "$program/"
-    "$JAVA_HOME/bin/java" "$ROOT/bin/lib/FitLibraries.java" "$program/lib" "$arch" > /dev/null
+    "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$ROOT/bin/lib/FitLibraries.java" "$program/lib" "$arch" > /dev/null
 }
