@@ -25,9 +25,9 @@ import java.util.regex.Pattern;
  * <p>Makes the libraries in DIRECTORY fit for the agent, on machines of this architecture or the one given:
  *
  * <ul>
- *   <li>What the agent does not use of Ratis' libraries is left out: gRPC, most of Netty, and what both have for other systems. The
- *       JVM keeps the table of contents of each jar in memory.
- *   <li>The same goes for JNA's libraries for other systems.
+ *   <li>What the agent does not use of Ratis' libraries is left out: gRPC, most of Netty, what both have for other systems, and
+ *       packages of Guava and Protobuf that nothing refers to. The JVM keeps the table of contents of each jar in memory.
+ *   <li>The same goes for JNA's libraries for other systems, and for pcap4j's decoders: the agent reads frames itself.
  *   <li>Class files of old formats are brought to Java 8's, with the types at each branch that it asks for since Java 6 (JVMS
  *       §4.10.1). The JVM's ahead-of-time cache takes no older ones, so that they would be parsed and verified at each start. The
  *       code in them stays what it is.
@@ -48,7 +48,12 @@ final class FitLibraries {
         RATIS(
                 "ratis-thirdparty-misc-*.jar",
                 "META-INF/native/.*|META-INF/services/.*\\.io\\.grpc\\..*|" + BUNDLED
-                        + "(com/(codahale|google/gson)|io/(grpc|netty/(bootstrap|channel|handler|internal|resolver)))/.*",
+                        + "(com/codahale|com/google/(gson|thirdparty|common/(eventbus|graph|reflect)|protobuf/(compiler|util))"
+                        + "|io/grpc|io/netty/(bootstrap|channel|handler|internal|resolver|util/collection))/.*",
+                false),
+        PCAP4J(
+                "pcap4j-core-*.jar",
+                "org/pcap4j/packet/(namednumber/)?(Arp|Dns|Dot1|Gtp|Icmp|Ip|Ppp|Radiotap|Sctp|Ssh2|Tcp|Udp).*",
                 false),
         JNA("jna-*.jar", "com/sun/jna/(?!linux-ARCH/)[^/]+/.*\\.(so|a|dll|jnilib)", false),
         PICOCLI("picocli-*.jar", "", true);
