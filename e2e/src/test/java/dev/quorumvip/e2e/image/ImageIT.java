@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ImageIT {
-    /** Without a cache of its classes, on a busy machine. */
+    /** On a busy machine. */
     private static final Duration START = Duration.ofMinutes(3);
 
     /** What an image may take on a node's disk; see ADR 20. */
@@ -43,7 +43,7 @@ class ImageIT {
         image = UnpackedImage.of(directory.resolve("image.tar"), directory);
     }
 
-    @AfterAll
+    @AfterEach
     void removeNamespace() {
         new NetworkNamespace(NAMESPACE).delete();
     }
@@ -164,20 +164,19 @@ class ImageIT {
         namespace.ip("addr", "add", "192.0.2.11/24", "dev", "eth0");
         namespace.ip("link", "set", "eth0", "up");
         namespace.ip("link", "set", "wire", "up");
-        Process agent = namespace.start(
-                image.command(
-                        UnpackedImage.AGENT_RIGHTS,
-                        dataDirectory("agent"),
-                        "start",
-                        "--node-name",
-                        "a",
-                        "--iface",
-                        "eth0",
-                        "--bind-cluster",
-                        "192.0.2.11:8800",
-                        "--bind-http",
-                        "127.0.0.1:9900"),
-                directory.resolve("agent.log"));
+        Path data = dataDirectory("agent");
+        List<String> start = List.of(
+                "env",
+                "_JAVA_OPTIONS=-Xlog:class+load:file=/var/lib/quorumvip/classes.log",
+                "quorumvip",
+                "start",
+                "--data-dir=/var/lib/quorumvip/agent",
+                "--node-name=a",
+                "--iface=eth0",
+                "--bind-cluster=192.0.2.11:8800",
+                "--bind-http=127.0.0.1:9900");
+        Process agent =
+                namespace.start(image.command(UnpackedImage.AGENT_RIGHTS, data, start), directory.resolve("agent.log"));
         try {
             await().atMost(START).until(() -> http(namespace, "/readyz").succeeded());
             assertThat(capabilities(agent.pid())).containsOnly("0000000000003000");
@@ -191,6 +190,41 @@ class ImageIT {
             Command.awaitEnd(agent, START);
         }
         assertThat(namespace.ip("addr", "show", "dev", "eth0")).doesNotContain("192.0.2.5/32");
+        assertFewClassesCameFromFiles(Files.readAllLines(data.resolve("classes.log")));
+    }
+
+    /** Each class that is not in the CDS archive costs memory, and time at the start. */
+    private static void assertFewClassesCameFromFiles(List<String> loaded) {
+        long shared = loaded.stream()
+                .filter(line -> line.contains("source: shared objects file"))
+                .count();
+        long fromFiles = loaded.stream()
+                .filter(line -> line.matches(".* source: (file|jrt):.*"))
+                .count();
+        assertThat(fromFiles)
+                .as(
+                        "classes from files, beside %d from the archive; bin/lib/image/list-classes brings it up to date",
+                        shared)
+                .isLessThan(shared / 10);
+    }
+
+    /** The image lacks some jars that the operator's libraries ask for. It must not need them to ask an API server. */
+    @Test
+    void operatorStartsWithoutAnyRights() throws IOException {
+        NetworkNamespace namespace = NetworkNamespace.create(NAMESPACE);
+        Path log = directory.resolve("operator.log");
+        List<String> start =
+                List.of("env", "KUBERNETES_MASTER=https://127.0.0.1:1", "quorumvip-operator", "--http-port=9900");
+        Process operator = namespace.start(image.command("-all", dataDirectory("operator"), start), log);
+        try {
+            await().atMost(START)
+                    .until(() ->
+                            !operator.isAlive() || http(namespace, "/metrics").succeeded());
+        } finally {
+            operator.destroy();
+            Command.awaitEnd(operator, START);
+        }
+        assertThat(Files.readString(log)).contains("operator started").doesNotContain("NoClassDefFound", "[warning]");
     }
 
     private static Command.Outcome http(NetworkNamespace namespace, String path, String... options) {

@@ -62,6 +62,14 @@ record UnpackedImage(Path root, JsonNode config) {
      * @param rights as setpriv(1) has them in {@code --bounding-set}
      */
     List<String> command(String rights, Path data, String... arguments) {
+        List<String> program = new ArrayList<>();
+        config.get("config").get("Entrypoint").forEach(word -> program.add(word.asText()));
+        program.addAll(List.of(arguments));
+        return command(rights, data, program);
+    }
+
+    /** The same for any program of the image, with its arguments. */
+    List<String> command(String rights, Path data, List<String> program) {
         List<String> environment = new ArrayList<>();
         config.get("config").get("Env").forEach(variable -> environment.add(variable.asText()));
         // The image's own setpriv: it is root here, as the engine is, until it is not.
@@ -73,8 +81,7 @@ record UnpackedImage(Path root, JsonNode config) {
                 + " --reuid 65532 --regid 65532 --clear-groups \"$@\"";
         List<String> command = new ArrayList<>(
                 List.of("unshare", "--mount", "bash", "-c", script, "-", root.toString(), data.toString(), rights));
-        config.get("config").get("Entrypoint").forEach(word -> command.add(word.asText()));
-        command.addAll(List.of(arguments));
+        command.addAll(program);
         return command;
     }
 }
