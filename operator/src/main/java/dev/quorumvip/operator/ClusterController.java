@@ -7,6 +7,7 @@ import dev.quorumvip.operator.agents.AgentApi;
 import dev.quorumvip.operator.agents.AgentPod;
 import dev.quorumvip.operator.agents.AgentPods;
 import dev.quorumvip.operator.agents.AgentSwitchboard;
+import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.formation.FormationPlanner;
 import dev.quorumvip.operator.formation.FormationStep;
 import dev.quorumvip.operator.formation.Founding;
@@ -148,7 +149,7 @@ final class ClusterController extends Loop.Worker {
                 collectOrphans();
             }
         } catch (KubernetesClientException e) {
-            say("Kubernetes' API cannot be used: " + e.getMessage());
+            say("Kubernetes' API cannot be used: " + Reason.of(e));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.quorumvip.operator;
 
 import dev.quorumvip.client.ClientTls;
+import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.leadership.Leadership;
 import dev.quorumvip.operator.leadership.Term;
 import dev.quorumvip.operator.secrets.SecretKeeper;
@@ -143,7 +144,7 @@ final class OperatorProcess {
         try {
             return keeper.files();
         } catch (KubernetesClientException | IOException e) {
-            throw new StartException("its certificate is not there and cannot be made: " + e.getMessage(), e);
+            throw new StartException("its certificate is not there and cannot be made: " + Reason.of(e), e);
         }
     }
 
@@ -160,14 +161,8 @@ final class OperatorProcess {
         } catch (RuntimeException e) {
             // Fabric8 passes on what its parsers throw.
             throw new StartException(
-                    "Kubernetes' API cannot be used: check the service account or KUBECONFIG: " + reason(e), e);
+                    "Kubernetes' API cannot be used: check the service account or KUBECONFIG: " + Reason.of(e), e);
         }
-    }
-
-    /** Fabric8's own message is mostly "An error has occurred". Only one line, because a parser's next ones quote the file. */
-    private static String reason(Throwable failure) {
-        Throwable cause = failure.getCause();
-        return cause == null ? failure.toString().lines().findFirst().orElseThrow() : reason(cause);
     }
 
     /** Lets go of everything; false if that was done before. */

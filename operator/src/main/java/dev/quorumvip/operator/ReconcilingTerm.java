@@ -9,6 +9,7 @@ import dev.quorumvip.operator.agents.PodInformers;
 import dev.quorumvip.operator.allocation.Address;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.events.Notice;
+import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.formation.ConfigMapFoundingStore;
 import dev.quorumvip.operator.leadership.Term;
 import dev.quorumvip.operator.members.NodeInformer;
@@ -154,7 +155,7 @@ final class ReconcilingTerm implements Term {
                 operator.start();
                 return;
             } catch (OperatorException e) {
-                LOG.atWarn().addKeyValue("reason", e.getMessage()).log("cannot reconcile yet; trying again");
+                LOG.atWarn().addKeyValue("reason", Reason.of(e)).log("cannot reconcile yet; trying again");
             }
             Thread.sleep(START_AGAIN);
         }

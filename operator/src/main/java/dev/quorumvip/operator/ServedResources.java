@@ -1,5 +1,6 @@
 package dev.quorumvip.operator;
 
+import dev.quorumvip.operator.failures.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -41,7 +42,7 @@ record ServedResources(KubernetesClient client) {
             client.resources(type).list(new ListOptionsBuilder().withLimit(1L).build());
             return Optional.empty();
         } catch (KubernetesClientException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
+            return Optional.of(Reason.of(e));
         }
     }
 }

@@ -218,8 +218,10 @@ class ImageIT {
         Process operator = namespace.start(image.command("-all", dataDirectory("operator"), start), log);
         try {
             await().atMost(START)
-                    .until(() ->
-                            !operator.isAlive() || http(namespace, "/metrics").succeeded());
+                    .until(() -> !operator.isAlive() || Files.readString(log).contains("Connection refused"));
+            assertThat(http(namespace, "/metrics").succeeded())
+                    .as(Files.readString(log))
+                    .isTrue();
         } finally {
             operator.destroy();
             Command.awaitEnd(operator, START);

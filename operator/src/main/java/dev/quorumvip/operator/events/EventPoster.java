@@ -2,6 +2,7 @@ package dev.quorumvip.operator.events;
 
 import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.crd.VirtualIP;
+import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.loops.Loop;
 import io.fabric8.kubernetes.api.model.MicroTime;
 import io.fabric8.kubernetes.api.model.ObjectReference;
@@ -225,7 +226,7 @@ public final class EventPoster extends Loop.Worker {
                 LOG.atWarn()
                         .addKeyValue("about", notice.about())
                         .addKeyValue("event", notice.reason())
-                        .addKeyValue("reason", e.getMessage())
+                        .addKeyValue("reason", Reason.of(e))
                         .log("an Event was refused");
             }
         }

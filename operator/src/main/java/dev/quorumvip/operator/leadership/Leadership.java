@@ -182,7 +182,11 @@ public final class Leadership implements AutoCloseable {
             client.raw("/readyz");
             return true;
         } catch (KubernetesClientException e) {
-            return e.getCode() == HTTP_UNAUTHORIZED || e.getCode() == HTTP_FORBIDDEN;
+            if (e.getCode() == HTTP_UNAUTHORIZED || e.getCode() == HTTP_FORBIDDEN) {
+                return true;
+            }
+            lease.warn(client, e);
+            return false;
         }
     }
 

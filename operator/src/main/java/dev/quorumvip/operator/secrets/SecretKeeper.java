@@ -1,5 +1,6 @@
 package dev.quorumvip.operator.secrets;
 
+import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.loops.Loop;
 import dev.quorumvip.operator.secrets.Authority.Issued;
 import dev.quorumvip.tls.TlsFiles;
@@ -85,7 +86,7 @@ public final class SecretKeeper extends Loop.Worker {
             keep();
             trouble = "";
         } catch (KubernetesClientException | IOException e) {
-            String why = String.valueOf(e.getMessage());
+            String why = Reason.of(e);
             if (!why.equals(trouble)) {
                 trouble = why;
                 LOG.atWarn().addKeyValue("reason", why).log("the agents' Secrets cannot be looked at; trying again");

@@ -7,6 +7,7 @@ import dev.quorumvip.crd.VirtualIPSpec;
 import dev.quorumvip.operator.allocation.PoolUse;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.events.Notice;
+import dev.quorumvip.operator.failures.Reason;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -190,7 +191,7 @@ final class PlanRunner implements AutoCloseable {
             // What is to be done is decided anew as soon as the other's change is known.
             return SOON;
         }
-        String why = String.valueOf(e.getMessage());
+        String why = Reason.of(e);
         boolean overtaken = e.getCode() == HttpURLConnection.HTTP_NOT_FOUND;
         boolean closing = Thread.currentThread().isInterrupted();
         if (!overtaken && !closing && !why.equals(failures.put(whose, why))) {

@@ -3,6 +3,7 @@ package dev.quorumvip.operator.service;
 import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPPool;
+import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.vip.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -76,7 +77,7 @@ final class ServiceInformers implements AutoCloseable {
         informer.exceptionHandler((started, failure) -> {
             if (!started && warned.compareAndSet(false, true)) {
                 LOG.atWarn()
-                        .addKeyValue("reason", failure.getMessage())
+                        .addKeyValue("reason", Reason.of(failure))
                         .log(
                                 "Services, EndpointSlices, VirtualIPPools or VirtualIPs cannot be watched yet; trying again");
             }

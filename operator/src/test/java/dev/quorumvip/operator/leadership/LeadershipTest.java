@@ -4,7 +4,11 @@ import static dev.quorumvip.operator.PatientClient.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import dev.quorumvip.operator.PatientClient;
+import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
@@ -12,6 +16,8 @@ import io.fabric8.kubernetes.client.server.mock.KubernetesMockServer;
 import io.fabric8.mockwebserver.http.Headers;
 import io.fabric8.mockwebserver.http.RecordedRequest;
 import io.fabric8.mockwebserver.utils.ResponseProvider;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +25,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** A replica and an API server's mock that may not be ready. */
 @EnableKubernetesMockClient(https = false, crud = true, kubernetesClientBuilderCustomizer = PatientClient.class)
@@ -38,10 +45,20 @@ class LeadershipTest {
     private final AtomicBoolean acting = new AtomicBoolean(true);
     private final AtomicBoolean startable = new AtomicBoolean(true);
     private volatile BooleanSupplier mandate = () -> false;
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
+    private final Logger log = (Logger) LoggerFactory.getLogger(RememberedLease.class);
     private Leadership leadership;
 
     @BeforeEach
     void contend() {
+        AppenderBase<ILoggingEvent> recorder = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                warnings.add(event.getKeyValuePairs().toString());
+            }
+        };
+        recorder.start();
+        log.addAppender(recorder);
         server.expect().get().withPath("/readyz").andReply(new Readiness()).always();
         leadership = new Leadership(client, NAMESPACE, LEASE, "one", mandate -> new NoTerm(mandate), this::now);
         leadership.start();
@@ -57,6 +74,39 @@ class LeadershipTest {
     @AfterEach
     void stop() {
         leadership.close();
+        log.detachAndStopAllAppenders();
+    }
+
+    @Test
+    void warnsNowAndThenWhileTheServerIsAway() {
+        // This client repeats a call that is answered with 500, and does not fail for a long time.
+        readyz.set(400);
+        int before = asked.get();
+        await().atMost(LIMIT).until(() -> asked.get() > before + 3);
+        assertThat(warnings).singleElement().asString().contains("server=\"http://", "/readyz");
+
+        nanos.addAndGet(RememberedLease.QUIET.toNanos());
+
+        await().atMost(LIMIT).until(() -> warnings.size() == 2);
+    }
+
+    @Test
+    void warnsWhenItMayNotUseTheLease() {
+        server.expect()
+                .get()
+                .withPath("/apis/coordination.k8s.io/v1/namespaces/" + NAMESPACE + "/leases/" + LEASE)
+                .andReturn(
+                        403,
+                        new StatusBuilder()
+                                .withCode(403)
+                                .withMessage("leases is forbidden")
+                                .build())
+                .always();
+        readyz.set(200);
+        await().atMost(LIMIT).until(() -> {
+            nanos.addAndGet(RememberedLease.QUIET.toNanos());
+            return warnings.stream().anyMatch(warning -> warning.contains("leases is forbidden"));
+        });
     }
 
     @Test

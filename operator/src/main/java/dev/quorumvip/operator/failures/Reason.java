@@ -1,0 +1,25 @@
+package dev.quorumvip.operator.failures;
+
+import io.fabric8.kubernetes.client.KubernetesClientException;
+
+/**
+ * Why a call of Fabric8 failed. Its own message says why only if the API server answered. Otherwise it is "An error has
+ * occurred" or "Operation … failed", and the reason is in the innermost cause.
+ */
+public final class Reason {
+    private Reason() {}
+
+    /** Returns one line, because a parser's next ones quote the file, which may hold a key. */
+    public static String of(Throwable failure) {
+        Throwable cause = failure.getCause();
+        boolean answered = failure instanceof KubernetesClientException refusal && refusal.getCode() > 0;
+        if (cause != null && !answered) {
+            return of(cause);
+        }
+        String text = failure instanceof KubernetesClientException
+                ? String.valueOf(failure.getMessage())
+                : failure.toString();
+        // Fabric8 adds all fields of the server's Status, whose message it has just quoted.
+        return text.lines().findFirst().orElse("").replaceFirst(" Received status: .*", "");
+    }
+}

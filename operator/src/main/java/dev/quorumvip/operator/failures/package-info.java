@@ -1,0 +1,5 @@
+/** Puts failures into words for the log. */
+@NullMarked
+package dev.quorumvip.operator.failures;
+
+import org.jspecify.annotations.NullMarked;
