@@ -54,7 +54,11 @@ class LeadershipTest {
         AppenderBase<ILoggingEvent> recorder = new AppenderBase<>() {
             @Override
             protected void append(ILoggingEvent event) {
-                warnings.add(event.getKeyValuePairs().toString());
+                // The replica of the test before may still be ending.
+                String warning = event.getKeyValuePairs().toString();
+                if (warning.contains(client.getMasterUrl().toString())) {
+                    warnings.add(warning);
+                }
             }
         };
         recorder.start();
@@ -83,7 +87,7 @@ class LeadershipTest {
         readyz.set(400);
         int before = asked.get();
         await().atMost(LIMIT).until(() -> asked.get() > before + 3);
-        assertThat(warnings).singleElement().asString().contains("server=\"http://", "/readyz");
+        assertThat(warnings).singleElement().asString().contains("/readyz");
 
         nanos.addAndGet(RememberedLease.QUIET.toNanos());
 
