@@ -63,7 +63,7 @@ need_program() {
 }
 
 # conda_install DIRECTORY 'PACKAGE...' PROGRAM... : puts these programs of conda-forge's packages into DIRECTORY. Nothing else of
-# them stays. What micromamba said is in DIRECTORY/conda.log.
+# them stays. PROGRAM is a path from their bin/. What micromamba said is in DIRECTORY/conda.log.
 conda_install() {
     local target=$1 work=$1/.conda specs status=0
     read -ra specs <<< "$2"
@@ -126,10 +126,25 @@ install_jdk() {
     apt_install "$package"
 }
 
+# Under /usr/lib/jvm, where the launchers look and every user may read.
+install_conda_jdk() {
+    local fetched=${XDG_CACHE_HOME:-$HOME/.cache}/quorum-vip/jdk jdk=/usr/lib/jvm/conda-forge-$JDK_FEATURE-jdk
+    local trusted=/etc/ssl/certs/java/cacerts
+    say "installing conda-forge's JDK in $jdk"
+    conda_install "$fetched" "openjdk=$JDK_FEATURE" ../lib/jvm
+    [[ -d $fetched/jvm ]] || return 0
+    # It trusts what this machine trusts, as Debian's JDKs do: a company's proxy, for example.
+    [[ ! -r $trusted ]] || ln -sf "$trusted" "$fetched/jvm/lib/security/cacerts"
+    chmod -R u=rwX,go=rX "$fetched/jvm"
+    mkdir -p /usr/lib/jvm
+    mv -T "$fetched/jvm" "$jdk"
+}
+
 need_jdk() {
     if ! JAVA_HOME=$(find_jdk); then
         if command -v apt-get > /dev/null && ((EUID == 0)); then
             install_jdk || say "apt could not install a JDK $JDK_FEATURE"
+            find_jdk > /dev/null || ! command -v micromamba > /dev/null || install_conda_jdk
         fi
         JAVA_HOME=$(find_jdk) || die "no JDK $JDK_FEATURE or newer in JAVA_HOME, under /usr/lib/jvm or on the PATH, and none could be installed: install one (openjdk-$JDK_FEATURE-jdk-headless, temurin-$JDK_FEATURE-jdk) and run this again"
     fi
