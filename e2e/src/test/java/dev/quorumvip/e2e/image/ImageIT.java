@@ -170,7 +170,6 @@ class ImageIT {
                 "_JAVA_OPTIONS=-Xlog:class+load:file=/var/lib/quorumvip/classes.log",
                 "quorumvip",
                 "start",
-                "--data-dir=/var/lib/quorumvip/agent",
                 "--node-name=a",
                 "--iface=eth0",
                 "--bind-cluster=192.0.2.11:8800",
