@@ -191,7 +191,7 @@ public final class MembershipPlanner {
         return view.state.members().values().stream()
                 .filter(Member::leaving)
                 .map(Member::id)
-                .filter(n -> !view.state.isVoter(n) && !view.raft.containsKey(n) && view.state.held(n) == 0)
+                .filter(n -> !view.state.isVoter(n) && !view.raft.containsKey(n) && !view.state.isHolder(n))
                 .<Step>map(n -> new Step.Propose(new Command.DropMember(n)))
                 .findFirst();
     }
@@ -201,12 +201,12 @@ public final class MembershipPlanner {
      * and an election at once. This moves no VIP, and can wait for a member that is not new.
      */
     private static Optional<Step> leaveHolder(View view, VoterSet voters) {
-        if (view.state.held(view.self) == 0 || view.state.settling().isPresent()) {
+        if (!view.state.isHolder(view.self) || view.state.settling().isPresent()) {
             return Optional.empty();
         }
         return view.heirs
                 .atHome()
-                .filter(n -> voters.contains(n) && view.raft.containsKey(n) && view.state.held(n) == 0)
+                .filter(n -> voters.contains(n) && view.raft.containsKey(n) && !view.state.isHolder(n))
                 .<Step>map(Step.TransferLeadership::new)
                 .findFirst();
     }

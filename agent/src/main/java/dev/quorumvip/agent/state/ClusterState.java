@@ -92,11 +92,10 @@ public record ClusterState(
         return voters.filter(v -> v.contains(node)).isPresent();
     }
 
-    /** How many VIPs are assigned to {@code node}. */
-    public long held(NodeId node) {
+    /** Whether a VIP is assigned to {@code node}. */
+    public boolean isHolder(NodeId node) {
         return vips.values().stream()
-                .filter(v -> v.holder().filter(node::equals).isPresent())
-                .count();
+                .anyMatch(v -> v.holder().filter(node::equals).isPresent());
     }
 
     /** A state and the outcome of the command that led to it. */

@@ -80,7 +80,7 @@ final class MembershipRules {
         if (state.isVoter(c.node())) {
             return state.refuse(RefusalCause.STILL_VOTER);
         }
-        if (state.held(c.node()) > 0) {
+        if (state.isHolder(c.node())) {
             return state.refuse(RefusalCause.STILL_HOLDER);
         }
         SortedMap<NodeId, Member> members = new TreeMap<>(state.members());

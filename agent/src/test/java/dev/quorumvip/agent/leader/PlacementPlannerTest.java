@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -525,7 +526,7 @@ class PlacementPlannerTest {
                 });
             }
         }
-        assertThat(ALL).allSatisfy(node -> assertThat(state.held(node)).isEqualTo(3));
+        assertThat(ALL).allSatisfy(node -> assertThat(held(node)).isEqualTo(3));
         assertThat(state.vips().values())
                 .allSatisfy(vip -> assertThat(vip.transitions())
                         .as("%s moved once at most", vip.name())
@@ -552,7 +553,7 @@ class PlacementPlannerTest {
             leaving.stream().findFirst().ifPresent(vip -> release(vip.name(), C, TransitionReason.REBALANCED));
         }
         plan(ALL, A).forEach(this::commit);
-        assertThat(ALL).allSatisfy(node -> assertThat(state.held(node)).isEqualTo(3));
+        assertThat(ALL).allSatisfy(node -> assertThat(held(node)).isEqualTo(3));
         assertThat(state.vips().values().stream().mapToLong(Vip::transitions).sum())
                 .as("six of nine had to move")
                 .isEqualTo(9 + 6);
@@ -576,7 +577,7 @@ class PlacementPlannerTest {
                 }
             }
         }
-        assertThat(ALL).allSatisfy(node -> assertThat(state.held(node)).isEqualTo(2));
+        assertThat(ALL).allSatisfy(node -> assertThat(held(node)).isEqualTo(2));
         assertThat(plan(ALL, A)).as("all is even").isEmpty();
         assertThat(state.keptEven()).as("the policy stays").isEqualTo(1);
         commit(new Command.ExpireSession(session(C), VoterSetVersion.FIRST));
@@ -624,11 +625,10 @@ class PlacementPlannerTest {
                     "v" + i, VipDefinition.of(VipAddress.parse("10.0." + i / 250 + "." + (1 + i % 250) + "/32"))));
         }
         plan(ALL, A).forEach(this::commit);
-        assertThat(ALL).allSatisfy(node -> assertThat(state.held(node)).isBetween(333L, 334L));
+        assertThat(ALL).allSatisfy(node -> assertThat(held(node)).isBetween(333L, 334L));
         commit(new Command.ExpireSession(session(C), VoterSetVersion.FIRST));
         plan(Set.of(A, B), A).forEach(this::commit);
-        assertThat(List.of(A, B))
-                .allSatisfy(node -> assertThat(state.held(node)).isEqualTo(500));
+        assertThat(List.of(A, B)).allSatisfy(node -> assertThat(held(node)).isEqualTo(500));
     }
 
     private List<Command> plan(Set<NodeId> eligible, NodeId leader) {
@@ -747,5 +747,11 @@ class PlacementPlannerTest {
         assertThat(applied.outcome().accepted()).as(command.toString()).isTrue();
         state = applied.state();
         memory.observe(state, now);
+    }
+
+    private long held(NodeId node) {
+        return state.vips().values().stream()
+                .filter(vip -> vip.holder().equals(Optional.of(node)))
+                .count();
     }
 }

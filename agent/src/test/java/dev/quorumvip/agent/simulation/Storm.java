@@ -508,7 +508,7 @@ final class Storm {
 
     private Optional<SimulatedMachine> anyHolder() {
         List<SimulatedMachine> holders = machines.stream()
-                .filter(m -> raft.log.newest().held(m.node) > 0)
+                .filter(m -> raft.log.newest().isHolder(m.node))
                 .toList();
         return holders.isEmpty() ? Optional.empty() : Optional.of(holders.get(chance.below(holders.size())));
     }

@@ -51,7 +51,8 @@ class VipRulesTest {
                         new InterfaceChoice.NodeDefault(),
                         true,
                         Optional.empty()));
-        assertThat(script.state.held(node(1))).isEqualTo(1);
+        assertThat(script.state.isHolder(node(1))).isTrue();
+        assertThat(script.state.isHolder(node(2))).isFalse();
         assertThat(script.vip("a").transitions()).isEqualTo(1);
     }
 
