@@ -12,11 +12,9 @@ import dev.quorumvip.agent.protocol.Message.Strays;
 import dev.quorumvip.agent.protocol.MessagePages;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -43,6 +41,7 @@ public final class PeerView {
      * The last report of one node.
      *
      * @param pace how long it takes from one renewal to the next: its profile may be slower than this node's
+     * @param holdings from all pages. Later reports of the session change this map
      */
     public record Heard(
             long atNanos,
@@ -52,16 +51,14 @@ public final class PeerView {
             boolean eligible,
             long raftIncarnation,
             long epoch,
-            List<Map<GrantNumber, Holding>> pages) {
+            NavigableMap<GrantNumber, Holding> holdings) {
         boolean isWithin(Duration span, long now) {
             return now - atNanos <= Math.max(span.toNanos(), RENEWALS_MISSED * pace.toNanos());
         }
 
         /** What the node has on an interface under this grant, by its last report. */
         public Optional<Holding> holding(GrantNumber grant) {
-            return pages.stream()
-                    .flatMap(page -> Optional.ofNullable(page.get(grant)).stream())
-                    .findFirst();
+            return Optional.ofNullable(holdings.get(grant));
         }
     }
 
@@ -78,7 +75,7 @@ public final class PeerView {
                         renew.eligible(),
                         renew.raftIncarnation(),
                         renew.session().epoch(),
-                        pages(renew)));
+                        holdings(renew)));
         return renew.eligible() && !before;
     }
 
@@ -108,21 +105,25 @@ public final class PeerView {
                 .map(Told::stray);
     }
 
-    /** All pages of the session's report, with the page in this renewal replaced. */
-    private List<Map<GrantNumber, Holding>> pages(Renew renew) {
-        int count = renew.holdingPages();
-        Map<GrantNumber, Holding> page = new HashMap<>();
+    /**
+     * Replaces the range of grants that the page in this renewal covers. The others stay, also when the node has cut its list
+     * into pages anew.
+     */
+    private NavigableMap<GrantNumber, Holding> holdings(Renew renew) {
+        NavigableMap<GrantNumber, Holding> page = new TreeMap<>();
         renew.holding().forEach(holding -> page.put(holding.grant(), holding));
-        if (count == 1) {
-            return List.of(page);
+        Heard before = heard.get(renew.session().node());
+        int pages = renew.holdingPages();
+        if (pages == 1 || before == null || before.epoch != renew.session().epoch()) {
+            return page;
         }
-        List<Map<GrantNumber, Holding>> pages =
-                new ArrayList<>(of(renew.session().node())
-                        .filter(before -> before.epoch == renew.session().epoch() && before.pages.size() == count)
-                        .map(Heard::pages)
-                        .orElseGet(() -> Collections.nCopies(count, Map.of())));
-        pages.set(MessagePages.pageOf(renew.round(), count), page);
-        return List.copyOf(pages);
+        if (!page.isEmpty()) {
+            int number = MessagePages.pageOf(renew.round(), pages);
+            var covered = number == 0 ? before.holdings : before.holdings.tailMap(page.firstKey(), true);
+            (number == pages - 1 ? covered : covered.headMap(page.lastKey(), true)).clear();
+            before.holdings.putAll(page);
+        }
+        return before.holdings;
     }
 
     public Optional<Heard> of(NodeId node) {

@@ -45,7 +45,7 @@ public sealed interface Message {
      * @param raftIncarnation the number of the sender's current Raft peer
      * @param holdingPages the number of pages of {@code holding}. Each renewal contains the page that belongs to its
      *     {@code round}
-     * @param holding the VIPs on the sender's interfaces now
+     * @param holding the VIPs on the sender's interfaces now, in the order of their grants
      */
     record Renew(
             UUID clusterId,

@@ -21,7 +21,7 @@ import java.util.function.BiFunction;
  * Divides lists that may not fit one datagram into pages. Each message contains the next page, so that all entries are
  * repeated in turn. Nearly always there is only one page.
  *
- * <p>A receiver must not conclude anything from a missing entry, because it may be on another page.
+ * <p>An entry that is missing in a message may be on another page.
  */
 public final class MessagePages {
     /**
@@ -166,10 +166,13 @@ public final class MessagePages {
         return Math.floorMod(turn, pages);
     }
 
-    /** What of {@code all} goes into the renewal of round {@code turn}: {@link #MAX_HOLDINGS} at most. */
+    /**
+     * What of {@code all} goes into the renewal of round {@code turn}: {@link #MAX_HOLDINGS} at most. A page begins with the
+     * last entry of the one before, so that the receiver sees that nothing lies between them.
+     */
     public static <T> Page<T> holding(List<T> all, long turn) {
-        int pages = Math.max(1, Math.ceilDiv(all.size(), MAX_HOLDINGS));
-        int from = pageOf(turn, pages) * MAX_HOLDINGS;
+        int pages = Math.max(1, Math.ceilDiv(all.size() - 1, MAX_HOLDINGS - 1));
+        int from = pageOf(turn, pages) * (MAX_HOLDINGS - 1);
         return new Page<>(pages, all.subList(from, Math.min(from + MAX_HOLDINGS, all.size())));
     }
 

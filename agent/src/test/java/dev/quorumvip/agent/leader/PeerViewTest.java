@@ -15,11 +15,17 @@ import dev.quorumvip.agent.cluster.VoterSetVersion;
 import dev.quorumvip.agent.consensus.Consensus.RaftMember;
 import dev.quorumvip.agent.protocol.Message.Holding;
 import dev.quorumvip.agent.protocol.Message.Renew;
+import dev.quorumvip.agent.protocol.MessagePages;
+import dev.quorumvip.agent.protocol.MessagePages.Page;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PeerViewTest {
     private static final Duration SPAN = Duration.ofNanos(100);
@@ -89,7 +95,86 @@ class PeerViewTest {
         assertThat(peers.of(A).orElseThrow().holding(web.grant())).contains(web);
         peers.heard(renewal(A, 2, false), address(B), 10);
         assertThat(peers.of(A))
-                .contains(new PeerView.Heard(10, 1, Duration.ZERO, address(B), false, 1, 2, List.of(Map.of())));
+                .contains(new PeerView.Heard(10, 1, Duration.ZERO, address(B), false, 1, 2, new TreeMap<>()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-2, -1, 0, 1, 2})
+    void keepsTheOtherHoldingsWhenANodeGetsOneMore(int beyondFullPages) {
+        for (int pages = 1; pages <= 3; pages++) {
+            List<Holding> all = holdings(pages * MessagePages.MAX_HOLDINGS + beyondFullPages);
+            changes(all.subList(0, all.size() - 1), all);
+        }
+    }
+
+    @Test
+    void forgetsOnlyTheHoldingThatANodeHasLost() {
+        for (int size : List.of(MessagePages.MAX_HOLDINGS + 1, 2 * MessagePages.MAX_HOLDINGS + 5)) {
+            List<Holding> all = holdings(size);
+            for (Holding lost : all) {
+                changes(all, all.stream().filter(h -> !h.equals(lost)).toList());
+            }
+        }
+    }
+
+    @Test
+    void forgetsTheHoldingsOfAFormerSession() {
+        List<Holding> all = holdings(2 * MessagePages.MAX_HOLDINGS);
+        LongStream.range(0, 3).forEach(round -> hear(1, round, all));
+        hear(2, 1, all);
+        assertThat(heldByA()).isEqualTo(MessagePages.holding(all, 1).entries());
+    }
+
+    @Test
+    void concludesNothingFromAnEmptyPageOfSeveral() {
+        List<Holding> all = holdings(5);
+        hear(1, 1, all);
+        for (long round = 2; round < 4; round++) {
+            Renew empty =
+                    new Renew(CLUSTER, session(A, 1), round, VoterSetVersion.FIRST, PROMISE, true, 1, 2, List.of());
+            peers.heard(empty, address(A), round);
+        }
+        assertThat(heldByA()).isEqualTo(all);
+    }
+
+    /** Whichever page comes next, what stays is never missing, and all is right after each page came once. */
+    private void changes(List<Holding> before, List<Holding> after) {
+        List<Holding> staying = before.stream().filter(after::contains).toList();
+        for (long changesAt = 4; changesAt < 8; changesAt++) {
+            peers.retain(Set.of());
+            LongStream.range(0, changesAt).forEach(round -> hear(1, round, before));
+            assertThat(heldByA()).isEqualTo(before);
+            for (long round = 0; round < MessagePages.holding(after, 0).pages(); round++) {
+                hear(1, changesAt + round, after);
+                assertThat(heldByA()).containsAll(staying);
+            }
+            assertThat(heldByA()).isEqualTo(after);
+        }
+    }
+
+    private void hear(long epoch, long round, List<Holding> all) {
+        Page<Holding> page = MessagePages.holding(all, round);
+        Renew renew = new Renew(
+                CLUSTER,
+                session(A, epoch),
+                round,
+                VoterSetVersion.FIRST,
+                PROMISE,
+                true,
+                1,
+                page.pages(),
+                page.entries());
+        peers.heard(renew, address(A), round);
+    }
+
+    private List<Holding> heldByA() {
+        return List.copyOf(peers.of(A).orElseThrow().holdings().values());
+    }
+
+    private static List<Holding> holdings(int count) {
+        return LongStream.rangeClosed(1, count)
+                .mapToObj(grant -> new Holding(new GrantNumber(grant), 1, "eth0", 5))
+                .toList();
     }
 
     @Test
