@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>1: the first release.
  *   <li>2: the level itself is in the log ({@code raise-level}); virtual IPs have a {@code gateway}, {@code ports} and
  *       {@code egress}, and their health checks a {@code weight}; members can change their names;
- *       renewals count as Raft's heartbeats.
+ *       renewals count as Raft's heartbeats, and need not list their sender's VIPs.
  * </ul>
  *
  * @param value 1 or more

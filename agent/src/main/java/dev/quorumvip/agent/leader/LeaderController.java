@@ -447,7 +447,9 @@ public final class LeaderController {
 
     /** A node that holds VIPs and says that it can get none is about to give them back. */
     public void renewed(Message.Renew renew) {
-        if (leading && !renew.eligible() && !renew.holding().isEmpty()) {
+        if (leading
+                && !renew.eligible()
+                && (renew.holdingPages() > 1 || !renew.holding().isEmpty())) {
             warmUpLog(loop.now());
         }
     }

@@ -28,7 +28,6 @@ import dev.quorumvip.agent.protocol.Message;
 import dev.quorumvip.agent.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.protocol.Message.Claimant;
 import dev.quorumvip.agent.protocol.Message.GivenBack;
-import dev.quorumvip.agent.protocol.Message.Holding;
 import dev.quorumvip.agent.protocol.Message.Inability;
 import dev.quorumvip.agent.protocol.Message.Stray;
 import dev.quorumvip.agent.protocol.Message.Timing;
@@ -36,6 +35,7 @@ import dev.quorumvip.agent.protocol.MessagePages;
 import dev.quorumvip.agent.protocol.RefusalReason;
 import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.session.AnswerGaps;
+import dev.quorumvip.agent.session.HoldingPages;
 import dev.quorumvip.agent.session.ReleaseProposer;
 import dev.quorumvip.agent.session.RenewalPace;
 import dev.quorumvip.agent.session.SessionClient;
@@ -150,8 +150,8 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     private final Set<NodeId> laterVoters = new HashSet<>();
 
     private final AnswerGaps answerGaps = new AnswerGaps();
+    private final HoldingPages holdings = new HoldingPages();
     private ClusterState lastSeen = ClusterState.unfounded();
-    private List<Holding> holdings = List.of();
     private boolean stopping;
     private boolean givesBackAll;
     private boolean usable;
@@ -457,7 +457,9 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     @Override
     public SessionClient.NodeReport report(long round) {
         return new SessionClient.NodeReport(
-                usable && !stopping, owner.raftIncarnation(), MessagePages.holding(holdings, round));
+                usable && !stopping,
+                owner.raftIncarnation(),
+                holdings.next(round, level(), parts.loop().now()));
     }
 
     @Override
@@ -521,6 +523,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
 
     @Override
     public void voterSetLearned(VoterSet voters) {
+        holdings.listAgain();
         owner.voterSetLearned(voters);
     }
 
@@ -534,7 +537,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
 
     @Override
     public void boundChanged(Collection<Held> held) {
-        holdings = held.stream().map(ClusterStatusReport::holding).toList();
+        holdings.hold(held.stream().map(ClusterStatusReport::holding).toList());
         parts.journal().bound(held);
         segment.holds(held);
         if (abilities.holds(held.stream().map(each -> each.vip().vip()).collect(Collectors.toUnmodifiableSet()))) {
@@ -761,6 +764,9 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     private void observeVoters() {
         Map<NodeId, Integer> gaps = answerGaps.look(session.voters().members().keySet(), session::lastAnswerFrom);
         gaps.forEach((voter, unanswered) -> {
+            if (unanswered > 0) {
+                holdings.listAgain();
+            }
             if (unanswered >= RECONNECT_AFTER) {
                 parts.consensus().reachableAgain(voter);
             }

@@ -44,7 +44,7 @@ public sealed interface Message {
      * @param eligible whether the sender could hold a VIP now: carrier up, not stopping
      * @param raftIncarnation the number of the sender's current Raft peer
      * @param holdingPages the number of pages of {@code holding}. Each renewal contains the page that belongs to its
-     *     {@code round}
+     *     {@code round}. An empty page of several says nothing
      * @param holding the VIPs on the sender's interfaces now, in the order of their grants
      */
     record Renew(

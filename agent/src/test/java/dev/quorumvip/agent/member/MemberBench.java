@@ -114,6 +114,10 @@ final class MemberBench implements AutoCloseable {
 
     /** B acknowledges the newest renewal; with A's own vote that is a majority. */
     void confirm() {
+        confirm(B);
+    }
+
+    void confirm(NodeId voter) {
         loop.run(cluster.session()::renew);
         Message.Renew newest = outbox.take(Message.Renew.class).getLast();
         Knowledge known = new Knowledge(
@@ -125,7 +129,9 @@ final class MemberBench implements AutoCloseable {
                 cluster.session().epoch(),
                 List.of());
         loop.run(() -> cluster.received(
-                B, address(B), new Message.Ack(CLUSTER, newest.session(), newest.round(), newest.version(), known)));
+                voter,
+                address(voter),
+                new Message.Ack(CLUSTER, newest.session(), newest.round(), newest.version(), known)));
     }
 
     /** Lets time pass in which the lease is renewed in time. */
