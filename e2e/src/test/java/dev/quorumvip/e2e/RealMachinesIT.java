@@ -207,7 +207,19 @@ class RealMachinesIT extends ClusterFixture {
         cluster.agent(node).kill();
         cluster.start(node);
         awaitReady(List.of(node));
+        long id = rest(node).id();
         cluster.agent(node).kill();
+        // A session that is still open would be taken for the one that the restored agent opens.
+        awaitTrue(
+                "its session has ended",
+                READY,
+                () -> rest(holder())
+                        .get("/v1/members")
+                        .json()
+                        .path("members")
+                        .valueStream()
+                        .anyMatch(member -> member.path("id").asLong() == id
+                                && member.path("session").asText().equals("NONE")));
         Path newer = cluster.directory().resolve("newer");
         Files.move(cluster.dataDir(node), newer);
         Files.move(backup, cluster.dataDir(node));
