@@ -26,12 +26,18 @@ need_jars() {
     [[ -f $ROOT/operator/target/operator-$(project_version).jar ]] || die "the jars are not built: run without --no-build"
 }
 
+# can_link JDK: whether a runtime can be linked from it. conda-forge's has no jmods, and cannot link from its own files.
+can_link() {
+    [[ -d $1/jmods ]] || [[ $("$1/bin/jlink" --help 2> /dev/null) == *"run-time image enabled"* ]]
+}
+
 # link_runtime JDK TREE: the Java runtime, of a JDK for the machines that it is for. One with jmods can be another architecture's.
 link_runtime() {
-    local jdk=$1 target=$2/$PROGRAM/jre path=()
-    [[ ! -d $jdk/jmods ]] || path=(--module-path "$jdk/jmods")
+    local jdk=$1 target=$2/$PROGRAM/jre jlink=("$1/bin/jlink")
+    can_link "$jdk" || die "no runtime can be linked from the JDK in $jdk: name one that has jmods, or Eclipse Temurin's"
+    [[ ! -d $jdk/jmods ]] || jlink=("$JAVA_HOME/bin/jlink" --module-path "$jdk/jmods")
     mkdir -p "${target%/*}"
-    "$JAVA_HOME/bin/jlink" ${path[@]+"${path[@]}"} --add-modules $JAVA_MODULES --strip-java-debug-attributes --no-header-files \
+    "${jlink[@]}" --add-modules $JAVA_MODULES --strip-java-debug-attributes --no-header-files \
         --no-man-pages --compress zip-6 --output "$target"
     rm -rf "$target/legal" "$target"/bin/{keytool,jwebserver,rmiregistry}
 }

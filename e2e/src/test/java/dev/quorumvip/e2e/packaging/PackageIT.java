@@ -19,8 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The .deb and .rpm files that bin/package builds, from the jars that are there, through their lives: installed, upgraded, removed
- * and purged. On a
- * copy of this machine's files (overlayfs), without its services and its network.
+ * and purged. On a copy (overlayfs) of Debian 13, without services and network: a package with Debian's runtime needs that
+ * release's C library.
  */
 @Tag("thorough")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -28,11 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 class PackageIT {
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
-    /** What it mounts goes with its namespace; {@code $1} is a directory to work in, {@code $2} what to run in the copy, {@code $3} the packages. */
+    /**
+     * What it mounts goes with its namespace. {@code $1} is a directory to work in, {@code $2} what to run in the copy,
+     * {@code $3} the packages, {@code $4} the files to copy.
+     */
     private static final String IN_COPY = """
             set -e
             mkdir -p "$1/changes" "$1/work" "$1/root"
-            mount -t overlay overlay -o "lowerdir=/,upperdir=$1/changes,workdir=$1/work" "$1/root"
+            mount -t overlay overlay -o "lowerdir=$4,upperdir=$1/changes,workdir=$1/work" "$1/root"
             mount -t proc proc "$1/root/proc"
             mount -t tmpfs run "$1/root/run"
             mkdir -p "$1/root/dist"
@@ -42,6 +45,7 @@ class PackageIT {
 
     private final Path directory;
     private final Path dist;
+    private final Path debian = DebianRoot.of("trixie");
 
     PackageIT(@TempDir Path directory) throws IOException {
         this.directory = directory;
@@ -122,7 +126,8 @@ class PackageIT {
                         "-",
                         directory.toString(),
                         command,
-                        dist.toString()),
+                        dist.toString(),
+                        debian.toString()),
                 LIMIT);
     }
 }

@@ -44,7 +44,6 @@ class ThreeMachinesIT {
     private static final String TRACES = "ip address show; nft list tables";
     private static final String VIP = TestNetwork.SUBNET + "50";
     private static final int BOOKWORM_GLIBC_MINOR = 36;
-    private static final Duration DEBIAN_MADE = Duration.ofMinutes(10);
     private static final Duration MOVED = Duration.ofSeconds(30);
     private static final Duration SETTLED = Duration.ofMinutes(1);
 
@@ -63,9 +62,9 @@ class ThreeMachinesIT {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/systemd-nspawn")), "there is no systemd-nspawn here");
         network = TestNetwork.create(3);
         probe = WireProbe.start(network, VIP);
-        start(1, debian(oldestSuite()), PackageFormat.DEB);
-        start(2, debian("trixie"), PackageFormat.DEB);
-        start(3, debian("trixie"), PackageFormat.RPM);
+        start(1, DebianRoot.of(oldestSuite()), PackageFormat.DEB);
+        start(2, DebianRoot.of("trixie"), PackageFormat.DEB);
+        start(3, DebianRoot.of("trixie"), PackageFormat.RPM);
     }
 
     /** A package that is built with Debian 13's own JDK needs that release's C library, and says so. */
@@ -75,12 +74,6 @@ class ThreeMachinesIT {
         }
         System.out.println("this JDK needs a newer C library than Debian 12 has: that release is SKIPPED");
         return "trixie";
-    }
-
-    private static Path debian(String suite) {
-        Path script = Launcher.path().resolveSibling("lib").resolve("debian-root");
-        Command.Outcome made = Command.attempt(List.of(script.toString(), suite), DEBIAN_MADE);
-        return Path.of(made.succeeded() ? made.output().lines().toList().getLast() : "/");
     }
 
     private void start(int number, Path files, PackageFormat format) throws Exception {

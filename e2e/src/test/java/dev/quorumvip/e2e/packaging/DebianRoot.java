@@ -1,0 +1,21 @@
+package dev.quorumvip.e2e.packaging;
+
+import dev.quorumvip.e2e.agent.Launcher;
+import dev.quorumvip.e2e.net.Command;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** The files of a freshly installed Debian. */
+final class DebianRoot {
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+
+    private DebianRoot() {}
+
+    /** Their directory, or this machine's own root if debootstrap cannot make them. */
+    static Path of(String suite) {
+        Path script = Launcher.path().resolveSibling("lib").resolve("debian-root");
+        Command.Outcome made = Command.attempt(List.of(script.toString(), suite), LIMIT);
+        return Path.of(made.succeeded() ? made.output().lines().toList().getLast() : "/");
+    }
+}
