@@ -28,7 +28,7 @@ need_jars() {
 
 # can_link JDK: whether a runtime can be linked from it. conda-forge's has no jmods, and cannot link from its own files.
 can_link() {
-    [[ -d $1/jmods ]] || [[ $("$1/bin/jlink" --help 2> /dev/null) == *"run-time image enabled"* ]]
+    [[ -d $1/jmods ]] || [[ $("$1/bin/jlink" -J-Duser.language=en --help 2> /dev/null) == *"run-time image enabled"* ]]
 }
 
 # link_runtime JDK TREE: the Java runtime, of a JDK for the machines that it is for. One with jmods can be another architecture's.
