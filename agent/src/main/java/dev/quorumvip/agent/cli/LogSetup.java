@@ -6,6 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
@@ -59,6 +60,7 @@ public final class LogSetup {
         stderr.setTarget("System.err");
         stderr.setEncoder(encoder);
         stderr.addFilter(new RehearsalFilter());
+        stderr.addFilter(new NotReadyFilter());
         stderr.start();
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.addAppender(stderr);
@@ -72,6 +74,18 @@ public final class LogSetup {
         @Override
         public FilterReply decide(ILoggingEvent event) {
             return WarmUp.UNHEARD_THREAD.equals(event.getThreadName()) ? FilterReply.DENY : FilterReply.NEUTRAL;
+        }
+    }
+
+    /** Ratis logs an error when a request reaches a peer that is closing. That is a part of any normal stop. */
+    private static final class NotReadyFilter extends Filter<ILoggingEvent> {
+        private static final String NOT_READY = "org.apache.ratis.protocol.exceptions.ServerNotReadyException";
+
+        @Override
+        public FilterReply decide(ILoggingEvent event) {
+            IThrowableProxy cause = event.getThrowableProxy();
+            boolean notReady = cause != null && cause.getClassName().equals(NOT_READY);
+            return notReady && event.getLoggerName().startsWith(ONLY_ERRORS) ? FilterReply.DENY : FilterReply.NEUTRAL;
         }
     }
 

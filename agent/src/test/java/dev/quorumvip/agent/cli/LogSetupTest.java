@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
@@ -51,6 +52,19 @@ class LogSetupTest {
         ours().info("taken off");
 
         assertThat(lines()).singleElement().asString().contains("taken off");
+    }
+
+    @Test
+    void aRequestThatReachesAClosingPeerIsNoError() {
+        apply(LogFormat.TEXT, Level.INFO);
+        Logger ratis = LoggerFactory.getLogger("org.apache.ratis.server.RaftServer$Division");
+
+        ratis.error("Failed appendEntries", new ServerNotReadyException("current state is CLOSING"));
+        assertThat(lines()).isEmpty();
+
+        ratis.error("Failed appendEntries", new IOException("No space left on device"));
+        ours().error("cannot start", new ServerNotReadyException("current state is CLOSED"));
+        assertThat(lines()).filteredOn(line -> line.contains(" ERROR ")).hasSize(2);
     }
 
     @Test
