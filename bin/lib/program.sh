@@ -34,7 +34,6 @@ can_link() {
 # link_runtime JDK TREE: the Java runtime, of a JDK for the machines that it is for. One with jmods can be another architecture's.
 link_runtime() {
     local jdk=$1 target=$2/$PROGRAM/jre jlink=("$1/bin/jlink")
-    can_link "$jdk" || die "no runtime can be linked from the JDK in $jdk: name one that has jmods, or Eclipse Temurin's"
     [[ ! -d $jdk/jmods ]] || jlink=("$JAVA_HOME/bin/jlink" --module-path "$jdk/jmods")
     mkdir -p "${target%/*}"
     "${jlink[@]}" --add-modules $JAVA_MODULES --strip-java-debug-attributes --no-header-files \

@@ -3,6 +3,7 @@ package dev.quorumvip.e2e.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.quorumvip.e2e.agent.Launcher;
 import dev.quorumvip.e2e.net.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,6 +105,18 @@ class PackageIT {
                         + " && rpm --upgrade --nodeps --force /dist/*.rpm && tail -n 1 /etc/quorumvip/quorumvip.yaml"))
                 .contains("log-level: debug");
         inCopy("rpm --erase quorumvip && test -e /etc/quorumvip/quorumvip.yaml && test ! -e /opt/quorumvip/bin");
+    }
+
+    @Test
+    @Order(6)
+    void refusesAJdkThatCannotLinkBeforeItBuilds(@TempDir Path jdk) throws IOException {
+        Files.createSymbolicLink(Files.createDirectory(jdk.resolve("bin")).resolve("java"), Path.of("/bin/true"));
+        String script = Launcher.path().resolveSibling("package").toString();
+        Command.Outcome refused = Command.attempt(List.of(script, "--jdk", jdk.toString()), Duration.ofMinutes(1));
+        assertThat(refused.exitCode()).isNotZero();
+        assertThat(refused.output())
+                .contains("--jdk: no runtime can be linked from " + jdk)
+                .doesNotContain("building");
     }
 
     private String inCopy(String command) {
