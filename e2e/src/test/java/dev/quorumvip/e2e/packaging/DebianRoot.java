@@ -16,6 +16,11 @@ final class DebianRoot {
     static Path of(String suite) {
         Path script = Launcher.path().resolveSibling("lib").resolve("debian-root");
         Command.Outcome made = Command.attempt(List.of(script.toString(), suite), LIMIT);
-        return Path.of(made.succeeded() ? made.output().lines().toList().getLast() : "/");
+        if (!made.succeeded()) {
+            System.out.println(
+                    "Debian " + suite + " is SKIPPED, this machine's files take its place: " + made.output());
+            return Path.of("/");
+        }
+        return Path.of(made.output().lines().toList().getLast());
     }
 }
