@@ -155,8 +155,10 @@ class AwaitFoundingIT extends ClusterFixture {
         awaitTrue(
                 "the former member is gone",
                 READY,
-                () -> members(witness).noneMatch(member -> member.path("id").asLong() == formerId));
-        assertThat(members(witness).map(member -> member.path("name").asText()))
+                () -> rest(witness)
+                        .members()
+                        .noneMatch(member -> member.path("id").asLong() == formerId));
+        assertThat(rest(witness).members().map(member -> member.path("name").asText()))
                 .containsExactlyInAnyOrderElementsOf(
                         nodes().stream().map(Node::name).toList());
     }
@@ -220,9 +222,5 @@ class AwaitFoundingIT extends ClusterFixture {
 
     private String clusterId(Node node) {
         return rest(node).status().path("clusterId").asText();
-    }
-
-    private Stream<JsonNode> members(Node witness) {
-        return rest(witness).get("/v1/members").json().path("members").valueStream();
     }
 }

@@ -189,7 +189,7 @@ class RealMachinesIT extends ClusterFixture {
         assertThat(rest(spare()).id()).isNotEqualTo(id);
         assertThat(rest(original).id()).isEqualTo(id);
         assertThat(holder()).isEqualTo(original);
-        assertThat(rest(original).get("/v1/members").json().path("members").valueStream())
+        assertThat(rest(original).members())
                 .as("the original does not leave for it")
                 .anyMatch(member -> member.path("id").asLong() == id
                         && member.path("role").asText().equals("voter"));
@@ -214,10 +214,7 @@ class RealMachinesIT extends ClusterFixture {
                 "its session has ended",
                 READY,
                 () -> rest(holder())
-                        .get("/v1/members")
-                        .json()
-                        .path("members")
-                        .valueStream()
+                        .members()
                         .anyMatch(member -> member.path("id").asLong() == id
                                 && member.path("session").asText().equals("NONE")));
         Path newer = cluster.directory().resolve("newer");

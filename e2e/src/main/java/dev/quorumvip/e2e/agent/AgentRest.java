@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 
 /** The REST door of the agent on one node, used from within that node. */
@@ -77,6 +78,11 @@ public final class AgentRest {
     /** {@code GET /v1/status}. */
     public JsonNode status() {
         return get("/v1/status").json();
+    }
+
+    /** The entries of {@code GET /v1/members}. */
+    public Stream<JsonNode> members() {
+        return get("/v1/members").json().path("members").valueStream();
     }
 
     /** Whether the cluster's feature level is the newest one that this agent knows. */

@@ -118,7 +118,7 @@ final class UpgradeRun {
                 all.put("virtual IP " + vip.path("name").asText(), vip.path("spec"));
             }
         }
-        for (JsonNode member : door().get("/v1/members").json().path("members")) {
+        for (JsonNode member : door().members().toList()) {
             all.put(
                     "member " + member.path("name").asText(),
                     ((ObjectNode) member).retain("id", "name", "address", "labels", "drained"));
