@@ -183,7 +183,7 @@ maven() {
     (cd -- "$ROOT" && "$MAVEN" --batch-mode --no-transfer-progress --threads 1C "$@")
 }
 
-# Names the classes in target/ that the checks of the test run have not seen.
+# The checks of the test run have not seen the classes that are newer than this file.
 UNCHECKED=$ROOT/target/unchecked
 
 # Reads Maven's output, and says how far it is. Debian's awk would say it only at the end: it waits until its buffer is full.
@@ -204,18 +204,23 @@ quick_maven() {
     local log=$ROOT/target/build.log
     mkdir -p "$ROOT/target"
     remove_other_builds
-    touch "$UNCHECKED"
+    [[ -e $UNCHECKED ]] || touch "$UNCHECKED"
     (cd -- "$ROOT" && "$MAVEN" --batch-mode --threads 1C -Dquick -Dmaven.test.skip=true "$@") 2>&1 | tee "$log" | show_progress >&2 || {
         grep '^\[ERROR\]' "$log" | head -n 30 >&2
         die "the build failed; all that Maven said is in $log"
     }
 }
 
-# What quick_maven compiled is compiled once more, with the checks.
+# The modules that quick_maven compiled are compiled once more, with the checks.
 check_what_was_not() {
-    if [[ -e $UNCHECKED ]]; then
-        rm -rf "$ROOT"/*/target/{classes,test-classes,maven-status} "$UNCHECKED"
-    fi
+    local target
+    [[ -e $UNCHECKED ]] || return 0
+    for target in "$ROOT"/*/target; do
+        if [[ -d $target/classes && -n $(find "$target/classes" -name '*.class' -newer "$UNCHECKED" -print -quit) ]]; then
+            rm -rf "$target"/{classes,test-classes,maven-status}
+        fi
+    done
+    rm "$UNCHECKED"
 }
 
 # The agent starts and hands over more quickly with it, and does all the same without.
