@@ -115,7 +115,10 @@ public final class LimitedConsul implements AutoCloseable {
         } catch (IOException gone) {
             // Whoever asked did not wait for the answer, which is his right.
         } catch (Exception e) {
-            throw new IllegalStateException(e);
+            // A request that was held back may outlive the test, and then its namespace is gone.
+            if (!socket.isClosed()) {
+                throw new IllegalStateException(e);
+            }
         }
     }
 
