@@ -2,8 +2,8 @@ package dev.quorumvip.e2e.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.e2e.net.Command;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,34 +45,29 @@ class UncheckedClassesTest {
     }
 
     @Test
-    void aBuildThatCompiledNothingCostsNothing() throws Exception {
+    void aBuildThatCompiledNothingCostsNothing() {
         assertThat(keptAfter("quick_maven nothing")).isEqualTo(MODULES);
     }
 
     @Test
-    void onlyTheModuleThatWasCompiledIsCompiledAgain() throws Exception {
+    void onlyTheModuleThatWasCompiledIsCompiledAgain() {
         assertThat(keptAfter("quick_maven agent")).containsExactly("operator");
     }
 
     @Test
-    void aLaterBuildDoesNotHideWhatAnEarlierOneCompiled() throws Exception {
+    void aLaterBuildDoesNotHideWhatAnEarlierOneCompiled() {
         assertThat(keptAfter("quick_maven agent; quick_maven nothing")).containsExactly("operator");
     }
 
     @Test
-    void whatTheTestRunCompiledStays() throws Exception {
+    void whatTheTestRunCompiledStays() {
         assertThat(keptAfter("quick_maven nothing; check_what_was_not; maven agent; quick_maven nothing"))
                 .isEqualTo(MODULES);
     }
 
     /** The modules whose classes a test run keeps after these builds. */
-    private List<String> keptAfter(String builds) throws IOException, InterruptedException {
-        Process bash = new ProcessBuilder("bash", "-c", PRELUDE + builds + "; check_what_was_not")
-                .directory(root.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(bash.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(bash.waitFor()).as(output).isZero();
+    private List<String> keptAfter(String builds) {
+        Command.run("env", "--chdir=" + root, "bash", "-c", PRELUDE + builds + "; check_what_was_not");
         return MODULES.stream().filter(each -> Files.exists(mainClass(each))).toList();
     }
 
