@@ -1,5 +1,11 @@
 package dev.quorumvip.agent.consensus;
 
+import static dev.quorumvip.agent.consensus.RaftService.APPEND_ENTRIES;
+import static dev.quorumvip.agent.consensus.RaftService.ASK_LEADER;
+import static dev.quorumvip.agent.consensus.RaftService.INSTALL_SNAPSHOT;
+import static dev.quorumvip.agent.consensus.RaftService.REQUEST_VOTE;
+import static dev.quorumvip.agent.consensus.RaftService.START_ELECTION;
+
 import dev.quorumvip.agent.cluster.ClusterAddress;
 import dev.quorumvip.agent.grpc.GrpcClient;
 import dev.quorumvip.agent.grpc.GrpcMethod;
@@ -12,9 +18,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -24,7 +28,6 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
-import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -41,19 +44,8 @@ import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.ProtoUtils;
 
-/**
- * How Raft's peers call each other: by gRPC, with the methods and messages of Ratis' own transport ({@code Grpc.proto}), which
- * the first release uses.
- */
+/** How Raft's peers call each other: by gRPC. {@link RaftService} answers the calls. */
 final class RaftRpc implements RaftServerRpc {
-    private static final String PEERS = "/ratis.grpc.RaftServerProtocolService/";
-    private static final GrpcMethod REQUEST_VOTE = new GrpcMethod(PEERS + "requestVote", false);
-    private static final GrpcMethod START_ELECTION = new GrpcMethod(PEERS + "startLeaderElection", false);
-    private static final GrpcMethod APPEND_ENTRIES = new GrpcMethod(PEERS + "appendEntries", true);
-    private static final GrpcMethod INSTALL_SNAPSHOT = new GrpcMethod(PEERS + "installSnapshot", true);
-    private static final GrpcMethod ASK_LEADER =
-            new GrpcMethod("/ratis.grpc.RaftClientProtocolService/unordered", true);
-
     /** An election takes less. */
     private static final Duration VOTE = Duration.ofSeconds(3);
 
@@ -63,20 +55,13 @@ final class RaftRpc implements RaftServerRpc {
      */
     private static final Duration ANSWER = Duration.ofSeconds(10);
 
-    /** It is a write of some kilobytes, by code that runs for the first time. */
-    private static final Duration INSTALLATION = Duration.ofSeconds(3);
-
     private final RpcType type;
     private final RaftServer raft;
     private final InetSocketAddress address;
     private final Optional<SSLContext> tls;
+    private final RaftService service;
     private final GrpcServer server;
     private final Map<RaftPeerId, Link> links = new ConcurrentHashMap<>();
-
-    /** Taken while a leader's snapshot is installed here. */
-    private final Semaphore installation = new Semaphore(1);
-
-    private volatile boolean closing;
 
     /** The way to another peer. */
     private record Link(GrpcClient client, Semaphore reconnected) {
@@ -92,65 +77,12 @@ final class RaftRpc implements RaftServerRpc {
         this.address = address.toSocketAddress();
         // Both sides have to prove with their certificates that they are agents.
         this.tls = identity.map(i -> i.context(i.trusting(TlsRole.AGENT)));
-        this.server = new GrpcServer(
-                this.address,
-                tls,
-                Map.of(
-                        REQUEST_VOTE.path(),
-                        q -> raft.requestVote(RequestVoteRequestProto.parseFrom(q))
-                                .toByteArray(),
-                        START_ELECTION.path(),
-                        q -> raft.startLeaderElection(StartLeaderElectionRequestProto.parseFrom(q))
-                                .toByteArray(),
-                        APPEND_ENTRIES.path(),
-                        q -> get(raft.appendEntriesAsync(AppendEntriesRequestProto.parseFrom(q)))
-                                .toByteArray(),
-                        INSTALL_SNAPSHOT.path(),
-                        q -> install(InstallSnapshotRequestProto.parseFrom(q)).toByteArray(),
-                        ASK_LEADER.path(),
-                        q -> answer(RaftClientRequestProto.parseFrom(q)).toByteArray()));
+        this.service = new RaftService(raft);
+        this.server = new GrpcServer(this.address, tls, service.answers());
     }
 
-    private InstallSnapshotReplyProto install(InstallSnapshotRequestProto piece) throws IOException {
-        if (!installation.tryAcquire()) {
-            throw new IOException("another leader's snapshot is being installed");
-        }
-        try {
-            if (closing) {
-                throw new IOException("this peer is closing");
-            }
-            return raft.installSnapshot(piece);
-        } finally {
-            installation.release();
-        }
-    }
-
-    /**
-     * Waits for a snapshot that is being installed, and refuses others. Ratis writes the snapshot first and its
-     * configuration later, and the first release does not start with only one of them.
-     */
-    void finishInstallation() {
-        closing = true;
-        try {
-            if (installation.tryAcquire(INSTALLATION.toMillis(), TimeUnit.MILLISECONDS)) {
-                installation.release();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private RaftClientReplyProto answer(RaftClientRequestProto request) throws IOException, InterruptedException {
-        return ClientProtoUtils.toRaftClientReplyProto(
-                get(raft.submitClientRequestAsync(ClientProtoUtils.toRaftClientRequest(request))));
-    }
-
-    private static <T> T get(CompletableFuture<T> answer) throws IOException, InterruptedException {
-        try {
-            return answer.get();
-        } catch (ExecutionException e) {
-            throw Causes.io(e);
-        }
+    RaftService service() {
+        return service;
     }
 
     @Override

@@ -283,7 +283,7 @@ public final class RatisConsensus implements Consensus {
         now.watch().close();
         now.changes().close();
         now.calls().close();
-        now.peer().rpc().finishInstallation();
+        now.peer().rpc().service().finishInstallation();
         return Thread.ofPlatform().daemon().name("raft-close").start(() -> {
             try {
                 now.peer().close();

@@ -7,8 +7,8 @@
  *
  * <p>{@link dev.quorumvip.agent.consensus.RatisConsensus} implements it with Apache Ratis. {@code LocalPeer} is the
  * Raft peer in this process, {@code RaftDirectory} protects its log, and {@code LogStateMachine} applies it. {@code
- * RaftRpc} is how peers call each other, {@code EntrySender} brings followers the log, and {@code LeaderCalls} sends
- * requests to the leader. {@code PeerWatch} finds problems that Ratis does not report. No other
+ * RaftRpc} calls other peers, and {@code RaftService} answers them. {@code EntrySender} brings followers the log, and
+ * {@code LeaderCalls} sends requests to the leader. {@code PeerWatch} finds problems that Ratis does not report. No other
  * package uses types of Ratis.
  */
 @NullMarked

@@ -50,7 +50,7 @@ class RaftRpcTest {
             rpc.addRaftPeers(List.of(peer));
             CompletableFuture<InstallSnapshotResult> sent = CompletableFuture.supplyAsync(() -> install(rpc, snapshot));
             begun.await();
-            CompletableFuture<Void> closing = CompletableFuture.runAsync(rpc::finishInstallation);
+            CompletableFuture<Void> closing = CompletableFuture.runAsync(rpc.service()::finishInstallation);
             assertThat(closing).failsWithin(Duration.ofMillis(100));
 
             written.countDown();

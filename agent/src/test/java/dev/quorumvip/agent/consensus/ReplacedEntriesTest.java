@@ -1,30 +1,20 @@
 package dev.quorumvip.agent.consensus;
 
+import static dev.quorumvip.agent.consensus.LeaderRequests.CHANGES_NOTHING;
+import static dev.quorumvip.agent.consensus.LeaderRequests.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.cluster.NodeId;
 import dev.quorumvip.agent.cluster.VipAddress;
-import dev.quorumvip.agent.consensus.Consensus.RaftMember;
 import dev.quorumvip.agent.definition.VipDefinition;
 import dev.quorumvip.agent.state.Command;
-import dev.quorumvip.agent.state.LogCodec;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
-import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
-import org.apache.ratis.proto.RaftProtos.TermIndexProto;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,13 +32,10 @@ class ReplacedEntriesTest {
 
     private static final Command NEVER_COMMITTED =
             new Command.SetVip("never-committed", VipDefinition.of(VipAddress.parse("192.0.2.1/24")));
-    private static final Command CHANGES_NOTHING = new Command.DeleteVip("none");
-    private static final NodeId LEADER = new NodeId(2);
 
     private final Path directory;
-    private final LogCodec codec = new LogCodec();
     private TestPeer follower;
-    private long calls;
+    private LeaderRequests leader;
 
     ReplacedEntriesTest(@TempDir Path directory) {
         this.directory = directory;
@@ -57,6 +44,7 @@ class ReplacedEntriesTest {
     @BeforeEach
     void start() throws Exception {
         follower = TestPeer.joiner(1, directory);
+        leader = new LeaderRequests(follower);
     }
 
     @AfterEach
@@ -70,13 +58,16 @@ class ReplacedEntriesTest {
      */
     @Test
     void appliesOnlyWhatTheLeaderCommitted() throws Exception {
-        await(append(1, 0, group(), entry(1, 1, follower.found())));
+        await(send(leader.founding()));
         for (long last = 1; last < END; last += 2) {
-            await(append(last + 1, last, entry(last + 1, last + 1, NEVER_COMMITTED)));
+            await(append(last + 1, last, leader.entry(last + 1, last + 1, NEVER_COMMITTED)));
 
             long next = last + 2;
-            CompletableFuture<AppendEntriesReplyProto> replaced =
-                    append(next, last, entry(next, last + 1, CHANGES_NOTHING), entry(next, next, CHANGES_NOTHING));
+            CompletableFuture<AppendEntriesReplyProto> replaced = append(
+                    next,
+                    last,
+                    leader.entry(next, last + 1, CHANGES_NOTHING),
+                    leader.entry(next, next, CHANGES_NOTHING));
             CompletableFuture<AppendEntriesReplyProto> heartbeat = append(next, next);
             await(replaced);
             heartbeat.get(10, TimeUnit.SECONDS);
@@ -97,51 +88,14 @@ class ReplacedEntriesTest {
     /**
      * What a leader sends in its term.
      *
-     * @param last index and term of the last committed entry, which the new ones follow; 0 if there is none
+     * @param last index and term of the last committed entry, which the new ones follow
      */
     private CompletableFuture<AppendEntriesReplyProto> append(long term, long last, LogEntryProto... entries)
             throws IOException {
-        AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
-                .setServerRequest(RaftRpcRequestProto.newBuilder()
-                        .setRequestorId(RaftPeers.id(LEADER, 1).toByteString())
-                        .setReplyId(follower.consensus.localPeer().id().toByteString())
-                        .setRaftGroupId(RaftGroupIdProto.newBuilder()
-                                .setId(follower.consensus
-                                        .localPeer()
-                                        .division()
-                                        .getGroup()
-                                        .getGroupId()
-                                        .toByteString()))
-                        .setCallId(calls++))
-                .setLeaderTerm(term)
-                .setLeaderCommit(last)
-                .addAllEntries(List.of(entries));
-        if (last > 0) {
-            request.setPreviousLog(TermIndexProto.newBuilder().setTerm(last).setIndex(last));
-        }
-        return follower.consensus.localPeer().server().appendEntriesAsync(request.build());
+        return send(leader.append(term, at(last, last), entries));
     }
 
-    private LogEntryProto group() {
-        RaftConfigurationProto.Builder group = RaftConfigurationProto.newBuilder();
-        RaftMember leader = new RaftMember(follower.member.address(), 1);
-        for (RaftPeer peer : RaftPeers.peers(Map.of(follower.id, follower.member, LEADER, leader))) {
-            group.addPeers(peer.getRaftPeerProto());
-        }
-        return LogEntryProto.newBuilder()
-                .setTerm(1)
-                .setConfigurationEntry(group)
-                .build();
-    }
-
-    private LogEntryProto entry(long term, long index, Command command) {
-        return LogEntryProto.newBuilder()
-                .setTerm(term)
-                .setIndex(index)
-                .setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder()
-                        .setLogData(ByteString.copyFrom(codec.encodeEntry(List.of(command))))
-                        .setClientId(ByteString.copyFrom(new byte[16]))
-                        .setCallId(index))
-                .build();
+    private CompletableFuture<AppendEntriesReplyProto> send(AppendEntriesRequestProto request) throws IOException {
+        return follower.consensus.localPeer().server().appendEntriesAsync(request);
     }
 }

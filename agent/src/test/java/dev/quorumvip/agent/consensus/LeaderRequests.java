@@ -1,0 +1,93 @@
+package dev.quorumvip.agent.consensus;
+
+import dev.quorumvip.agent.cluster.NodeId;
+import dev.quorumvip.agent.consensus.Consensus.RaftMember;
+import dev.quorumvip.agent.state.Command;
+import dev.quorumvip.agent.state.LogCodec;
+import java.util.List;
+import java.util.Map;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+
+/** Builds the requests of a test that plays the leaders of one real follower. */
+final class LeaderRequests {
+    static final Command CHANGES_NOTHING = new Command.DeleteVip("none");
+
+    private static final NodeId LEADER = new NodeId(2);
+
+    private final TestPeer follower;
+    private final LogCodec codec = new LogCodec();
+    private long calls;
+
+    LeaderRequests(TestPeer follower) {
+        this.follower = follower;
+    }
+
+    /** The first two entries of a log: the group, and the founding of the cluster. */
+    AppendEntriesRequestProto founding() {
+        RaftConfigurationProto.Builder group = RaftConfigurationProto.newBuilder();
+        RaftMember leader = new RaftMember(follower.member.address(), 1);
+        for (RaftPeer peer : RaftPeers.peers(Map.of(follower.id, follower.member, LEADER, leader))) {
+            group.addPeers(peer.getRaftPeerProto());
+        }
+        return AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(header())
+                .setLeaderTerm(1)
+                .addEntries(LogEntryProto.newBuilder().setTerm(1).setConfigurationEntry(group))
+                .addEntries(entry(1, 1, follower.found()))
+                .build();
+    }
+
+    /** @param committed the entry that the new ones follow */
+    AppendEntriesRequestProto append(long term, TermIndexProto committed, LogEntryProto... entries) {
+        return AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(header())
+                .setLeaderTerm(term)
+                .setLeaderCommit(committed.getIndex())
+                .setPreviousLog(committed)
+                .addAllEntries(List.of(entries))
+                .build();
+    }
+
+    /** @param last the last entry that the candidate has */
+    RequestVoteRequestProto vote(long term, TermIndexProto last) {
+        return RequestVoteRequestProto.newBuilder()
+                .setServerRequest(header())
+                .setCandidateTerm(term)
+                .setCandidateLastEntry(last)
+                .build();
+    }
+
+    LogEntryProto entry(long term, long index, Command command) {
+        return LogEntryProto.newBuilder()
+                .setTerm(term)
+                .setIndex(index)
+                .setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder()
+                        .setLogData(ByteString.copyFrom(codec.encodeEntry(List.of(command))))
+                        .setClientId(ByteString.copyFrom(new byte[16]))
+                        .setCallId(index))
+                .build();
+    }
+
+    static TermIndexProto at(long term, long index) {
+        return TermIndexProto.newBuilder().setTerm(term).setIndex(index).build();
+    }
+
+    private RaftRpcRequestProto.Builder header() {
+        LocalPeer peer = follower.consensus.localPeer();
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(RaftPeers.id(LEADER, 1).toByteString())
+                .setReplyId(peer.id().toByteString())
+                .setRaftGroupId(RaftGroupIdProto.newBuilder()
+                        .setId(peer.division().getGroup().getGroupId().toByteString()))
+                .setCallId(calls++);
+    }
+}
