@@ -46,7 +46,7 @@ public final class UpgradeTest implements Callable<Integer> {
     public Integer call() throws Exception {
         Path place = directory == null ? Files.createTempDirectory("quorumvip-upgrade-") : directory;
         Report report = new Report(System.out);
-        report.say("logs in %s", place);
+        report.say("logs in %s%s", place, directory == null ? ", kept if this fails" : "");
         Release before = new Release("the former release", former);
         Release now =
                 new Release("this one", Launcher.path().resolveSibling("..").normalize());
@@ -68,6 +68,9 @@ public final class UpgradeTest implements Callable<Integer> {
             }
         } else {
             report.say("SKIPPED: the operators; " + KubeAssets.VARIABLE + " names no programs of Kubernetes");
+        }
+        if (report.passed() && directory == null) {
+            Cluster.deleteTree(place);
         }
         report.say(report.passed() ? "PASS" : "FAIL");
         return report.passed() ? 0 : 1;
