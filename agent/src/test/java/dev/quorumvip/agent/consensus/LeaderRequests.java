@@ -9,13 +9,13 @@ import java.util.Map;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
-import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.ProtoUtils;
 
 /** Builds the requests of a test that plays the leaders of one real follower. */
 final class LeaderRequests {
@@ -86,8 +86,8 @@ final class LeaderRequests {
         return RaftRpcRequestProto.newBuilder()
                 .setRequestorId(RaftPeers.id(LEADER, 1).toByteString())
                 .setReplyId(peer.id().toByteString())
-                .setRaftGroupId(RaftGroupIdProto.newBuilder()
-                        .setId(peer.division().getGroup().getGroupId().toByteString()))
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
+                        peer.division().getGroup().getGroupId()))
                 .setCallId(calls++);
     }
 }
