@@ -12,6 +12,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -109,6 +110,11 @@ final class EntrySender extends LogAppenderBase {
     }
 
     private void take(AppendEntriesRequestProto request, AppendEntriesReplyProto reply) throws InterruptedException {
+        if (reply.getResult() == AppendResult.NOT_LEADER) {
+            // It follows a newer leader, so what it has committed may be other entries than those in this log.
+            reportTerm(reply.getTerm());
+            return;
+        }
         FollowerInfo follower = getFollower();
         getLeaderState().onFollowerCommitIndex(follower, reply.getFollowerCommit());
         switch (reply.getResult()) {
@@ -123,7 +129,6 @@ final class EntrySender extends LogAppenderBase {
                         request.getEntriesCount() > 0 ? request.getEntries(0).getIndex() : RaftLog.INVALID_LOG_INDEX;
                 follower.setNextIndex(getNextIndexForInconsistency(first, reply.getNextIndex()));
             }
-            case NOT_LEADER -> reportTerm(reply.getTerm());
             default -> {
                 // Of a newer release: it says nothing about the log.
             }

@@ -3,15 +3,24 @@ package dev.quorumvip.agent.consensus;
 import static dev.quorumvip.agent.consensus.TestPeer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.grpc.GrpcServer;
+import dev.quorumvip.agent.grpc.GrpcServer.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,17 +60,60 @@ class EntrySenderTest {
         }
     }
 
+    /**
+     * A follower of a newer leader has committed other entries than this leader has at the same indexes. The leader stays
+     * for a moment after such a refusal. Here it stays for good, because the refusal names no newer term.
+     */
+    @Test
+    void whatAFollowerOfAnotherLeaderHasCommittedDoesNotCount(@TempDir Path directory) throws Exception {
+        try (TestPeer one = TestPeer.founder(1, directory.resolve("1"));
+                TestPeer two = TestPeer.joiner(2, directory.resolve("2"), one)) {
+            one.foundCluster();
+            TestPeer.grow(one, two);
+            TestPeer.handOver(one, one, two);
+            two.consensus.close();
+            RaftLog log = one.consensus.localPeer().division().getRaftLog();
+            long neverAcknowledged = log.getNextIndex();
+            AtomicInteger refusals = new AtomicInteger();
+            Answer refuse = request -> {
+                if (log.getFlushIndex() >= neverAcknowledged) {
+                    refusals.incrementAndGet();
+                }
+                return AppendEntriesReplyProto.newBuilder()
+                        .setResult(AppendResult.NOT_LEADER)
+                        .setFollowerCommit(neverAcknowledged)
+                        .build()
+                        .toByteArray();
+            };
+            // On a busy machine the leader may have to be elected again.
+            Answer grant = request -> RequestVoteReplyProto.newBuilder()
+                    .setServerReply(RaftRpcReplyProto.newBuilder()
+                            .setReplyId(RaftPeers.id(two.id, 1).toByteString())
+                            .setSuccess(true))
+                    .build()
+                    .toByteArray();
+            try (GrpcServer follower = new GrpcServer(
+                    two.member.address().toSocketAddress(),
+                    Optional.empty(),
+                    Map.of(RaftService.APPEND_ENTRIES.path(), refuse, RaftService.REQUEST_VOTE.path(), grant))) {
+                follower.start();
+
+                var unused = one.consensus.propose(List.of(LeaderRequests.CHANGES_NOTHING));
+
+                eventually("the entry is refused many times", () -> refusals.get() > 100);
+                assertThat(log.getLastCommittedIndex()).isLessThan(neverAcknowledged);
+            }
+        }
+    }
+
     private static void raiseTerm(LocalPeer follower, LocalPeer leader) throws IOException {
         follower.server()
                 .requestVote(RequestVoteRequestProto.newBuilder()
                         .setServerRequest(RaftRpcRequestProto.newBuilder()
                                 .setRequestorId(leader.id().toByteString())
                                 .setReplyId(follower.id().toByteString())
-                                .setRaftGroupId(RaftGroupIdProto.newBuilder()
-                                        .setId(leader.division()
-                                                .getGroup()
-                                                .getGroupId()
-                                                .toByteString())))
+                                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
+                                        leader.division().getGroup().getGroupId())))
                         .setCandidateTerm(leader.info().getCurrentTerm() + 1)
                         .build());
     }
