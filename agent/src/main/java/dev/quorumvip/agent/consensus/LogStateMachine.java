@@ -9,6 +9,7 @@ import dev.quorumvip.agent.state.LogCodec;
 import dev.quorumvip.agent.state.Outcome;
 import dev.quorumvip.agent.state.UnknownEntryException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -97,13 +98,20 @@ final class LogStateMachine extends BaseStateMachine {
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
         super.initialize(server, group, storage);
-        snapshots.storage().init(storage);
+        snapshots.init(storage);
         getLifeCycle().startAndTransition(this::load, IOException.class);
         startedAfter = applied.index();
+        LogGaps.close(storage, startedAfter, snapshots.mayBeInstalled());
     }
 
+    /** Ratis calls this when it has all of a leader's snapshot, just before it deletes the older snapshots and the log. */
     @Override
     public void pause() {
+        try {
+            snapshots.syncReceived();
+        } catch (IOException e) {
+            throw new UncheckedIOException(cannotWriteSnapshot(e));
+        }
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
@@ -143,9 +151,12 @@ final class LogStateMachine extends BaseStateMachine {
             snapshots.write(at, codec.encodeSnapshot(newest.state()));
             return at.getIndex();
         } catch (IOException e) {
-            throw failed(
-                    "cannot write a snapshot of the Raft log: " + e + ": see to the disk, then restart the agent", e);
+            throw cannotWriteSnapshot(e);
         }
+    }
+
+    private IOException cannotWriteSnapshot(IOException e) {
+        return failed("cannot write a snapshot of the Raft log: " + e + ": see to the disk, then restart the agent", e);
     }
 
     @Override

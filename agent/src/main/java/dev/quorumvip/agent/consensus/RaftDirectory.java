@@ -212,9 +212,9 @@ final class RaftDirectory {
         }
     }
 
-    /** Writes a directory's entries to disk. */
-    static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+    /** Writes a file, or a directory's entries, to disk. */
+    static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

@@ -38,11 +38,13 @@ final class RaftService {
     private static final Duration WAIT = Duration.ofSeconds(3);
 
     private final RaftServer raft;
+    private final SnapshotReceiver snapshots;
     private final Semaphore turn = new Semaphore(1, true);
     private volatile boolean closing;
 
     RaftService(RaftServer raft) {
         this.raft = raft;
+        this.snapshots = new SnapshotReceiver(raft);
     }
 
     /** By the paths of the methods. */
@@ -90,8 +92,7 @@ final class RaftService {
         if (closing) {
             throw new IOException("this peer is closing");
         }
-        return raft.installSnapshot(InstallSnapshotRequestProto.parseFrom(piece))
-                .toByteArray();
+        return snapshots.install(InstallSnapshotRequestProto.parseFrom(piece)).toByteArray();
     }
 
     /** Takes no turn: it waits for a commit, and Ratis appends a leader's own entries under its lock. */

@@ -15,6 +15,9 @@ final class RatisSettings {
     /** The largest entry. Entries are small, and a batch that does not fit is a bug in the caller. */
     static final int ENTRY_BYTES_MAX = 128 * 1024;
 
+    /** The most entries in one request. Ratis reads no larger entry from its log. */
+    static final SizeInBytes BATCH_MAX = SizeInBytes.valueOf("256KB");
+
     private static final SizeInBytes MEGABYTE = SizeInBytes.valueOf("1MB");
 
     /** A start applies all entries after the newest snapshot again, which takes a cold JVM a millisecond each. */
@@ -70,7 +73,7 @@ final class RatisSettings {
         // Old entries are deleted even if a peer that is down needs them. It gets a snapshot when it returns.
         RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(p, true);
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(p, ENTRIES_KEPT);
-        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(p, SizeInBytes.valueOf("256KB"));
+        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(p, BATCH_MAX);
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(p, MEGABYTE);
         RaftServerConfigKeys.Write.setElementLimit(p, PENDING_WRITES_MAX);
         RaftServerConfigKeys.Write.setByteLimit(p, SizeInBytes.valueOf("8MB"));

@@ -6,11 +6,14 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.util.AtomicFileOutputStream;
@@ -23,9 +26,17 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotFiles {
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
 
+    /** Where Ratis gathers the pieces of a leader's snapshot. */
+    private volatile @Nullable Path received;
+
     /** A snapshot's bytes and the last entry that is in them. */
     @SuppressWarnings("ArrayRecordComponent") // a pair for one caller, never compared
     record Content(TermIndex at, byte[] bytes) {}
+
+    void init(RaftStorage raft) throws IOException {
+        storage.init(raft);
+        received = raft.getStorageDir().getTmpDir().toPath();
+    }
 
     SimpleStateMachineStorage storage() {
         return storage;
@@ -41,18 +52,36 @@ final class SnapshotFiles {
     /** The oldest snapshot that has at least the entries up to {@code index}, or null if there is none. */
     @Nullable
     Content oldestFrom(long index) throws IOException {
+        Optional<Path> oldest = files().stream()
+                .filter(file -> at(file).getIndex() >= index)
+                .min(Comparator.comparingLong(file -> at(file).getIndex()));
+        return oldest.isEmpty() ? null : content(oldest.get());
+    }
+
+    /** Whether the newest snapshot may be a leader's. Ratis deletes all others when it installs one. */
+    boolean mayBeInstalled() throws IOException {
+        return files().size() == 1;
+    }
+
+    private List<Path> files() throws IOException {
         SingleFileSnapshotInfo newest = storage.getLatestSnapshot();
         if (newest == null) {
-            return null;
+            return List.of();
         }
-        Path directory = newest.getFile().getPath().resolveSibling("");
-        try (Stream<Path> files = Files.list(directory)) {
-            Optional<Path> oldest = files.filter(file -> SimpleStateMachineStorage.SNAPSHOT_REGEX
+        try (Stream<Path> files = Files.list(newest.getFile().getPath().resolveSibling(""))) {
+            return files.filter(file -> SimpleStateMachineStorage.SNAPSHOT_REGEX
                             .matcher(file.getFileName().toString())
                             .matches())
-                    .filter(file -> at(file).getIndex() >= index)
-                    .min(Comparator.comparingLong(file -> at(file).getIndex()));
-            return oldest.isEmpty() ? null : content(oldest.get());
+                    .toList();
+        }
+    }
+
+    /** Writes a leader's snapshot to disk, which Ratis leaves in the page cache. */
+    void syncReceived() throws IOException {
+        try (Stream<Path> files = Files.walk(Objects.requireNonNull(received))) {
+            for (Path file : files.toList()) {
+                RaftDirectory.sync(file);
+            }
         }
     }
 

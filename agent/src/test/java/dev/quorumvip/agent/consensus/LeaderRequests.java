@@ -2,11 +2,20 @@ package dev.quorumvip.agent.consensus;
 
 import dev.quorumvip.agent.cluster.NodeId;
 import dev.quorumvip.agent.consensus.Consensus.RaftMember;
+import dev.quorumvip.agent.state.ClusterState;
 import dev.quorumvip.agent.state.Command;
 import dev.quorumvip.agent.state.LogCodec;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.FileChunkProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -14,6 +23,7 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.ProtoUtils;
 
@@ -33,15 +43,10 @@ final class LeaderRequests {
 
     /** The first two entries of a log: the group, and the founding of the cluster. */
     AppendEntriesRequestProto founding() {
-        RaftConfigurationProto.Builder group = RaftConfigurationProto.newBuilder();
-        RaftMember leader = new RaftMember(follower.member.address(), 1);
-        for (RaftPeer peer : RaftPeers.peers(Map.of(follower.id, follower.member, LEADER, leader))) {
-            group.addPeers(peer.getRaftPeerProto());
-        }
         return AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(header())
                 .setLeaderTerm(1)
-                .addEntries(LogEntryProto.newBuilder().setTerm(1).setConfigurationEntry(group))
+                .addEntries(group(1, 0))
                 .addEntries(entry(1, 1, follower.found()))
                 .build();
     }
@@ -63,6 +68,46 @@ final class LeaderRequests {
                 .setServerRequest(header())
                 .setCandidateTerm(term)
                 .setCandidateLastEntry(last)
+                .build();
+    }
+
+    /** A snapshot of the founded cluster, in one piece. Like every piece, it names the leader's newest group. */
+    InstallSnapshotRequestProto snapshot(long term, TermIndexProto last, LogEntryProto group)
+            throws NoSuchAlgorithmException {
+        byte[] state = codec.encodeSnapshot(
+                ClusterState.unfounded().apply(follower.found()).state());
+        FileChunkProto.Builder file = FileChunkProto.newBuilder()
+                .setFilename("sm/" + SimpleStateMachineStorage.getSnapshotFileName(last.getTerm(), last.getIndex()))
+                .setData(ByteString.copyFrom(state))
+                .setFileDigest(
+                        ByteString.copyFrom(MessageDigest.getInstance("MD5").digest(state)))
+                .setDone(true);
+        return InstallSnapshotRequestProto.newBuilder()
+                .setServerRequest(header().setCallId(0))
+                .setLeaderTerm(term)
+                .setLastRaftConfigurationLogEntryProto(group)
+                .setSnapshotChunk(SnapshotChunkProto.newBuilder()
+                        .setRequestId(UUID.randomUUID().toString())
+                        .setTermIndex(last)
+                        .addFileChunks(file)
+                        .setDone(true))
+                .build();
+    }
+
+    /** The entry that makes a group of the follower, the leader and these others. */
+    LogEntryProto group(long term, long index, NodeId... others) {
+        Map<NodeId, RaftMember> members = new HashMap<>(Map.of(follower.id, follower.member));
+        RaftMember other = new RaftMember(follower.member.address(), 1);
+        members.put(LEADER, other);
+        Arrays.stream(others).forEach(id -> members.put(id, other));
+        RaftConfigurationProto.Builder group = RaftConfigurationProto.newBuilder();
+        for (RaftPeer peer : RaftPeers.peers(members)) {
+            group.addPeers(peer.getRaftPeerProto());
+        }
+        return LogEntryProto.newBuilder()
+                .setTerm(term)
+                .setIndex(index)
+                .setConfigurationEntry(group)
                 .build();
     }
 
