@@ -163,7 +163,8 @@ class SnapshotReceiverTest {
         RaftService service = follower.consensus.localPeer().rpc().service();
         Answer install = Objects.requireNonNull(service.answers().get(RaftService.INSTALL_SNAPSHOT.path()));
         InstallSnapshotRequestProto snapshot = leader.snapshot(1, at(1, 5), leader.group(1, 0));
-        FutureTask<byte[]> reply = new FutureTask<>(() -> install.to(snapshot.toByteArray()));
+        byte[] request = snapshot.toByteArray();
+        FutureTask<byte[]> reply = new FutureTask<>(() -> install.to(request));
         Thread closing;
         synchronized (division()) {
             Thread installing = Thread.ofPlatform().start(reply);
