@@ -15,7 +15,7 @@ final class RatisSettings {
     /** The largest entry. Entries are small, and a batch that does not fit is a bug in the caller. */
     static final int ENTRY_BYTES_MAX = 128 * 1024;
 
-    /** The most entries in one request. Ratis reads no larger entry from its log. */
+    /** The most bytes of entries in one request. Ratis reads no larger entry from its log. */
     static final SizeInBytes BATCH_MAX = SizeInBytes.valueOf("256KB");
 
     private static final SizeInBytes MEGABYTE = SizeInBytes.valueOf("1MB");
