@@ -35,6 +35,7 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
@@ -59,6 +60,7 @@ final class RaftRpc implements RaftServerRpc {
     private final RaftServer raft;
     private final InetSocketAddress address;
     private final Optional<SSLContext> tls;
+    private final DurableVote ownVote;
     private final RaftService service;
     private final GrpcServer server;
     private final Map<RaftPeerId, Link> links = new ConcurrentHashMap<>();
@@ -71,13 +73,15 @@ final class RaftRpc implements RaftServerRpc {
         }
     }
 
-    RaftRpc(RpcType type, RaftServer raft, ClusterAddress address, Optional<TlsIdentity> identity) throws IOException {
+    RaftRpc(RpcType type, RaftServer raft, RaftGroupId group, ClusterAddress address, Optional<TlsIdentity> identity)
+            throws IOException {
         this.type = type;
         this.raft = raft;
         this.address = address.toSocketAddress();
         // Both sides have to prove with their certificates that they are agents.
         this.tls = identity.map(i -> i.context(i.trusting(TlsRole.AGENT)));
-        this.service = new RaftService(raft);
+        this.ownVote = new DurableVote(raft, group);
+        this.service = new RaftService(raft, ownVote);
         this.server = new GrpcServer(this.address, tls, service.answers());
     }
 
@@ -128,8 +132,10 @@ final class RaftRpc implements RaftServerRpc {
         RaftRpcRequestProto to = request.getServerRequest();
         DivisionInfo self =
                 raft.getDivision(ProtoUtils.toRaftGroupId(to.getRaftGroupId())).getInfo();
-        return RequestVoteReplyProto.parseFrom(
-                VoteRequest.whileCandidate(self::isCandidate, () -> call(to, REQUEST_VOTE, request, VOTE)));
+        byte[] reply = VoteRequest.whileCandidate(self::isCandidate, () -> call(to, REQUEST_VOTE, request, VOTE));
+        // A candidate counts its own vote too. Syncing it first would delay the request, and split more votes.
+        ownVote.sync();
+        return RequestVoteReplyProto.parseFrom(reply);
     }
 
     @Override

@@ -39,11 +39,13 @@ final class RaftService {
 
     private final RaftServer raft;
     private final SnapshotReceiver snapshots;
+    private final DurableVote ownVote;
     private final Semaphore turn = new Semaphore(1, true);
     private volatile boolean closing;
 
-    RaftService(RaftServer raft) {
+    RaftService(RaftServer raft, DurableVote ownVote) {
         this.raft = raft;
+        this.ownVote = ownVote;
         this.snapshots = new SnapshotReceiver(raft);
     }
 
@@ -63,7 +65,9 @@ final class RaftService {
                 throw new IOException("this peer is still busy with an earlier request; its disk may be slow");
             }
             try {
-                return answer.to(request);
+                byte[] reply = answer.to(request);
+                ownVote.sync();
+                return reply;
             } finally {
                 turn.release();
             }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -17,6 +18,7 @@ import org.apache.ratis.server.leader.LogAppender;
 
 /** Has Ratis use {@link RaftRpc}. */
 public final class RaftTransport implements RpcType {
+    private static final String GROUP = "quorumvip.group";
     private static final String ADDRESS = "quorumvip.address";
     private static final String IDENTITY = "quorumvip.identity";
 
@@ -26,6 +28,7 @@ public final class RaftTransport implements RpcType {
     /** What a peer needs to know of this node. */
     static Parameters parameters(RatisConfig config) {
         Parameters parameters = new Parameters();
+        parameters.put(GROUP, LocalPeer.groupOf(config), RaftGroupId.class);
         parameters.put(ADDRESS, config.address(), ClusterAddress.class);
         config.tls().ifPresent(identity -> parameters.put(IDENTITY, identity, TlsIdentity.class));
         return parameters;
@@ -40,11 +43,12 @@ public final class RaftTransport implements RpcType {
     public RpcFactory newFactory(Parameters parameters) {
         return new Factory(
                 this,
+                parameters.get(GROUP, RaftGroupId.class),
                 parameters.get(ADDRESS, ClusterAddress.class),
                 Optional.ofNullable(parameters.get(IDENTITY, TlsIdentity.class)));
     }
 
-    private record Factory(RpcType type, ClusterAddress address, Optional<TlsIdentity> identity)
+    private record Factory(RpcType type, RaftGroupId group, ClusterAddress address, Optional<TlsIdentity> identity)
             implements ServerFactory {
         @Override
         public RpcType getRpcType() {
@@ -59,7 +63,7 @@ public final class RaftTransport implements RpcType {
         @Override
         public RaftServerRpc newRaftServerRpc(RaftServer server) {
             try {
-                return new RaftRpc(type, server, address, identity);
+                return new RaftRpc(type, server, group, address, identity);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

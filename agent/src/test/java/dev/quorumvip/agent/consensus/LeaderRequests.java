@@ -34,11 +34,18 @@ final class LeaderRequests {
     private static final NodeId LEADER = new NodeId(2);
 
     private final TestPeer follower;
+    private final RaftMember other;
     private final LogCodec codec = new LogCodec();
     private long calls;
 
     LeaderRequests(TestPeer follower) {
+        this(follower, new RaftMember(follower.member.address(), 1));
+    }
+
+    /** @param other where the follower calls the other peers */
+    LeaderRequests(TestPeer follower, RaftMember other) {
         this.follower = follower;
+        this.other = other;
     }
 
     /** The first two entries of a log: the group, and the founding of the cluster. */
@@ -97,7 +104,6 @@ final class LeaderRequests {
     /** The entry that makes a group of the follower, the leader and these others. */
     LogEntryProto group(long term, long index, NodeId... others) {
         Map<NodeId, RaftMember> members = new HashMap<>(Map.of(follower.id, follower.member));
-        RaftMember other = new RaftMember(follower.member.address(), 1);
         members.put(LEADER, other);
         Arrays.stream(others).forEach(id -> members.put(id, other));
         RaftConfigurationProto.Builder group = RaftConfigurationProto.newBuilder();

@@ -17,8 +17,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
-import jdk.jfr.Recording;
-import jdk.jfr.consumer.RecordingFile;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -139,23 +137,13 @@ class SnapshotReceiverTest {
 
     /** The log is deleted for it, so a loss of power must not take the snapshot too. */
     @Test
-    void aSnapshotIsOnDiskBeforeItIsAcknowledged(@TempDir Path elsewhere) throws Exception {
-        Path events = elsewhere.resolve("events.jfr");
-        try (Recording recording = new Recording()) {
-            recording.enable("jdk.FileForce").withoutThreshold();
-            recording.start();
-            assertThat(install(leader.snapshot(1, at(1, 5), leader.group(1, 0))))
-                    .isEqualTo(InstallSnapshotResult.SUCCESS);
-            recording.dump(events);
-        }
+    void aSnapshotIsOnDiskBeforeItIsAcknowledged() throws Exception {
+        List<Path> synced = Fsyncs.during(
+                directory,
+                () -> assertThat(install(leader.snapshot(1, at(1, 5), leader.group(1, 0))))
+                        .isEqualTo(InstallSnapshotResult.SUCCESS));
 
-        List<String> synced = RecordingFile.readAllEvents(events).stream()
-                .map(event -> String.valueOf(event.getString("path")))
-                .filter(path -> path.startsWith(directory.toString()))
-                .toList();
-        assertThat(synced)
-                .anyMatch(path -> path.endsWith("snapshot.1_5"))
-                .contains(storage().toString());
+        assertThat(synced).anyMatch(path -> path.endsWith("snapshot.1_5")).contains(storage());
     }
 
     @Test

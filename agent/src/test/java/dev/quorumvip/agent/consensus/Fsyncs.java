@@ -1,0 +1,31 @@
+package dev.quorumvip.agent.consensus;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Callable;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
+
+/** Sees what this JVM writes to disk with fsync. A test cannot cut the power. */
+final class Fsyncs {
+    private Fsyncs() {}
+
+    /** The files and directories below {@code directory} that were synced while {@code action} ran, in that order. */
+    static List<Path> during(Path directory, Callable<?> action) throws Exception {
+        Path events = Files.createTempFile(directory, "fsyncs", ".jfr");
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.FileForce").withoutThreshold();
+            recording.start();
+            action.call();
+            recording.dump(events);
+        }
+        return RecordingFile.readAllEvents(events).stream()
+                .sorted(Comparator.comparing(RecordedEvent::getStartTime))
+                .map(event -> Path.of(String.valueOf(event.getString("path"))))
+                .filter(path -> path.startsWith(directory))
+                .toList();
+    }
+}
