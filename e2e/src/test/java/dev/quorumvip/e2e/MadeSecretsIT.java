@@ -40,6 +40,7 @@ class MadeSecretsIT extends KubernetesFixture {
                 READY,
                 () -> secret(CLUSTER).isPresent() && secret(AGENT).isPresent());
         cluster.askAs(asOperator());
+        cluster.keepConnections();
         Path secrets = files(CLUSTER);
         for (Node node : nodes()) {
             cluster.start(

@@ -54,6 +54,7 @@ class TlsIT extends ClusterFixture {
     @Override
     void form() throws Exception {
         cluster.askAs(Certificates.contextOf(operator));
+        cluster.keepConnections();
         for (Node node : nodes()) {
             TlsFiles files = publish(node, ca.issue(TlsRole.AGENT), ca);
             cluster.start(node, secured(cluster.optionsAlone(node).foundedBy(nodes()), files));
@@ -94,14 +95,12 @@ class TlsIT extends ClusterFixture {
         exchange(former, former, next);
         operator.become(former.issue(TlsRole.OPERATOR), former, next);
         exchange(next, former, next);
-        assertThat(rest(holder).get("/v1/status").status()).isEqualTo(200);
         operator.become(next.issue(TlsRole.OPERATOR), former, next);
         exchange(next, next);
         ca = next;
 
         assertThat(outageSince(at).duration()).isLessThan(unlessBusy(Duration.ofMillis(500)));
         assertThat(holder()).isEqualTo(holder);
-        assertThat(rest(holder).get("/v1/status").status()).isEqualTo(200);
         try (TestIdentity late = TestIdentity.of(former.issue(TlsRole.AGENT), former, next)) {
             assertThat(speaksRaft(holder, late)).isFalse();
             assertThatThrownBy(() -> as(holder, late).get("/livez")).isInstanceOf(UncheckedIOException.class);
@@ -153,7 +152,7 @@ class TlsIT extends ClusterFixture {
                 () -> cluster.agent(node).output().contains("belongs to another certificate"));
         Files.writeString(key, good);
 
-        assertThat(rest(node).get("/v1/status").status()).isEqualTo(200);
+        assertTakesNewConnection(node);
     }
 
     @Test
@@ -229,6 +228,12 @@ class TlsIT extends ClusterFixture {
                 "the new files are in use",
                 TAKEN,
                 () -> nodes().stream().allMatch(node -> taken(node) > before.getOrDefault(node, 0.0)));
+        nodes().forEach(this::assertTakesNewConnection);
+    }
+
+    /** Reads by {@link #rest} keep their connection, and so say nothing of the certificates that are in use now. */
+    private void assertTakesNewConnection(Node node) {
+        assertThat(as(node, operator).get("/v1/status").status()).isEqualTo(200);
     }
 
     private double taken(Node node) {

@@ -162,7 +162,7 @@ public final class Cluster implements Services, AutoCloseable {
         tls = Optional.of(caller);
     }
 
-    /** From now on reads use one connection to each agent. Not for tests of what a handshake checks. */
+    /** From now on reads use one connection to each agent. A test of a handshake makes its own. */
     public void keepConnections() {
         kept = Optional.of(new KeptConnections());
     }
