@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.e2e.bench.failover.FailoverBench;
 import dev.quorumvip.e2e.bench.scale.ScaleBench;
 import dev.quorumvip.e2e.net.NetworkNamespace;
+import dev.quorumvip.e2e.net.RunName;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,11 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Of each benchmark as little as it takes: it measures something, writes it all down, and leaves nothing behind. */
 @Tag("thorough")
-@Tag("alone")
 class BenchIT {
     @Test
     void measuresOneTrialAndLeavesNothingBehind(@TempDir Path output) throws Exception {
-        List<String> before = namespacesOfThisProcess();
+        List<String> before = namespacesOfThisThread();
         int exit = FailoverBench.execute(
                 "--trials",
                 "1",
@@ -43,13 +43,13 @@ class BenchIT {
                 .isGreaterThan(40);
         assertThat(output.resolve("failover.md")).content().contains("| partition", "bin/bench failover");
         assertThat(output.resolve("failover.svg")).isNotEmptyFile();
-        assertThat(namespacesOfThisProcess()).isSubsetOf(before);
+        assertThat(namespacesOfThisThread()).isSubsetOf(before);
         assertThat(output.resolve("stages")).isEmptyDirectory();
     }
 
     @Test
     void measuresHowItGrowsAndLeavesNothingBehind(@TempDir Path output) throws Exception {
-        List<String> before = namespacesOfThisProcess();
+        List<String> before = namespacesOfThisThread();
         // The shorter leases of other profiles may run out on a busy machine, and the virtual IPs are spread otherwise
         // then.
         int exit = ScaleBench.execute(
@@ -75,13 +75,13 @@ class BenchIT {
                 .isBetween(50.0, 400.0);
         assertThat(cells.getLast()).as("with two").isEqualTo("0");
         assertThat(output.resolve("scale.svg")).isNotEmptyFile();
-        assertThat(namespacesOfThisProcess()).isSubsetOf(before);
+        assertThat(namespacesOfThisThread()).isSubsetOf(before);
     }
 
-    /** Others on this machine may make theirs meanwhile. */
-    private static List<String> namespacesOfThisProcess() {
+    /** Other tests make theirs meanwhile. */
+    private static List<String> namespacesOfThisThread() {
         return NetworkNamespace.names().stream()
-                .filter(name -> name.contains("-" + ProcessHandle.current().pid() + "-"))
+                .filter(name -> name.startsWith(RunName.ofThisThread()))
                 .toList();
     }
 }

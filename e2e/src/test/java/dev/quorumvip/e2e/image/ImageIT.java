@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The image that bin/image builds, from the jars that are there. */
 @Tag("thorough")
+@Tag("background")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ImageIT {
     /** On a busy machine. */

@@ -25,7 +25,9 @@ final class ClassQueue {
         OTHER,
         /** Goes on with the cluster of another one. These run together, so that their clusters are not idle for long. */
         SHARED,
-        /** Keeps all processors busy, or measures something. */
+        /** Mostly computes, and has no lease to lose. It uses the time that those which run alone spend waiting. */
+        BACKGROUND,
+        /** Keeps all processors busy at times, so that other clusters would lose their leases. */
         ALONE
     }
 
@@ -60,7 +62,7 @@ final class ClassQueue {
 
     private boolean hasRoomFor(Entry next, double idle) {
         if (next.kind() == Kind.ALONE || running.stream().anyMatch(each -> each.kind() == Kind.ALONE)) {
-            return running.isEmpty();
+            return running.stream().allMatch(each -> each.kind() == Kind.BACKGROUND);
         }
         int allowed = idle * processors >= ROOM ? 2 * processors : processors;
         return running.size() < Math.min(allowed, MOST);

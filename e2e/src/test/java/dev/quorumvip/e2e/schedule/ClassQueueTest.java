@@ -40,6 +40,17 @@ class ClassQueueTest {
         assertThat(beginning(queue, 1)).isEmpty();
     }
 
+    @Test
+    void oneThatRunsAloneDoesNotWaitForTheBackground() {
+        Entry alone = new Entry(Kind.ALONE, "a");
+        Entry next = new Entry(Kind.ALONE, "b");
+        Entry background = new Entry(Kind.BACKGROUND, "c");
+        ClassQueue queue = new ClassQueue(4);
+        List.of(alone, next, background).forEach(queue::add);
+
+        assertThat(beginning(queue, 1)).containsExactly(background, alone);
+    }
+
     private static List<Entry> beginning(ClassQueue queue, double idle) {
         return Stream.generate(() -> queue.begin(idle))
                 .takeWhile(Optional::isPresent)
