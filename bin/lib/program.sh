@@ -36,6 +36,8 @@ link_runtime() {
     local jdk=$1 target=$2/$PROGRAM/jre jlink=("$1/bin/jlink")
     [[ ! -d $jdk/jmods ]] || jlink=("$JAVA_HOME/bin/jlink" --module-path "$jdk/jmods")
     mkdir -p "${target%/*}"
+    # jlink runs its plugins in the order of their identity hashes, and the result depends on it. So all objects get the same hash.
+    jlink+=(-J-XX:+UnlockExperimentalVMOptions -J-XX:hashCode=2)
     "${jlink[@]}" --add-modules $JAVA_MODULES --strip-java-debug-attributes --no-header-files \
         --no-man-pages --compress zip-6 --output "$target"
     rm -rf "$target/legal" "$target"/bin/{keytool,jwebserver,rmiregistry}
