@@ -50,8 +50,22 @@ class ImageIT {
     }
 
     @Test
-    void sameInputGivesTheSameImage() {
-        assertThat(ImageBuild.to(directory.resolve("again.tar"))).isEqualTo(digest);
+    void sameInputGivesTheSameImage() throws IOException {
+        Path again = directory.resolve("again.tar");
+        String second = ImageBuild.to(again);
+        assertThat(second).as(second.equals(digest) ? "" : keepBoth(again)).isEqualTo(digest);
+    }
+
+    /** Copies both images to where they outlive the test, and says which files differ. */
+    private String keepBoth(Path again) throws IOException {
+        Path kept = Files.createTempDirectory(Files.createDirectories(Path.of("target", "e2e")), "ImageIT-");
+        Path one = UnpackedImage.of(directory.resolve("image.tar"), kept.resolve("one"))
+                .root();
+        Path two = UnpackedImage.of(again, kept.resolve("two")).root();
+        List<String> diff =
+                List.of("diff", "--brief", "--recursive", "--no-dereference", one.toString(), two.toString());
+        return "the images in " + kept.toAbsolutePath() + "\n"
+                + Command.attempt(diff, START).output();
     }
 
     @Test
