@@ -75,7 +75,6 @@ abstract class KubernetesFixture extends ClusterFixture {
     void secure() {
         certificates = new Certificates(cluster.directory());
         cluster.askAs(certificates.asOperator());
-        cluster.keepConnections();
     }
 
     void startControlPlane() throws IOException {

@@ -40,7 +40,6 @@ class MadeSecretsIT extends KubernetesFixture {
                 READY,
                 () -> secret(CLUSTER).isPresent() && secret(AGENT).isPresent());
         cluster.askAs(asOperator());
-        cluster.keepConnections();
         Path secrets = files(CLUSTER);
         for (Node node : nodes()) {
             cluster.start(

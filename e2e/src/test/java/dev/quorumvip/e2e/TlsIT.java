@@ -54,7 +54,6 @@ class TlsIT extends ClusterFixture {
     @Override
     void form() throws Exception {
         cluster.askAs(Certificates.contextOf(operator));
-        cluster.keepConnections();
         for (Node node : nodes()) {
             TlsFiles files = publish(node, ca.issue(TlsRole.AGENT), ca);
             cluster.start(node, secured(cluster.optionsAlone(node).foundedBy(nodes()), files));

@@ -157,13 +157,12 @@ public final class Cluster implements Services, AutoCloseable {
         return nodes().stream().filter(this::runs).toList();
     }
 
-    /** From now on the agents are asked over HTTPS, by the one whom {@code caller} shows. */
+    /**
+     * From now on the agents are asked over HTTPS, by the one whom {@code caller} shows. Reads use one connection to each
+     * agent, so a test of a handshake makes its own.
+     */
     public void askAs(SSLContext caller) {
         tls = Optional.of(caller);
-    }
-
-    /** From now on reads use one connection to each agent. A test of a handshake makes its own. */
-    public void keepConnections() {
         kept = Optional.of(new KeptConnections());
     }
 
