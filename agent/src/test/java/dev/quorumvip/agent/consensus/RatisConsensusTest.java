@@ -344,9 +344,9 @@ class RatisConsensusTest {
         }
         eventually("the follower has all", () -> two.applied.index() >= 4_000);
 
-        // What a snapshot has is deleted a moment after it was made. How much is left depends on where the last
-        // snapshot fell: at most the 750 entries that are kept, 100 since the snapshot, and the rest of the oldest
-        // segment. That is 1,000 of the 4,000 entries, of 1.7 kB each. Ten snapshots of 50 kB stay too.
+        // Ratis deletes old log segments a moment after each snapshot. Up to 1,000 entries of 1.7 kB may stay: 750 that
+        // it always keeps, 100 written since the last snapshot, and 150 more because it deletes only whole segments.
+        // Ten snapshots of 50 kB stay too.
         long limit = 2_300_000;
         eventually("the logs are small", () -> bytesBelow(dir(1)) < limit && bytesBelow(dir(2)) < limit);
         TestPeer back = opened(again(three, dir(3)));

@@ -158,8 +158,8 @@ public final class Cluster implements Services, AutoCloseable {
     }
 
     /**
-     * From now on the agents are asked over HTTPS, by the one whom {@code caller} shows. Reads use one connection to each
-     * agent, so a test of a handshake makes its own.
+     * Switches REST calls to HTTPS, with the client certificate in {@code caller}. Reads share one connection to each
+     * agent, so a test of the TLS handshake must open its own.
      */
     public void askAs(SSLContext caller) {
         tls = Optional.of(caller);
