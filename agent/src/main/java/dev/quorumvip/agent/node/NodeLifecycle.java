@@ -409,7 +409,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
         Membership next = withNewRaftPeer(known);
         LOG.atInfo().addKeyValue("incarnation", next.raftIncarnation()).log("this node's Raft peer starts anew");
         membership = next;
-        parts.journal().membership(next, () -> raft.restart(next));
+        parts.journal().membership(next, () -> raft.start(next));
     }
 
     private void write(Membership next) {

@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -61,8 +60,7 @@ final class RaftPeerSupervisor {
     private final Runnable changed;
     private final Runnable leftGroup;
     private final AgentLoop.Signal moved;
-    private final ExecutorService starter = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().name("raft-start").daemon().factory());
+    private final RaftPeerStarter starter;
     private SortedMap<NodeId, RaftMember> voters = new TreeMap<>();
     private boolean watching;
 
@@ -94,48 +92,43 @@ final class RaftPeerSupervisor {
         this.changed = changed;
         this.leftGroup = leftGroup;
         this.moved = loop.signal(changed);
+        this.starter = new RaftPeerStarter(
+                Executors.newSingleThreadExecutor(
+                        Thread.ofPlatform().name("raft-start").daemon().factory()),
+                loop::deliver,
+                failure -> faults.fault("the Raft peer cannot start", failure));
     }
 
+    /** Starts a peer with this incarnation number. It replaces the former one, even if that is still starting. */
     void start(Membership membership) {
         consensus.expectNext();
-        boolean founder = foundedHere(membership);
-        SortedMap<NodeId, RaftMember> known = voters;
-        starter.execute(() -> {
-            RatisConfig peerConfig = new RatisConfig(
-                    parts.self(),
-                    parts.address(),
-                    membership.clusterId(),
-                    directory,
-                    membership.raftIncarnation(),
-                    founder ? RatisConfig.Start.FOUND : RatisConfig.Start.JOIN,
-                    known,
-                    RatisConfig.Timing.forLease(config.timing().leaseDuration()),
-                    tls);
-            RatisConsensus peer =
-                    new RatisConsensus(peerConfig, new Listener(), question -> Views.answer(loop.ask(view)));
-            try {
-                peer.start();
-            } catch (ConsensusFailure e) {
-                faults.fault("the Raft peer cannot start", e);
-                return;
-            }
-            loop.deliver(() -> {
-                consensus.use(peer);
-                consensus.useVoters(voters);
-                LOG.atInfo()
-                        .addKeyValue("incarnation", membership.raftIncarnation())
-                        .log("Raft peer started");
-                if (founder) {
-                    Command.Found found =
-                            new Command.Found(membership.clusterId(), parts.self(), config.nodeName(), parts.address());
-                    new FirstEntries(loop, consensus, found, config.foundingVips()).propose();
-                }
-                loop.after(
-                        SETTLING,
-                        () -> Thread.ofVirtual().name("earlier-events").start(() -> tellEarlier(peer)));
-                changed.run();
-            });
-        });
+        consensus.use(null);
+        RatisConfig peerConfig = new RatisConfig(
+                parts.self(),
+                parts.address(),
+                membership.clusterId(),
+                directory,
+                membership.raftIncarnation(),
+                foundedHere(membership) ? RatisConfig.Start.FOUND : RatisConfig.Start.JOIN,
+                voters,
+                RatisConfig.Timing.forLease(config.timing().leaseDuration()),
+                tls);
+        starter.start(
+                () -> new RatisConsensus(peerConfig, new Listener(), question -> Views.answer(loop.ask(view))),
+                peer -> use(peer, membership));
+    }
+
+    private void use(RatisConsensus peer, Membership membership) {
+        consensus.use(peer);
+        consensus.useVoters(voters);
+        LOG.atInfo().addKeyValue("incarnation", membership.raftIncarnation()).log("Raft peer started");
+        if (foundedHere(membership)) {
+            Command.Found found =
+                    new Command.Found(membership.clusterId(), parts.self(), config.nodeName(), parts.address());
+            new FirstEntries(loop, consensus, found, config.foundingVips()).propose();
+        }
+        loop.after(SETTLING, () -> Thread.ofVirtual().name("earlier-events").start(() -> tellEarlier(peer)));
+        changed.run();
     }
 
     /** Adds the events from before this start. The peer began with a snapshot, which has their result only. */
@@ -152,18 +145,9 @@ final class RaftPeerSupervisor {
         }
     }
 
-    /** Stops the current peer and starts a new one, with another incarnation number. */
-    void restart(Membership membership) {
-        consensus.expectNext();
-        stop();
-        start(membership);
-    }
-
     void stop() {
-        Consensus former = consensus.use(null);
-        if (former != null) {
-            starter.execute(former::close);
-        }
+        consensus.use(null);
+        starter.stop();
     }
 
     /** Whether a peer runs. None does before the first has started, and while one is replaced. */
