@@ -24,11 +24,16 @@ ready_for_tests() {
         sed -i 's|WarmUp\.begin(|if (!"off".equals(System.getProperty("quorumvip.warm-up"))) &|' "$node/Agent.java"
         sed -i 's|int ROUNDS = 200;|int ROUNDS = "off".equals(System.getProperty("quorumvip.warm-up")) ? 5 : 200;|' "$node/LogRehearsal.java"
     fi
-    # The first release exits when it deletes a Raft log that its former peer still writes to (docs/UPGRADE.md). That happens by
-    # chance on a busy machine, and says nothing about this checkout. So it goes on, as later releases do.
+    # The first release exits when it deletes a Raft log that its former peer still writes to, and when it replaces a peer that
+    # is still starting (docs/UPGRADE.md). Both happen by chance on a busy machine, and say nothing about this checkout. So it
+    # goes on, as later releases do.
     if [[ ${1##*/} == "$FIRST_RELEASE"* ]]; then
         sed -i 's/directory\.removeOlder();/try { & } catch (IOException | java.io.UncheckedIOException e) { log.warn("{}", e.toString()); }/' \
             "$agent/consensus/RatisConsensus.java"
+        sed -i -e 's/^    void start(Belonging belonging) {$/private long starts; private RatisConsensus started; & long start = ++starts;/' \
+            -e 's/^    void stop() {$/& starts++; starter.execute(() -> { if (started != null) { started.close(); } started = null; });/' \
+            -e 's/^ *loop\.deliver(() -> {$/started = peer; & if (start != starts) { return; }/' \
+            -e '/^ *starter\.execute(former::close);$/d' "$node/RaftHome.java"
     fi
 }
 
