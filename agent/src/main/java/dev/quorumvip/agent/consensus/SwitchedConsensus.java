@@ -31,15 +31,12 @@ public final class SwitchedConsensus implements Consensus {
         }
     }
 
-    /** Replaces the current consensus and returns the former one, which the caller has to close. */
-    @Nullable
-    public Consensus use(@Nullable Consensus next) {
-        Consensus former = current;
+    /** Replaces the current consensus. Whoever started the former one closes it. */
+    public void use(@Nullable Consensus next) {
         current = next;
         if (next != null) {
             starting.countDown();
         }
-        return former;
     }
 
     @Override
@@ -140,7 +137,8 @@ public final class SwitchedConsensus implements Consensus {
     /** Call it when the process ends. */
     @Override
     public void close() {
-        Consensus consensus = use(null);
+        Consensus consensus = current;
+        current = null;
         if (consensus != null) {
             consensus.closeForExit();
         }
