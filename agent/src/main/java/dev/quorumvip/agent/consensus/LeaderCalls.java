@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -110,7 +111,15 @@ final class LeaderCalls implements AutoCloseable {
             answer.completeExceptionally(e);
         } catch (InterruptedException e) {
             inFlight.release();
-            answer.completeExceptionally(new NoQuorumException("closed while waiting for the leader", e));
+            answer.completeExceptionally(new NoQuorumException(
+                    "this node's Raft peer stopped before the leader answered; the change may still take effect", e));
+        }
+    }
+
+    /** Waits until no request is under way, or the time is up. */
+    void awaitAnswers(Duration limit) throws InterruptedException {
+        if (inFlight.tryAcquire(IN_FLIGHT_MAX, limit.toNanos(), TimeUnit.NANOSECONDS)) {
+            inFlight.release(IN_FLIGHT_MAX);
         }
     }
 

@@ -255,6 +255,15 @@ public final class RatisConsensus implements Consensus {
         return now;
     }
 
+    /** Waits until the leader has answered this peer's proposals and queries, or the time is up. Closing fails the rest. */
+    public void awaitAnswers(Duration limit) {
+        try {
+            running().calls().awaitAnswers(limit);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
     @Override
     public void close() {
         Thread closing = beginClosing();

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.node;
 
 import dev.quorumvip.agent.consensus.ConsensusFailure;
 import dev.quorumvip.agent.consensus.RatisConsensus;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class RaftPeerStarter {
     private final Executor thread;
     private final Executor loop;
+    private final Duration answersWithin;
     private final Consumer<ConsensusFailure> failed;
 
     /** Only the loop uses this. */
@@ -19,10 +21,14 @@ final class RaftPeerStarter {
     /** Only the thread uses this. The loop may not know of this peer yet. */
     private @Nullable RatisConsensus running;
 
-    /** @param thread closes and starts peers in order, which may take seconds */
-    RaftPeerStarter(Executor thread, Executor loop, Consumer<ConsensusFailure> failed) {
+    /**
+     * @param thread closes and starts peers in order, which may take seconds
+     * @param answersWithin how long a peer may wait for the leader's answers before it is closed
+     */
+    RaftPeerStarter(Executor thread, Executor loop, Duration answersWithin, Consumer<ConsensusFailure> failed) {
         this.thread = thread;
         this.loop = loop;
+        this.answersWithin = answersWithin;
         this.failed = failed;
     }
 
@@ -56,6 +62,7 @@ final class RaftPeerStarter {
         requests++;
         thread.execute(() -> {
             if (running != null) {
+                running.awaitAnswers(answersWithin);
                 running.close();
                 running = null;
             }

@@ -45,6 +45,9 @@ final class RaftPeerSupervisor {
     /** How long the leader has to remove a peer that is no voter any more, before the peer starts anew by itself. */
     private static final Duration LEAVE_WITHIN = Duration.ofSeconds(3);
 
+    /** How long a peer that is replaced waits for the leader's answers. Without them, clients get 503. */
+    private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(1);
+
     /** How long a start is left alone by what only people read. */
     private static final Duration SETTLING = Duration.ofSeconds(2);
 
@@ -96,6 +99,7 @@ final class RaftPeerSupervisor {
                 Executors.newSingleThreadExecutor(
                         Thread.ofPlatform().name("raft-start").daemon().factory()),
                 loop::deliver,
+                ANSWERS_WITHIN,
                 failure -> faults.fault("the Raft peer cannot start", failure));
     }
 

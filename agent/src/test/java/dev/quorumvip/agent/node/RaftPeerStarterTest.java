@@ -2,13 +2,16 @@ package dev.quorumvip.agent.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorumvip.agent.cluster.ClusterAddress;
 import dev.quorumvip.agent.consensus.Consensus;
 import dev.quorumvip.agent.consensus.ConsensusFailure;
+import dev.quorumvip.agent.consensus.NoQuorumException;
 import dev.quorumvip.agent.consensus.RatisConfig;
 import dev.quorumvip.agent.consensus.RatisConsensus;
 import dev.quorumvip.agent.state.ClusterState;
+import dev.quorumvip.agent.state.Command;
 import dev.quorumvip.agent.testkit.Ports;
 import dev.quorumvip.agent.testkit.Sample;
 import java.io.IOException;
@@ -22,22 +25,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.UnaryOperator;
+import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real peers on one port. The test decides when the starter's thread and the loop do their work. */
 class RaftPeerStarterTest {
+    private static final Duration NEVER = Duration.ofMinutes(10);
+
     private final int port = Ports.free();
     private final Queue<Runnable> thread = new ArrayDeque<>();
     private final Queue<Runnable> loop = new ArrayDeque<>();
     private final List<ConsensusFailure> failures = new CopyOnWriteArrayList<>();
     private final List<RatisConsensus> peers = new ArrayList<>();
     private final List<Long> used = new ArrayList<>();
-    private final RaftPeerStarter starter = new RaftPeerStarter(thread::add, loop::add, failures::add);
+    private final CompletableFuture<byte[]> leadersAnswer = new CompletableFuture<>();
     private final Path directory;
+    private RaftPeerStarter starter = starterThatWaits(Duration.ZERO);
 
     RaftPeerStarterTest(@TempDir Path directory) {
         this.directory = directory;
@@ -45,6 +52,7 @@ class RaftPeerStarterTest {
 
     @AfterEach
     void closePeers() {
+        leadersAnswer.cancel(false);
         peers.forEach(RatisConsensus::close);
     }
 
@@ -100,6 +108,39 @@ class RaftPeerStarterTest {
     }
 
     @Test
+    void letsTheLeaderAnswerBeforeItClosesAPeer() throws Exception {
+        starter = starterThatWaits(NEVER);
+        CompletableFuture<byte[]> asked = askALeader();
+
+        starter.stop();
+        Thread stopping = Thread.ofPlatform().start(() -> run(thread));
+        while (stopping.isAlive() && stopping.getState() != Thread.State.TIMED_WAITING) {
+            Thread.sleep(1);
+        }
+        leadersAnswer.complete(new byte[] {7});
+        stopping.join();
+
+        assertThat(asked.get()).containsExactly(7);
+        assertThatNoException().isThrownBy(() -> listen().close());
+    }
+
+    @Test
+    void failsARequestThatIsNotAnsweredInTimeAndSaysThatItMayTakeEffect() {
+        RatisConsensus withoutLeader = start(1);
+        run(thread);
+        CompletableFuture<?> proposed = withoutLeader.propose(List.of(new Command.DeleteVip("web")));
+
+        starter.stop();
+        run(thread);
+
+        assertThatThrownBy(proposed::get)
+                .cause()
+                .isInstanceOf(NoQuorumException.class)
+                .hasMessage(
+                        "this node's Raft peer stopped before the leader answered; the change may still take effect");
+    }
+
+    @Test
     void reportsAPortThatSomebodyElseHas() throws IOException {
         try (ServerSocket other = listen()) {
             start(1);
@@ -113,20 +154,44 @@ class RaftPeerStarterTest {
         }
     }
 
-    private void start(long incarnation) {
+    private RaftPeerStarter starterThatWaits(Duration forAnswers) {
+        return new RaftPeerStarter(thread::add, loop::add, forAnswers, failures::add);
+    }
+
+    private CompletableFuture<byte[]> askALeader() {
+        RatisConsensus founder = start(1, RatisConfig.Start.FOUND);
+        run(thread);
+        return founder.query(new byte[0]);
+    }
+
+    private RatisConsensus start(long incarnation) {
+        return start(incarnation, RatisConfig.Start.JOIN);
+    }
+
+    private RatisConsensus start(long incarnation, RatisConfig.Start how) {
+        RatisConfig.Timing usual = RatisConfig.Timing.forLease(Duration.ofSeconds(1));
         RatisConfig config = new RatisConfig(
                 Sample.A,
                 new ClusterAddress(InetAddress.getLoopbackAddress(), port),
                 Sample.CLUSTER,
                 directory,
                 incarnation,
-                RatisConfig.Start.JOIN,
+                how,
                 new TreeMap<>(),
-                RatisConfig.Timing.forLease(Duration.ofSeconds(1)),
+                new RatisConfig.Timing(usual.electionMin(), usual.electionMax(), NEVER, NEVER, usual.transfer()),
                 Optional.empty());
-        RatisConsensus peer = new RatisConsensus(config, new Failures(), UnaryOperator.identity());
+        RatisConsensus peer = new RatisConsensus(config, new Failures(), question -> answer());
         peers.add(peer);
         starter.start(() -> peer, started -> used.add(incarnation));
+        return peer;
+    }
+
+    private byte[] answer() {
+        try {
+            return leadersAnswer.get();
+        } catch (InterruptedException | ExecutionException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     private ServerSocket listen() throws IOException {
