@@ -33,8 +33,8 @@ public final class WireProbe implements AutoCloseable {
     private final int echoIdentifier = ThreadLocalRandom.current().nextInt(1, 1 << 16);
     private final ProbeLog log = new ProbeLog();
     private final Map<MacAddress, @Nullable Request[]> asked = new HashMap<>();
-    private final FrameTap observerTap;
-    private final FrameTap clientTap;
+    private final FrameBuffer observerFrames;
+    private final FrameBuffer clientFrames;
     private final RequestSender asking;
     private final @Nullable EchoSocket echo;
     private final Metronome sender;
@@ -49,9 +49,9 @@ public final class WireProbe implements AutoCloseable {
                 TestNetwork.OBSERVER_MAC,
                 network.nodes().stream().map(Node::mac).toList(),
                 protocol);
-        this.observerTap =
-                FrameTap.open(network.observer(), Node.INTERFACE, protocol.neighbourFilter(), this::observed);
-        this.clientTap = FrameTap.open(
+        this.observerFrames =
+                FrameBuffer.open(network.observer(), Node.INTERFACE, protocol.neighbourFilter(), this::observed);
+        this.clientFrames = FrameBuffer.open(
                 network.client(),
                 Node.INTERFACE,
                 pings ? protocol.neighbourFilter() + " or " + protocol.echoFilter() : protocol.neighbourFilter(),
@@ -81,6 +81,9 @@ public final class WireProbe implements AutoCloseable {
         if (echo != null) {
             echo.send(echoIdentifier, (int) (number & 0xffff));
         }
+        // The kernel has answered by now, unless a test delays the frames.
+        observerFrames.drain();
+        clientFrames.drain();
     }
 
     private void observed(byte[] frame, Instant at) {
@@ -120,7 +123,7 @@ public final class WireProbe implements AutoCloseable {
 
     /**
      * A condition to wait for: the latest answer is to a request sent from now on, and is of such a node. Unlike {@link
-     * #answering} with a short age, it also comes true on a busy machine, where the probe reads every frame late.
+     * #answering} with a short age, it also comes true on a busy machine, where the probe may be late.
      */
     public BooleanSupplier answersFromNowOn(Predicate<MacAddress> node) {
         Instant since = Instant.now();
@@ -152,15 +155,15 @@ public final class WireProbe implements AutoCloseable {
 
     /** Frames that this machine was too slow to look at. */
     public long missedFrames() {
-        return observerTap.missedFrames() + clientTap.missedFrames();
+        return observerFrames.missedFrames() + clientFrames.missedFrames();
     }
 
     @Override
     public void close() {
         sender.close();
         asking.close();
-        observerTap.close();
-        clientTap.close();
+        observerFrames.close();
+        clientFrames.close();
         if (echo != null) {
             echo.close();
         }
