@@ -250,9 +250,10 @@ public final class ApiServer implements AutoCloseable {
                 + itsEtcd.report() + "\n" + waitedFor.report());
     }
 
+    /** Each question starts a kubectl, which takes a tenth of a second from the server that starts. */
     private static void pause() {
         try {
-            TimeUnit.MILLISECONDS.sleep(100);
+            TimeUnit.MILLISECONDS.sleep(400);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for the API server", e);

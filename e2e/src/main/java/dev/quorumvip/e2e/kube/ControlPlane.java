@@ -27,7 +27,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A Kubernetes API server on the observer's address of a test network, with our resources and the operator's rights. There
@@ -77,13 +76,13 @@ public final class ControlPlane implements AutoCloseable {
         try {
             plane.install();
             return plane;
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             plane.close();
             throw e;
         }
     }
 
-    private void install() throws IOException {
+    private void install() {
         client.namespaces()
                 .resource(new NamespaceBuilder()
                         .withNewMetadata()
@@ -92,11 +91,11 @@ public final class ControlPlane implements AutoCloseable {
                         .build())
                 .create();
         Path home = Launcher.path().resolveSibling("..").normalize();
-        try (Stream<Path> definitions = Files.list(home.resolve("charts/quorum-vip/crds"))) {
-            for (Path definition : definitions.sorted().toList()) {
-                kubectl().run("apply", "-f", definition.toString());
-            }
-        }
+        kubectl()
+                .run(
+                        "create",
+                        "--filename=" + home.resolve("charts/quorum-vip/crds"),
+                        "--filename=" + home.resolve("e2e/src/main/resources/kube/rbac.yaml"));
         kubectl()
                 .run(
                         "wait",
@@ -104,11 +103,6 @@ public final class ControlPlane implements AutoCloseable {
                         "crd/virtualips.quorumvip.io",
                         "crd/virtualippools.quorumvip.io",
                         "--timeout=30s");
-        kubectl()
-                .run(
-                        "apply",
-                        "-f",
-                        home.resolve("e2e/src/main/resources/kube/rbac.yaml").toString());
     }
 
     /** For a test. */
