@@ -8,6 +8,7 @@ import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.Store;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -71,18 +73,7 @@ class ManyVirtualIpsIT extends KubernetesFixture {
 
     private void createAll(Store<VirtualIP> vips) throws Exception {
         Instant begun = Instant.now();
-        List<Thread> creators = IntStream.range(0, 8)
-                .mapToObj(creator -> Thread.ofVirtual()
-                        .start(() -> IntStream.range(0, MANY)
-                                .filter(number -> number % 8 == creator)
-                                .forEach(number -> kubernetes
-                                        .client()
-                                        .resource(numbered(number))
-                                        .create())))
-                .toList();
-        for (Thread creator : creators) {
-            creator.join();
-        }
+        byEightClients(Resource::create);
         awaitTrue("all are ready", ALL_READY, () -> ready(vips) == MANY + 1);
         Duration taken = Duration.between(begun, Instant.now());
         System.out.println(MANY + " VirtualIPs were ready after " + taken.toMillis() + " ms ("
@@ -97,16 +88,27 @@ class ManyVirtualIpsIT extends KubernetesFixture {
         awaitTrue("nothing is left to be done", Duration.ofMinutes(2), this::quietForTwoSeconds);
     }
 
-    private void deleteAll(Store<VirtualIP> vips) {
+    private void deleteAll(Store<VirtualIP> vips) throws InterruptedException {
         Instant deleted = Instant.now();
-        vips.list().stream()
-                .filter(vip -> vip.getMetadata().getName().startsWith("many-"))
-                .forEach(vip -> kubernetes.client().resource(vip).delete());
+        byEightClients(Resource::delete);
         awaitTrue("all are gone", ALL_READY, () -> vips.listKeys().equals(List.of(NAME)));
         System.out.println("they were gone after "
                 + Duration.between(deleted, Instant.now()).toMillis() + " ms");
         assertThat(nodes())
                 .noneMatch(node -> node.namespace().ip("address", "show").contains("10.78."));
+    }
+
+    private void byEightClients(Consumer<Resource<VirtualIP>> request) throws InterruptedException {
+        List<Thread> clients = IntStream.range(0, 8)
+                .mapToObj(client -> Thread.ofVirtual()
+                        .start(() -> IntStream.range(0, MANY)
+                                .filter(number -> number % 8 == client)
+                                .forEach(number ->
+                                        request.accept(kubernetes.client().resource(numbered(number))))))
+                .toList();
+        for (Thread client : clients) {
+            client.join();
+        }
     }
 
     private static long ready(Store<VirtualIP> vips) {
