@@ -38,6 +38,8 @@ link_runtime() {
     mkdir -p "${target%/*}"
     # jlink runs its plugins in the order of their identity hashes, and the result depends on it. So all objects get the same hash.
     jlink+=(-J-XX:+UnlockExperimentalVMOptions -J-XX:hashCode=2)
+    # It ends before the second compiler pays off.
+    jlink+=(-J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC)
     "${jlink[@]}" --add-modules $JAVA_MODULES --strip-java-debug-attributes --no-header-files \
         --no-man-pages --compress zip-6 --output "$target"
     rm -rf "$target/legal" "$target"/bin/{keytool,jwebserver,rmiregistry}
