@@ -16,7 +16,7 @@ final class ClassQueue {
     private static final int MOST = 8;
 
     /** Of one processor. A cluster that only waits takes about half of that. */
-    private static final double ROOM = 0.7;
+    private static final double ROOM = 0.5;
 
     /** In the order in which they begin. Each but {@code OTHER} is a tag. */
     enum Kind {
