@@ -40,6 +40,7 @@ class OpenApiTest {
     private static final JsonNode DOCUMENT = document();
     private static final JsonNode SCHEMAS = DOCUMENT.at("/components/schemas");
     private static final Set<String> METHODS = Set.of("get", "put", "post", "delete", "patch");
+    private static final List<Class<?>> CONTRACT = contract();
 
     @Test
     void describesEveryRouteAndNoOther() {
@@ -78,7 +79,7 @@ class OpenApiTest {
     @Test
     void hasASchemaForEveryTypeOfTheApiAndUsesEach() {
         Set<String> types = new TreeSet<>();
-        contract().forEach(type -> types.add(schemaName(type)));
+        CONTRACT.forEach(type -> types.add(schemaName(type)));
         types.add("VipName");
         Set<String> described = new TreeSet<>();
         SCHEMAS.fieldNames().forEachRemaining(described::add);
@@ -228,22 +229,23 @@ class OpenApiTest {
         assertThat(new JsonSchema(DOCUMENT).violations(schema, body)).as(label).isEmpty();
     }
 
-    private static Stream<Class<?>> contract() {
+    private static List<Class<?>> contract() {
         return new ClassFileImporter()
                         .withImportOption(new ImportOption.DoNotIncludeTests())
                         .importPackages(NodeStatus.class.getPackageName())
                         .stream()
-                        .map(JavaClass::reflect)
+                        .<Class<?>>map(JavaClass::reflect)
                         .filter(type -> type.isRecord() || type.isEnum())
-                        .filter(type -> !Modifier.isPrivate(type.getModifiers()));
+                        .filter(type -> !Modifier.isPrivate(type.getModifiers()))
+                        .toList();
     }
 
     static Stream<Class<?>> records() {
-        return contract().filter(Class::isRecord);
+        return CONTRACT.stream().filter(Class::isRecord);
     }
 
     static Stream<Class<?>> enums() {
-        return contract().filter(Class::isEnum);
+        return CONTRACT.stream().filter(Class::isEnum);
     }
 
     private static String schemaName(Class<?> type) {
