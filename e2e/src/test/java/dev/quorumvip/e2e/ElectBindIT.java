@@ -12,6 +12,7 @@ import dev.quorumvip.e2e.probe.WireProbe;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +33,9 @@ class ElectBindIT extends ElectFixture {
     private WireProbe probe;
     private Instant testStart;
 
+    /** Whether both electors run as if they had just been started, though the other one may lead. */
+    private boolean recovered;
+
     @Override
     void begin() throws Exception {
         probe = WireProbe.start(network, VIP);
@@ -48,19 +52,24 @@ class ElectBindIT extends ElectFixture {
     public void beginAgain() throws Throwable {
         neverTwo();
         super.beginAgain();
-        startElectors();
+    }
+
+    @Override
+    boolean keepsElectors() {
+        return recovered;
     }
 
     @BeforeEach
-    void startElectors() throws Throwable {
+    void noteStart() {
         testStart = Instant.now();
-        RepeatOnBusyMachine.attempt(
-                "starting electors",
-                () -> {
-                    startBoth("--bind");
-                    awaitServedBy(first(), READY);
-                },
-                super::beginAgain);
+    }
+
+    /** Starts new ones, and waits until the first machine answers. */
+    private void startElectors(String... options) {
+        recovered = false;
+        electors.stopAll();
+        startBoth(Stream.concat(Stream.of("--bind"), Stream.of(options)).toArray(String[]::new));
+        awaitServedBy(first(), READY);
     }
 
     @AfterEach
@@ -88,34 +97,45 @@ class ElectBindIT extends ElectFixture {
         moves(fault);
     }
 
+    /** Goes on with the electors of the last fault: starting two takes longer than the test. */
     private void moves(Fault fault) throws Exception {
+        if (!recovered) {
+            startElectors();
+        }
+        recovered = false;
+        Node holder = awaitOneHolder();
         Instant at = Instant.now();
-        fault.inject(electors, first());
-        Node next = other(first());
+        fault.inject(electors, holder);
         try {
-            awaitServedBy(next, MOVED);
+            awaitServedBy(other(holder), MOVED);
             ElectIT.report(
                     "--bind, " + fault.words() + ", outage "
                             + verdict().longestOutageSince(at).duration().toMillis() + " ms",
                     at);
         } finally {
-            fault.mend(electors, first());
+            fault.mend(electors, holder);
         }
-        haveConsulFind(first());
+        haveConsulFind(holder);
+        awaitOneHolder();
+        recovered = true;
+    }
+
+    /** Waits until one machine leads and answers, and the other one could take over. Returns the leader. */
+    private Node awaitOneHolder() {
+        awaitTrue("both have a session", READY, () -> consul.sessionsSeenBy(first()) == 2);
         awaitTrue("one leads, and all agree", READY, this::allAgree);
         awaitTrue(
                 "the leader answers, and nobody else",
                 READY,
                 probe.answersFromNowOn(
                         mac -> network.nodeOf(mac).filter(this::leads).isPresent()));
+        return leads(first()) ? first() : other(first());
     }
 
     @Test
     @Tag("thorough")
     void itMovesWithinTheTtlWithoutTheOptionThatIsPrinted() {
-        electors.stopAll();
-        startBoth("--bind", "--liveness-ttl-");
-        awaitServedBy(first(), READY);
+        startElectors("--liveness-ttl-");
         Instant at = Instant.now();
         electors.kill(first());
         awaitServedBy(other(first()), MOVED);
@@ -127,6 +147,7 @@ class ElectBindIT extends ElectFixture {
 
     @Test
     void aFailingCheckMovesIt() {
+        startElectors();
         Instant at = Instant.now();
         application(first()).answers(Manner.status(503));
         awaitServedBy(other(first()), Duration.ofSeconds(5));
@@ -139,6 +160,7 @@ class ElectBindIT extends ElectFixture {
     @Test
     @Tag("thorough")
     void itIsServedAgainWhenConsulHasAnotherLeader() {
+        startElectors();
         Instant at = Instant.now();
         killConsulsLeader();
         awaitServedBy(first(), Duration.ofSeconds(10));
@@ -154,6 +176,7 @@ class ElectBindIT extends ElectFixture {
     @Test
     @Tag("thorough")
     void aKeyThatIsDeletedByHandIsHeldByOneAgain() {
+        startElectors();
         for (int i = 0; i < 2; i++) {
             Instant at = Instant.now();
             assertThat(consul.cli(first(), "kv", "delete", Electors.KEY).exitCode())
@@ -170,6 +193,7 @@ class ElectBindIT extends ElectFixture {
     @Test
     @Tag("thorough")
     void whatVipManagerLeavesOnAMachineIsTakenOff() throws Exception {
+        startElectors();
         Node next = other(first());
         electors.terminate(next);
         assertThat(electors.awaitEnd(next, READY)).isPresent();
@@ -191,6 +215,7 @@ class ElectBindIT extends ElectFixture {
     /** Nobody holds what nobody can prove; and everybody goes on by himself when Consul is back. */
     @Test
     void nobodyHasItWhileConsulIsGone() throws Exception {
+        startElectors();
         long led = electors.count(first(), "LOCK ACQUIRED");
         consul.servers().forEach(consul::kill);
         Instant gone = Instant.now();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Three servers of Consul on nodes of their own, and two machines with an agent and an application, for electors; as
- * docs/ELECTION.md prints it. One Consul for all tests of a class, electors for each.
+ * docs/ELECTION.md prints it. One Consul for all tests of a class, and as a rule new electors for each.
  */
 @Tag("consul")
 @TestInstance(Lifecycle.PER_CLASS)
@@ -102,8 +102,15 @@ abstract class ElectFixture implements RepeatOnBusyMachine.Repeatable {
 
     @AfterEach
     final void stopElectors() {
-        electors.stopAll();
+        if (!keepsElectors()) {
+            electors.stopAll();
+        }
         applications.values().forEach(application -> application.answers(Manner.well()));
+    }
+
+    /** Whether the test that has just ended leaves its electors to the next one. */
+    boolean keepsElectors() {
+        return false;
     }
 
     /** A test that failed may have left anything changed that it would have put right at its end. */

@@ -204,6 +204,16 @@ public final class ConsulCluster implements AutoCloseable {
         }
     }
 
+    /** How many sessions there are; 0 while the agent there cannot tell. */
+    public int sessionsSeenBy(Node node) {
+        try {
+            HttpReply reply = ask(node, "GET", "/v1/session/list", "", MANAGEMENT);
+            return reply.status() == 200 ? reply.json().size() : 0;
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+
     /** The server that leads, in the eyes of the agent there. */
     public Optional<Node> leaderSeenBy(Node node) {
         try {
