@@ -15,8 +15,11 @@ final class ClassQueue {
     /** More would not fit into the tests' heap. */
     private static final int MOST = 8;
 
-    /** Of one processor. A cluster that only waits takes about half of that. */
-    private static final double ROOM = 0.5;
+    /** With this share of the processors idle, half as many more classes may run. */
+    private static final double SOME_ROOM = 0.15;
+
+    /** With this share, twice as many. A cluster uses processor time while it waits too, so one too many slows all down. */
+    private static final double MUCH_ROOM = 0.45;
 
     /** In the order in which they begin. Each but {@code OTHER} is a tag. */
     enum Kind {
@@ -64,8 +67,14 @@ final class ClassQueue {
         if (next.kind() == Kind.ALONE || running.stream().anyMatch(each -> each.kind() == Kind.ALONE)) {
             return running.stream().allMatch(each -> each.kind() == Kind.BACKGROUND);
         }
-        int allowed = idle * processors >= ROOM ? 2 * processors : processors;
-        return running.size() < Math.min(allowed, MOST);
+        return running.size() < Math.min(allowed(idle), MOST);
+    }
+
+    private int allowed(double idle) {
+        if (idle >= MUCH_ROOM) {
+            return 2 * processors;
+        }
+        return idle >= SOME_ROOM ? processors * 3 / 2 : processors;
     }
 
     boolean runs(Entry entry) {

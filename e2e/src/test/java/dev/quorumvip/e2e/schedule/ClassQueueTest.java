@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClassQueueTest {
     @ParameterizedTest
-    @CsvSource({"1, 0, 1", "2, 0, 2", "2, 0.2, 2", "2, 0.3, 4", "64, 1, 8"})
+    @CsvSource({"1, 0, 1", "2, 0, 2", "2, 0.1, 2", "2, 0.2, 3", "2, 0.4, 3", "2, 0.5, 4", "64, 1, 8"})
     void moreThanOneForEachProcessorBeginOnlyWhileThereIsRoom(int processors, double idle, int expected) {
         ClassQueue queue = new ClassQueue(processors);
         IntStream.range(0, 20).forEach(i -> queue.add(new Entry(Kind.OTHER, "class " + i)));
