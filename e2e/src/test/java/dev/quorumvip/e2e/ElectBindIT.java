@@ -33,7 +33,7 @@ class ElectBindIT extends ElectFixture {
     private WireProbe probe;
     private Instant testStart;
 
-    /** Whether both electors run as if they had just been started, though the other one may lead. */
+    /** Whether both electors have recovered from the last fault. Either of them may lead. */
     private boolean recovered;
 
     @Override
@@ -64,7 +64,7 @@ class ElectBindIT extends ElectFixture {
         testStart = Instant.now();
     }
 
-    /** Starts new ones, and waits until the first machine answers. */
+    /** Starts new electors, and waits until the first machine answers. */
     private void startElectors(String... options) {
         recovered = false;
         electors.stopAll();

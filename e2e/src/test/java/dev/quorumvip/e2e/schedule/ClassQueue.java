@@ -15,10 +15,10 @@ final class ClassQueue {
     /** More would not fit into the tests' heap. */
     private static final int MOST = 8;
 
-    /** With this share of the processors idle, half as many more classes may run. */
+    /** If the processors are idle for this share of the time, three classes may run on every two processors. */
     private static final double SOME_ROOM = 0.15;
 
-    /** With this share, twice as many. A cluster uses processor time while it waits too, so one too many slows all down. */
+    /** From this share on, two classes may run on each processor. It is high because waiting clusters use processors too. */
     private static final double MUCH_ROOM = 0.45;
 
     /** In the order in which they begin. Each but {@code OTHER} is a tag. */
