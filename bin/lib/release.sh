@@ -16,10 +16,13 @@ ready_for_tests() {
     local node=$agent/node
     # Its checks have been passed.
     sed -i '/-Xplugin:ErrorProne/d' "$1/pom.xml"
+    # Its Maven gets this checkout's JVM options, which take less processor time.
+    cp "$ROOT/.mvn/jvm.config" "$1/.mvn/"
     # The first release reads there what an agent has logged in a former life, and gives up.
     # shellcheck disable=SC2016
     sed -i 's|^    number=$1 options=$2$|&\n    : > "$work/$1.log"|' "$1/bin/lib/make-aot-cache"
     # Agents that live for seconds need no warm-up, as with this release. A few of the entries that it writes to the log remain.
+    sed -i '/^ *start [123] /s/-XX:AOTMode=off/& -Dquorumvip.warm-up=off/' "$1/bin/lib/make-aot-cache"
     if [[ -e $node/LogRehearsal.java ]]; then
         sed -i 's|WarmUp\.begin(|if (!"off".equals(System.getProperty("quorumvip.warm-up"))) &|' "$node/Agent.java"
         sed -i 's|int ROUNDS = 200;|int ROUNDS = "off".equals(System.getProperty("quorumvip.warm-up")) ? 5 : 200;|' "$node/LogRehearsal.java"
