@@ -12,7 +12,7 @@ final class DebianRoot {
 
     private DebianRoot() {}
 
-    /** Their directory, or this machine's own root if debootstrap cannot make them. */
+    /** Their directory, or this machine's own root if mmdebstrap cannot make them. */
     static Path of(String suite) {
         Path script = Launcher.path().resolveSibling("lib").resolve("debian-root");
         Command.Outcome made = Command.attempt(List.of(script.toString(), suite), LIMIT);

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three machines with systemd, from the package to a virtual IP and on, by the commands that the README and docs/CLUSTER.md have. They
- * run Debian 12 and 13, freshly installed, and the third stands for Fedora and its like: it has the .rpm. Where debootstrap cannot
+ * run Debian 12 and 13, freshly installed, and the third stands for Fedora and its like: it has the .rpm. Where mmdebstrap cannot
  * make them, they begin with copies of this machine's files.
  */
 @Tag("thorough")
