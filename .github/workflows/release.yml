@@ -28,10 +28,6 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/setup-go@v6
-        with:
-          go-version-file: e2e/kube/go.mod
-          cache: false
       - name: Name the version
         run: ./mvnw --batch-mode --quiet versions:set -DgenerateBackupPoms=false -DnewVersion="${GITHUB_REF_NAME#v}"
       # As root, who may make the namespace in which the ahead-of-time cache is written.

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /** The .deb and the .rpm of the jars that are there, built once for all tests. */
 final class Packages {
-    /** On a new machine, {@code bin/package} has to compile nfpm first. */
+    /** {@code bin/package} may have to fetch Debian's JDK first. */
     static final int LIMIT_MINUTES = 20;
 
     private static final Path DIST = Path.of("target", "e2e", "dist").toAbsolutePath();
