@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Writes a .deb, .rpm or .tar.gz file. Sourced by bin/package.
-# Each function takes TREE VERSION ARCH OUTPUT-DIRECTORY, and prints the path of the file. It keeps its own files beside TREE.
+# Each write_ function takes TREE VERSION ARCH OUTPUT-DIRECTORY, and prints the path of the file. Its work files lie beside TREE.
 
 # glibc_of TREE: the newest version of the C library that the runtime asks for.
 glibc_of() {
