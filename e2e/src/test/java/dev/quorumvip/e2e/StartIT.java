@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.AgentProcess;
 import dev.quorumvip.e2e.agent.Installation;
+import dev.quorumvip.e2e.agent.Launcher;
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,7 +22,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Starting an agent: wrongly, with leftovers, and without root. */
+/** Starting an agent: wrongly, with leftovers, without root, and without a name server. */
 class StartIT extends ClusterFixture {
     /** One node serves alone; the second is for agents that are started by the tests. */
     @Override
@@ -110,6 +115,36 @@ class StartIT extends ClusterFixture {
         } finally {
             agent.kill();
             installed.close();
+        }
+    }
+
+    /** The name server may be behind a VIP that waits for this agent. */
+    @Test
+    void asksNoNameServer() throws Exception {
+        // A name that no hosts file has. Without a configuration, the resolver asks 127.0.0.1.
+        String nameless = """
+                echo nameless > /proc/sys/kernel/hostname
+                [ ! -e /etc/resolv.conf ] || mount --bind /dev/null /etc/resolv.conf
+                exec "$@"
+                """;
+        List<String> command = new ArrayList<>(List.of("unshare", "--uts", "--mount", "sh", "-ec", nameless, "sh"));
+        command.add(Launcher.path().toString());
+        command.addAll(cluster.optionsAlone(node(2))
+                .storedIn(Files.createDirectories(cluster.directory().resolve("nameless")))
+                .arguments());
+        try (DatagramChannel nameServer = node(2).namespace().call(DatagramChannel::open)) {
+            nameServer
+                    .bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 53))
+                    .configureBlocking(false);
+            AgentProcess agent = AgentProcess.startCommand(node(2), command, cluster.log(node(2)));
+            try {
+                awaitReady(List.of(node(2)));
+                assertThat(nameServer.receive(ByteBuffer.allocate(512)))
+                        .as("who has asked")
+                        .isNull();
+            } finally {
+                agent.kill();
+            }
         }
     }
 
