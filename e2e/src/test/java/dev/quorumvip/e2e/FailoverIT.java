@@ -125,6 +125,9 @@ class FailoverIT extends SharedClusterFixture {
             Fault.TERMINATE.mend(cluster, other);
             awaitAllReady();
             assertNotNoticed(holder, at);
+            assertThat(cluster.agent(other).output())
+                    .as("it knows that it is a member")
+                    .doesNotContain("asking to join", "belongs to a cluster");
         }
     }
 

@@ -254,9 +254,7 @@ public final class Agent implements AutoCloseable {
             }
             boolean warmsUp = WarmUp.wanted() && link.isPresent();
             RtnlNetworkEvents events = closing(RtnlNetworkEvents.withoutOwnAdditions());
-            owner.start();
-            events.start(event -> owner.deliver(() -> home.cluster().ifPresent(in -> in.observe(event))));
-            await(owner.ask(() -> {
+            Runnable begin = () -> {
                 hooks.start();
                 home.begin();
                 if (warmsUp) {
@@ -264,8 +262,13 @@ public final class Agent implements AutoCloseable {
                             () -> WarmUp.begin(addresses, routes, frames::warmUp, fence.spare(config, clock), clock));
                     new LogWarmUp(owner, consensus, () -> home.cluster().ifPresent(ClusterMember::rehearse)).begin();
                 }
-                return true;
-            }));
+            };
+            // It runs before the datagrams and requests that wait already. Until then a member takes itself for a new
+            // node.
+            CompletableFuture<Void> begun = CompletableFuture.runAsync(begin, owner::deliver);
+            owner.start();
+            events.start(event -> owner.deliver(() -> home.cluster().ifPresent(in -> in.observe(event))));
+            await(begun);
         } catch (IOException e) {
             throw new AgentStartException(String.valueOf(e.getMessage()), e);
         }

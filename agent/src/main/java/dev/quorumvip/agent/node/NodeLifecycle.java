@@ -71,7 +71,6 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
     private final AgentLoop loop;
     private final ClusterBootstrap joining;
     private final InstructionHandler instructions;
-    private boolean begun;
     private @Nullable Membership membership;
     private volatile @Nullable ClusterMember cluster;
     private Optional<VoterSet> votersHeard = Optional.empty();
@@ -139,9 +138,11 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
                 });
     }
 
-    /** Continues where this node was before a restart, or gets it into a cluster as its configuration says. */
+    /**
+     * Continues where this node was before a restart, or gets it into a cluster as its configuration says. Call it before
+     * anything else.
+     */
     void begin() {
-        begun = true;
         if (data.membership().value().isPresent()) {
             Membership known = data.membership().value().get();
             membership = known;
@@ -175,9 +176,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
 
     /** See {@link InstructionHandler#instruct}. */
     CompletableFuture<Optional<InstructionHandler.Refusal>> instruct(Instruction instruction) {
-        return begun
-                ? instructions.instruct(instruction, standing())
-                : CompletableFuture.failedFuture(new IllegalStateException("this node is starting"));
+        return instructions.instruct(instruction, standing());
     }
 
     private Standing standing() {

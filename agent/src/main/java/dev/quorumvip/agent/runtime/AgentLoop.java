@@ -83,7 +83,7 @@ public final class AgentLoop implements AutoCloseable {
         return taken;
     }
 
-    /** Runs the outcome of something that the loop itself has started. It is never dropped. */
+    /** Runs the outcome of something that the loop itself has started. It is never dropped, and runs before queued work. */
     public void deliver(Runnable outcome) {
         completions.add(outcome);
         // This only wakes the loop. If the queue is full, the loop is awake already.

@@ -49,6 +49,16 @@ class AgentLoopTest {
     }
 
     @Test
+    void runsWhatIsDeliveredBeforeWorkThatWaitsForItsStart() throws Exception {
+        Queue<String> done = new ConcurrentLinkedQueue<>();
+        loop.offer(() -> done.add("datagram"));
+        loop.deliver(() -> done.add("beginning"));
+        loop.start();
+        turn();
+        assertThat(done).containsExactly("beginning", "datagram");
+    }
+
+    @Test
     void dropsOfferedWorkWhenItsQueueIsFull() throws Exception {
         AtomicInteger done = new AtomicInteger();
         int taken = fill(done::incrementAndGet);
