@@ -41,10 +41,19 @@ final class EntrySender extends LogAppenderBase {
     private static final Duration PAUSE_DURING_RESTART = Duration.ofMillis(25);
     private static final Duration PAUSE = Duration.ofMillis(250);
 
+    /**
+     * A follower that has returned is not ready until it has applied the log, so it is told of this many commits at once.
+     * Otherwise it learns of one with the next entry, or after the leader's next renewal.
+     */
+    private static final int COMMITS_AFTER_RETURN = 5;
+
     private final RaftRpc rpc;
 
     /** Whether there is something new to send. */
     private final Semaphore news = new Semaphore(0);
+
+    private int commitsToTell;
+    private long commitSent = RaftLog.INVALID_LOG_INDEX;
 
     EntrySender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
         super(server, leader, follower);
@@ -72,6 +81,7 @@ final class EntrySender extends LogAppenderBase {
         while (isRunning()) {
             news.drainPermits();
             try {
+                tellOfCommit();
                 long wait = shouldSendAppendEntries() ? send() : getHeartbeatWaitTimeMs();
                 if (wait > 0) {
                     var unused = news.tryAcquire(wait, TimeUnit.MILLISECONDS);
@@ -80,10 +90,21 @@ final class EntrySender extends LogAppenderBase {
                 throw e;
             } catch (IOException e) {
                 // The follower could not be reached, or has refused.
+                commitsToTell = COMMITS_AFTER_RETURN;
                 boolean mayRestart = getFollower().getLastRpcResponseTime().elapsedTimeMs() < RESTART.toMillis();
                 rpc.awaitReturn(getFollowerId(), mayRestart ? PAUSE_DURING_RESTART : PAUSE);
             }
             getLeaderState().checkHealth(getFollower());
+        }
+    }
+
+    private void tellOfCommit() {
+        // Entries tell of it too, and a heartbeat would hold them up.
+        if (commitsToTell > 0
+                && !hasAppendEntries()
+                && commitSent < getRaftLog().getLastCommittedIndex()) {
+            commitsToTell--;
+            triggerHeartbeat();
         }
     }
 
@@ -94,6 +115,7 @@ final class EntrySender extends LogAppenderBase {
             send(snapshot);
             return 0;
         }
+        long committed = getRaftLog().getLastCommittedIndex();
         AppendEntriesRequestProto request = newAppendEntriesRequest(CallId.getAndIncrement(), false);
         if (request == null) {
             return SOON_MILLIS;
@@ -103,6 +125,7 @@ final class EntrySender extends LogAppenderBase {
         FollowerInfo follower = getFollower();
         follower.updateLastRpcSendTime(request.getEntriesCount() == 0);
         AppendEntriesReplyProto reply = rpc.appendEntries(request);
+        commitSent = committed;
         follower.updateLastRpcResponseTime();
         follower.updateLastRespondedAppendEntriesSendTime(sent);
         take(request, reply);

@@ -3,9 +3,12 @@ package dev.quorumvip.agent.consensus;
 import static dev.quorumvip.agent.consensus.TestPeer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.consensus.RatisConfig.Start;
+import dev.quorumvip.agent.consensus.RatisConfig.Timing;
 import dev.quorumvip.agent.grpc.GrpcServer;
 import dev.quorumvip.agent.grpc.GrpcServer.Answer;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -102,6 +105,32 @@ class EntrySenderTest {
 
                 eventually("the entry is refused many times", () -> refusals.get() > 100);
                 assertThat(log.getLastCommittedIndex()).isLessThan(neverAcknowledged);
+            }
+        }
+    }
+
+    /** Heartbeats are so rare here that none comes by itself. */
+    @Test
+    void aFollowerThatReturnsIsToldOfACommitAtOnce(@TempDir Path directory) throws Exception {
+        Duration minute = Duration.ofMinutes(1);
+        Timing rare = new Timing(Duration.ofHours(1), Duration.ofHours(2), minute, minute, minute);
+        try (TestPeer one = TestPeer.timed(rare, 1, directory.resolve("1"), Start.FOUND);
+                TestPeer two = TestPeer.timed(rare, 2, directory.resolve("2"), Start.JOIN, one)) {
+            one.foundCluster();
+            TestPeer.grow(one, two);
+            two.consensus.close();
+            long entry = one.consensus.localPeer().division().getRaftLog().getNextIndex();
+            try (ServerSocket away = new ServerSocket()) {
+                away.setSoTimeout((int) minute.toMillis());
+                away.bind(two.member.address().toSocketAddress());
+                var unused = one.consensus.propose(List.of(LeaderRequests.CHANGES_NOTHING));
+                away.accept().close();
+            }
+
+            try (TestPeer back = TestPeer.again(two, directory.resolve("2"))) {
+                eventually(
+                        "it has applied the entry",
+                        () -> back.consensus.applied().index() >= entry);
             }
         }
     }
