@@ -2,7 +2,7 @@ package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.consensus.LogFill;
 import dev.quorumvip.agent.netlink.ZeroPages;
-import java.lang.management.ManagementFactory;
+import dev.quorumvip.agent.state.LogCodec;
 import java.util.List;
 
 /**
@@ -34,8 +34,8 @@ final class SlowClasses {
             NAMES.forEach(SlowClasses::initialise);
             // 13: Ratis fills this buffer byte by byte.
             LogFill.buffer().ifPresent(ZeroPages::release);
-            // 35: Ratis asks for it.
-            ManagementFactory.getPlatformMBeanServer();
+            // 60: Jackson learns the types of the log.
+            new LogCodec().prepare();
         });
     }
 

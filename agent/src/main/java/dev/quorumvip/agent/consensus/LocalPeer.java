@@ -20,6 +20,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.IdleRatis;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.ExitUtils;
@@ -58,9 +59,11 @@ record LocalPeer(RaftServer server, RaftServer.Division division) implements Aut
                     .setOption(RaftStorage.StartupOption.RECOVER)
                     .setStateMachine(machine)
                     .build();
-            PauseMonitor.disable(server);
+            RaftServer.Division division = server.getDivision(groupId);
+            IdleRatis.beforeStart(server, division);
             server.start();
-            return new LocalPeer(server, server.getDivision(groupId));
+            IdleRatis.afterStart(division);
+            return new LocalPeer(server, division);
         } catch (IOException | RuntimeException e) {
             closeQuietly(server, e);
             throw StartFailure.of(e, storage);

@@ -50,9 +50,6 @@ final class RatisSettings {
         RaftServerConfigKeys.Rpc.setTimeoutMax(p, time(timing.electionMax()));
         RaftServerConfigKeys.LeaderElection.setPreVote(p, true);
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, time(Duration.ofMillis(500)));
-        // If Ratis watches for pauses after all (PauseMonitor), it would close itself by default. An agent on a machine
-        // that was suspended should continue.
-        RaftServerConfigKeys.setCloseThreshold(p, time(Duration.ofDays(1_000)));
     }
 
     private static void log(RaftProperties p) {

@@ -3,8 +3,13 @@ package dev.quorumvip.agent.state;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.quorumvip.agent.cluster.NodeId;
+import dev.quorumvip.agent.cluster.SessionId;
+import dev.quorumvip.agent.cluster.VoterSet;
 import java.io.IOException;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The bytes of log entries, of the answers to them, and of snapshots: UTF-8 JSON, each with its version.
@@ -21,13 +26,29 @@ import java.util.List;
 public final class LogCodec {
     private static final int VERSION = 1;
 
-    private final JsonMapper json = StoredJson.mapper();
+    /** One for all: Jackson takes milliseconds to learn each type, and keeps what it has learned. */
+    private static final JsonMapper JSON = StoredJson.mapper();
 
     private record Entry(int v, List<Command> commands) {}
 
     private record Answer(int v, List<Outcome> outcomes) {}
 
     private record Snapshot(int v, ClusterState state) {}
+
+    /** Has Jackson learn the types that an agent reads and writes at each start. Any thread may call it. */
+    public void prepare() {
+        Stream.of(Snapshot.class, VoterSet.class, Vip.class, Assignment.class).forEach(JSON::readerFor);
+        NodeId node = new NodeId(1);
+        List<Command> opening = List.of(
+                new Command.OpenSession(new SessionId(node, 1)),
+                new Command.DescribeMember(node, new TreeMap<>(), List.of()));
+        try {
+            decodeEntry(encodeEntry(opening));
+            decodeOutcomes(encodeOutcomes(List.of(new Outcome.Accepted())));
+        } catch (UnknownEntryException e) {
+            throw new IllegalStateException("this release cannot read what it writes", e);
+        }
+    }
 
     /** One log entry, which holds a batch of commands. */
     public byte[] encodeEntry(List<Command> commands) {
@@ -61,7 +82,7 @@ public final class LogCodec {
 
     private byte[] encode(Object value) {
         try {
-            return json.writeValueAsBytes(value);
+            return JSON.writeValueAsBytes(value);
         } catch (JacksonException e) {
             throw new IllegalArgumentException("cannot be stored: " + value, e);
         }
@@ -69,7 +90,7 @@ public final class LogCodec {
 
     private <T> T decode(byte[] bytes, Class<T> type, String what) throws UnknownEntryException {
         try {
-            JsonNode tree = json.readTree(bytes);
+            JsonNode tree = JSON.readTree(bytes);
             JsonNode version = tree.path("v");
             if (!version.isInt()) {
                 throw new UnknownEntryException("these bytes are not a " + what + " of quorum-vip: no version in them");
@@ -78,7 +99,7 @@ public final class LogCodec {
                 throw new UnknownEntryException("a " + what + " has version " + version.intValue()
                         + " and this program knows only version " + VERSION + ": " + NEWER);
             }
-            return json.treeToValue(tree, type);
+            return JSON.treeToValue(tree, type);
         } catch (JacksonException e) {
             throw new UnknownEntryException("a " + what + " is not known: " + e.getOriginalMessage() + ": " + NEWER, e);
         } catch (IOException e) {

@@ -23,6 +23,7 @@ import dev.quorumvip.agent.state.Outcome;
 import dev.quorumvip.agent.state.RefusalCause;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -258,6 +260,22 @@ class RatisConsensusTest {
                 .extracting(Thread::getName)
                 .anyMatch(name -> name.contains("StateMachineUpdater"))
                 .noneMatch(name -> name.startsWith("JvmPauseMonitor"));
+    }
+
+    @Test
+    void entriesAreAppliedAfterASignalThatIsNotLost() throws Exception {
+        newFounder();
+        eventually(
+                "the thread waits for it",
+                () -> Thread.getAllStackTraces().values().stream()
+                        .flatMap(Arrays::stream)
+                        .anyMatch(frame -> frame.getClassName().endsWith("$KeptSignal")));
+    }
+
+    @Test
+    void ratisRegistersNoMBean() throws Exception {
+        newFounder();
+        assertThat(ManagementFactory.getPlatformMBeanServer().getDomains()).doesNotContain("Ratis");
     }
 
     @Test

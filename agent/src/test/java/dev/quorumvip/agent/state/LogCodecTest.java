@@ -2,6 +2,7 @@ package dev.quorumvip.agent.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -145,6 +146,12 @@ class LogCodecTest {
     @MethodSource({"commands", "laterCommands"})
     void everyCommandComesBackAsItWas(Command command) throws Exception {
         assertThat(codec.decodeEntry(codec.encodeEntry(List.of(command)))).containsExactly(command);
+    }
+
+    /** It runs on a thread of its own, where a failure would only make the start slower. */
+    @Test
+    void canBePrepared() {
+        assertThatCode(codec::prepare).doesNotThrowAnyException();
     }
 
     @Test
