@@ -2,6 +2,7 @@ package dev.quorumvip.agent.frames;
 
 import dev.quorumvip.agent.netlink.SharedLibrary;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * Has pcap4j take libpcap by the name that programs are linked with. By itself it looks for one that only development packages
@@ -13,7 +14,19 @@ final class Libpcap {
     /** Debian's, and everybody else's. */
     private static final List<String> NAMES = List.of("libpcap.so.0.8", "libpcap.so.1");
 
+    private static final Pattern BEFORE_1_10 = Pattern.compile("version (0\\.|1\\.\\d(?!\\d))");
+
     private Libpcap() {}
+
+    /**
+     * How long the receiver waits for a frame before it looks whether it should end. Each time costs processor time, but
+     * before 1.10 a close has to wait for it: {@code pcap_breakloop} does not wake the receiver.
+     *
+     * @param version as {@code pcap_lib_version} returns it
+     */
+    static int readTimeoutMillis(String version) {
+        return BEFORE_1_10.matcher(version).find() ? 100 : 10_000;
+    }
 
     static void find() {
         if (System.getProperty(SETTING) == null) {

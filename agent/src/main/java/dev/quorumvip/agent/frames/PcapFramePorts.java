@@ -17,6 +17,7 @@ import org.pcap4j.core.PcapHandle;
 import org.pcap4j.core.PcapHandle.PcapDirection;
 import org.pcap4j.core.PcapNativeException;
 import org.pcap4j.core.PcapNetworkInterface.PromiscuousMode;
+import org.pcap4j.core.Pcaps;
 import org.pcap4j.packet.namednumber.DataLinkType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,8 +35,6 @@ public final class PcapFramePorts implements FramePorts {
     // ARP has 42 octets, 60 with Ethernet's padding; neighbour discovery 86, and what options there may be.
     private static final int SNAPLEN = 256;
     private static final int BUFFER_BYTES = 256 * 1024;
-    // What an old libpcap, which cannot be woken while it waits, adds to a close.
-    private static final int READ_TIMEOUT_MILLIS = 100;
     private static final int PCAP_ERROR = -1; // pcap/pcap.h, as the next three
     private static final int PCAP_ERROR_NO_SUCH_DEVICE = -5;
     private static final int PCAP_ERROR_PERM_DENIED = -8;
@@ -90,7 +89,7 @@ public final class PcapFramePorts implements FramePorts {
                     .snaplen(SNAPLEN)
                     .promiscuousMode(PromiscuousMode.NONPROMISCUOUS)
                     .immediateMode(true)
-                    .timeoutMillis(READ_TIMEOUT_MILLIS)
+                    .timeoutMillis(Libpcap.readTimeoutMillis(Pcaps.libVersion()))
                     .bufferSize(BUFFER_BYTES)
                     .direction(PcapDirection.IN)
                     .build();

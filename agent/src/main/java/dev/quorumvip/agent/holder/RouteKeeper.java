@@ -45,6 +45,7 @@ final class RouteKeeper {
     private final Set<VipRoute> there = new HashSet<>();
 
     private List<Held> held = List.of();
+    private Collection<WayBack> ways = List.of();
     private List<String> astray = List.of();
     private long lookedAt;
     private boolean changed;
@@ -70,7 +71,9 @@ final class RouteKeeper {
     /** @param now all VIPs that are held. Pass the same list object while they do not change */
     void keep(List<Held> now) {
         boolean due = !now.isEmpty() && clock.nanos() - lookedAt >= LOOK.toNanos();
-        if (now == held && !changed && !due) {
+        if (now != held || changed) {
+            ways = WayBack.of(now, rules);
+        } else if (!due) {
             return;
         }
         held = now;
@@ -84,7 +87,6 @@ final class RouteKeeper {
     }
 
     private void look() throws IOException {
-        Collection<WayBack> ways = WayBack.of(held, rules);
         Set<VipRoute> wanted = new HashSet<>();
         ways.forEach(way -> wanted.addAll(way.routes()));
         takeAway(there.stream().filter(route -> !wanted.contains(route)).toList());

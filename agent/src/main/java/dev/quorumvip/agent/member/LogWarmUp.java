@@ -42,7 +42,12 @@ public final class LogWarmUp {
 
     /** Starts the warm-up, which then repeats itself. Call it once, from the loop's thread. */
     public void begin() {
-        loop.after(next(), this::begin);
+        Duration next = next();
+        if (next.equals(LOOK_AGAIN)) {
+            loop.whenAwakeAfter(next, this::begin);
+        } else {
+            loop.after(next, this::begin);
+        }
     }
 
     /** Makes a proposal if it is time for one, and returns when to look again. */
