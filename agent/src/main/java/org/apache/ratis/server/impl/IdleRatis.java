@@ -8,12 +8,16 @@ import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.JvmPauseMonitor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Turns off work that Ratis does for nothing. Ratis has no settings for it, so this changes private fields. The tests show
  * whether a new release of Ratis still has them.
  */
 public final class IdleRatis {
+    private static final Logger LOG = LoggerFactory.getLogger(IdleRatis.class);
+
     private IdleRatis() {}
 
     /**
@@ -55,7 +59,7 @@ public final class IdleRatis {
 
     /** A signal that is kept until the one thread that waits for it has seen it. */
     static final class KeptSignal extends AwaitForSignal {
-        /** Ratis signals each change. This is only for one that it signals while the signal is being replaced. */
+        /** Ratis signals each change, so this is only a safeguard. */
         private static final long LONGEST_WAIT_MILLIS = 2_000;
 
         private final Semaphore signals = new Semaphore(1);
@@ -79,22 +83,27 @@ public final class IdleRatis {
     private static Object get(Class<?> type, String name, Object owner) {
         try {
             return field(type, name).get(owner);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("this release of Ratis has no " + name, e);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("cannot read Ratis' " + name, e);
         }
     }
 
     private static void set(Class<?> type, String name, Object owner, Object value) {
         try {
             field(type, name).set(owner, value);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("this release of Ratis has no " + name, e);
+        } catch (IllegalAccessException e) {
+            // A later JDK may refuse to change a final field (JEP 500). Ratis works all the same.
+            LOG.atDebug().addKeyValue("field", name).setCause(e).log("cannot change a field of Ratis");
         }
     }
 
-    private static Field field(Class<?> type, String name) throws NoSuchFieldException {
-        Field field = type.getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
+    private static Field field(Class<?> type, String name) {
+        try {
+            Field field = type.getDeclaredField(name);
+            field.setAccessible(true);
+            return field;
+        } catch (NoSuchFieldException e) {
+            throw new IllegalStateException("this release of Ratis has no " + name, e);
+        }
     }
 }
