@@ -42,18 +42,14 @@ public final class LogWarmUp {
 
     /** Starts the warm-up, which then repeats itself. Call it once, from the loop's thread. */
     public void begin() {
-        Duration next = next();
-        if (next.equals(LOOK_AGAIN)) {
-            loop.whenAwakeAfter(next, this::begin);
-        } else {
-            loop.after(next, this::begin);
-        }
+        next().ifPresentOrElse(
+                        pause -> loop.after(pause, this::begin), () -> loop.whenAwakeAfter(LOOK_AGAIN, this::begin));
     }
 
-    /** Makes a proposal if it is time for one, and returns when to look again. */
-    private Duration next() {
+    /** Makes a proposal if it is time for one, and returns the time until the next. Empty if none is planned. */
+    private Optional<Duration> next() {
         if (!consensus.leadership().leading()) {
-            return LOOK_AGAIN;
+            return Optional.empty();
         }
         Set<SessionId> here = consensus.applied().state().members().values().stream()
                 .map(Member::session)
@@ -63,14 +59,14 @@ public final class LogWarmUp {
             boolean leadsAnew = rehearsedWith.isEmpty();
             rehearsedWith = here;
             left = ROUNDS;
-            return leadsAnew ? PACE : SETTLING;
+            return Optional.of(leadsAnew ? PACE : SETTLING);
         }
         // A node that is alone has no other node to hand a virtual IP to.
         if (left == 0 || here.size() == 1) {
-            return LOOK_AGAIN;
+            return Optional.empty();
         }
         left--;
         round.run();
-        return PACE;
+        return Optional.of(PACE);
     }
 }

@@ -92,7 +92,8 @@ public final class IdleRatis {
         try {
             field(type, name).set(owner, value);
         } catch (IllegalAccessException e) {
-            // A later JDK may refuse to change a final field (JEP 500). Ratis works all the same.
+            // The JDK may forbid changes to final fields (JEP 500). Ratis then keeps its own value, which only costs
+            // time.
             LOG.atDebug().addKeyValue("field", name).setCause(e).log("cannot change a field of Ratis");
         }
     }
