@@ -117,6 +117,7 @@ class ArchitectureTest {
             "com.fasterxml.jackson..",
             "..agent.definition..",
             "..agent.state..",
+            "..agent.json..",
             "..agent.storage..",
             "..agent.config..",
             "..agent.rest..",

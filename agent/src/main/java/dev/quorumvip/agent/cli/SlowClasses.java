@@ -2,7 +2,6 @@ package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.consensus.LogFill;
 import dev.quorumvip.agent.netlink.ZeroPages;
-import dev.quorumvip.agent.state.LogCodec;
 import java.util.List;
 
 /**
@@ -19,8 +18,6 @@ final class SlowClasses {
             "java.math.BigDecimal",
             // 35: JNA, and the C library.
             "dev.quorumvip.agent.netlink.Libc",
-            // 25: Jackson has a calendar with it.
-            "com.fasterxml.jackson.databind.util.StdDateFormat",
             // 8: belongs to a provider of cryptography, which the JDK asks for the keys of datagrams.
             "sun.security.util.CurveDB",
             // 30: libpcap.
@@ -34,8 +31,6 @@ final class SlowClasses {
             NAMES.forEach(SlowClasses::initialise);
             // 13: Ratis fills this buffer byte by byte.
             LogFill.buffer().ifPresent(ZeroPages::release);
-            // 60: Jackson learns the types of the log.
-            new LogCodec().prepare();
         });
     }
 

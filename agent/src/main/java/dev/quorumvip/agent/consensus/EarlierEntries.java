@@ -15,7 +15,6 @@ import org.apache.ratis.server.raftlog.RaftLog;
  * happened before the start.
  */
 final class EarlierEntries {
-    private final LogCodec codec = new LogCodec();
     private final SnapshotFiles snapshots;
     private final RaftLog log;
 
@@ -56,8 +55,8 @@ final class EarlierEntries {
 
     private ClusterState after(ClusterState before, LogEntryProto stored) throws UnknownEntryException {
         ClusterState state = before;
-        for (Command command :
-                codec.decodeEntry(stored.getStateMachineLogEntry().getLogData().toByteArray())) {
+        for (Command command : LogCodec.decodeEntry(
+                stored.getStateMachineLogEntry().getLogData().toByteArray())) {
             state = state.apply(command).state();
         }
         return state;
@@ -72,6 +71,6 @@ final class EarlierEntries {
         SnapshotFiles.Content content = snapshots.oldestFrom(first - 1);
         return content == null || content.at().getIndex() > last
                 ? new Applied(last, ClusterState.unfounded())
-                : new Applied(content.at().getIndex(), codec.decodeSnapshot(content.bytes()));
+                : new Applied(content.at().getIndex(), LogCodec.decodeSnapshot(content.bytes()));
     }
 }

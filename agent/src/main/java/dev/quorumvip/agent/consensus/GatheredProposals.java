@@ -29,7 +29,6 @@ public final class GatheredProposals {
 
     private final Consensus consensus;
     private final Executor aMomentLater;
-    private final LogCodec codec = new LogCodec();
     private final Queue<Wanted> waiting = new ArrayDeque<>();
     private boolean underWay;
 
@@ -49,7 +48,7 @@ public final class GatheredProposals {
      * cancelled early enough, the command is not proposed.
      */
     public CompletableFuture<Outcome> propose(Command command) {
-        int bytes = codec.encodeEntry(List.of(command)).length;
+        int bytes = LogCodec.encodeEntry(List.of(command)).length;
         Wanted wanted = new Wanted(command, bytes, new CompletableFuture<>());
         synchronized (waiting) {
             waiting.add(wanted);

@@ -49,8 +49,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogStateMachine extends BaseStateMachine {
     private static final Applied NOTHING = new Applied(-1, ClusterState.unfounded());
-
-    private final LogCodec codec = new LogCodec();
     private final SnapshotFiles snapshots = new SnapshotFiles();
     private final UnaryOperator<byte[]> queries;
     private final ListenerCalls events;
@@ -130,7 +128,7 @@ final class LogStateMachine extends BaseStateMachine {
         }
         try {
             setLastAppliedTermIndex(content.at());
-            applied = new Applied(content.at().getIndex(), codec.decodeSnapshot(content.bytes()));
+            applied = new Applied(content.at().getIndex(), LogCodec.decodeSnapshot(content.bytes()));
         } catch (UnknownEntryException e) {
             throw failed("Raft snapshot at index " + content.at().getIndex() + ": " + e.getMessage(), e);
         }
@@ -148,7 +146,7 @@ final class LogStateMachine extends BaseStateMachine {
             throw new IOException("this replica has applied what is not committed");
         }
         try {
-            snapshots.write(at, codec.encodeSnapshot(newest.state()));
+            snapshots.write(at, LogCodec.encodeSnapshot(newest.state()));
             return at.getIndex();
         } catch (IOException e) {
             throw cannotWriteSnapshot(e);
@@ -171,7 +169,7 @@ final class LogStateMachine extends BaseStateMachine {
         try {
             ClusterState state = applied.state();
             List<Command> proposal =
-                    codec.decodeEntry(request.getMessage().getContent().toByteArray());
+                    LogCodec.decodeEntry(request.getMessage().getContent().toByteArray());
             for (Command command : proposal) {
                 if (!state.level().covers(command.neededLevel())) {
                     throw new UnknownEntryException("this needs feature level " + command.neededLevel()
@@ -197,7 +195,7 @@ final class LogStateMachine extends BaseStateMachine {
         ClusterState before = applied.state();
         ClusterState state = before;
         try {
-            for (Command command : codec.decodeEntry(stored)) {
+            for (Command command : LogCodec.decodeEntry(stored)) {
                 ClusterState.Applied step = state.apply(command);
                 state = step.state();
                 outcomes.add(step.outcome());
@@ -209,7 +207,7 @@ final class LogStateMachine extends BaseStateMachine {
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         applied = new Applied(entry.getIndex(), state);
         events.applied(before, applied);
-        return CompletableFuture.completedFuture(message(codec.encodeOutcomes(outcomes)));
+        return CompletableFuture.completedFuture(message(LogCodec.encodeOutcomes(outcomes)));
     }
 
     /**

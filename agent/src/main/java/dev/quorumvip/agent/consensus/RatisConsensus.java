@@ -46,7 +46,6 @@ public final class RatisConsensus implements Consensus {
     private static final Duration CLOSING = Duration.ofSeconds(5);
 
     private final RatisConfig config;
-    private final LogCodec codec = new LogCodec();
     private final ListenerCalls events;
     private final LogStateMachine machine;
 
@@ -144,13 +143,13 @@ public final class RatisConsensus implements Consensus {
 
     @Override
     public CompletableFuture<List<Outcome>> propose(List<Command> commands) {
-        byte[] entry = codec.encodeEntry(commands);
+        byte[] entry = LogCodec.encodeEntry(commands);
         if (commands.isEmpty() || entry.length > RatisSettings.ENTRY_BYTES_MAX) {
             return CompletableFuture.failedFuture(new IllegalArgumentException(commands.size() + " commands in "
                     + entry.length + " bytes are no log entry: it has at least one, in at most "
                     + RatisSettings.ENTRY_BYTES_MAX + " bytes"));
         }
-        return running().calls().call(RaftClientRequest.writeRequestType(), entry, codec::decodeOutcomes);
+        return running().calls().call(RaftClientRequest.writeRequestType(), entry, LogCodec::decodeOutcomes);
     }
 
     @Override

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The log of a {@link WarmUpCluster}, in memory: what is proposed is committed, and applied on all nodes, at once. */
 final class WarmUpLog {
-    private final LogCodec codec = new LogCodec();
     private final Map<NodeId, Runnable> followers = new HashMap<>();
     private Consensus.Applied applied = new Consensus.Applied(0, ClusterState.unfounded());
     private SortedMap<NodeId, Consensus.RaftMember> group = Collections.emptySortedMap();
@@ -59,7 +58,7 @@ final class WarmUpLog {
         ClusterState state = applied.state();
         List<Outcome> outcomes = new ArrayList<>();
         try {
-            for (Command command : codec.decodeEntry(codec.encodeEntry(commands))) {
+            for (Command command : LogCodec.decodeEntry(LogCodec.encodeEntry(commands))) {
                 ClusterState.Applied one = state.apply(command);
                 outcomes.add(one.outcome());
                 state = one.state();
@@ -69,7 +68,7 @@ final class WarmUpLog {
             ClusterEvents.between(next.index(), applied.state(), state).forEach(Json::bytes);
             applied = next;
             followers.values().forEach(Runnable::run);
-            return codec.decodeOutcomes(codec.encodeOutcomes(outcomes));
+            return LogCodec.decodeOutcomes(LogCodec.encodeOutcomes(outcomes));
         } catch (UnknownEntryException e) {
             throw new IllegalStateException("what this agent writes it can read", e);
         }

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.rest;
 
+import dev.quorumvip.agent.json.StrictJson;
 import dev.quorumvip.api.Liveness;
 import dev.quorumvip.api.Readiness;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -11,6 +12,9 @@ record ProbeRoutes(Probes probes, PrometheusMeterRegistry metrics) {
     /** The Prometheus text format, which {@link PrometheusMeterRegistry#scrape()} writes. */
     private static final String METRICS_MEDIA_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
+    /** Probes come while the agent starts. It should not have to set up Jackson's mapper just then. */
+    private static final StrictJson JSON = new StrictJson();
+
     void addTo(Router router) {
         router.add("GET", "/livez", this::live)
                 .add("GET", "/readyz", this::ready)
@@ -19,12 +23,16 @@ record ProbeRoutes(Probes probes, PrometheusMeterRegistry metrics) {
 
     private Response live(Request request) {
         boolean live = probes.live();
-        return Response.json(live ? 200 : 503, new Liveness(live));
+        return answer(live, new Liveness(live));
     }
 
     private Response ready(Request request) {
         Readiness readiness = probes.ready();
-        return Response.json(readiness.ready() ? 200 : 503, readiness);
+        return answer(readiness.ready(), readiness);
+    }
+
+    private static Response answer(boolean yes, Record body) {
+        return new Response(yes ? 200 : 503, "application/json", Map.of(), JSON.write(body));
     }
 
     private Response metrics(Request request) {

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.cluster.ReconfigurationEpoch;
 import dev.quorumvip.agent.cluster.SessionId;
 import dev.quorumvip.agent.cluster.VoterSet;
 import dev.quorumvip.agent.cluster.VoterSetVersion;
+import dev.quorumvip.agent.json.LeftOutWhenEmpty;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;

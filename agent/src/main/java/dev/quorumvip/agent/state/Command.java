@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.state;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.quorumvip.agent.address.MacAddress;
 import dev.quorumvip.agent.cluster.ClusterAddress;
 import dev.quorumvip.agent.cluster.DefinitionNumber;
@@ -21,39 +19,8 @@ import java.util.UUID;
  * The commands in the log. {@link ClusterState#apply} accepts or refuses each, with the same result on every node. A
  * refused one changes nothing.
  *
- * <p>The names in {@code @JsonSubTypes} are the names in log files and snapshots: they never change meaning.
+ * <p>Log files and snapshots have the names of these records and their components, so they must not be renamed.
  */
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
-@JsonSubTypes({
-    @JsonSubTypes.Type(value = Command.Found.class, name = "found"),
-    @JsonSubTypes.Type(value = Command.AddMember.class, name = "add-member"),
-    @JsonSubTypes.Type(value = Command.SucceedMember.class, name = "succeed-member"),
-    @JsonSubTypes.Type(value = Command.StartRemoval.class, name = "start-removal"),
-    @JsonSubTypes.Type(value = Command.DropMember.class, name = "drop-member"),
-    @JsonSubTypes.Type(value = Command.DescribeMember.class, name = "describe-member"),
-    @JsonSubTypes.Type(value = Command.LabelMember.class, name = "label-member"),
-    @JsonSubTypes.Type(value = Command.DrainMember.class, name = "drain-member"),
-    @JsonSubTypes.Type(value = Command.OpenSession.class, name = "open-session"),
-    @JsonSubTypes.Type(value = Command.ExpireSession.class, name = "expire-session"),
-    @JsonSubTypes.Type(value = Command.SetVip.class, name = "set-vip"),
-    @JsonSubTypes.Type(value = Command.TakeVip.class, name = "take-vip"),
-    @JsonSubTypes.Type(value = Command.DeleteVip.class, name = "delete-vip"),
-    @JsonSubTypes.Type(value = Command.DeleteOwnedVip.class, name = "delete-owned-vip"),
-    @JsonSubTypes.Type(value = Command.DeleteTakenVip.class, name = "delete-taken-vip"),
-    @JsonSubTypes.Type(value = Command.Assign.class, name = "assign"),
-    @JsonSubTypes.Type(value = Command.MoveVip.class, name = "move-vip"),
-    @JsonSubTypes.Type(value = Command.Rebalance.class, name = "rebalance"),
-    @JsonSubTypes.Type(value = Command.KeepEven.class, name = "keep-even"),
-    @JsonSubTypes.Type(value = Command.Revoke.class, name = "revoke"),
-    @JsonSubTypes.Type(value = Command.Release.class, name = "release"),
-    @JsonSubTypes.Type(value = Command.RecordTiming.class, name = "record-timing"),
-    @JsonSubTypes.Type(value = Command.RecordClaim.class, name = "record-claim"),
-    @JsonSubTypes.Type(value = Command.ReportConflict.class, name = "report-conflict"),
-    @JsonSubTypes.Type(value = Command.OpenReconfiguration.class, name = "open-reconfiguration"),
-    @JsonSubTypes.Type(value = Command.ChangeVoters.class, name = "change-voters"),
-    @JsonSubTypes.Type(value = Command.Settled.class, name = "settled"),
-    @JsonSubTypes.Type(value = Command.RaiseLevel.class, name = "raise-level")
-})
 public sealed interface Command {
     /**
      * The feature level that a cluster must have for this to be in its log; {@link FeatureLevel} says how to add one.

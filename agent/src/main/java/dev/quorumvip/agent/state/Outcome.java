@@ -1,14 +1,6 @@
 package dev.quorumvip.agent.state;
 
-import com.fasterxml.jackson.annotation.JsonSubTypes;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
-
-/** The outcome of a command. */
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
-@JsonSubTypes({
-    @JsonSubTypes.Type(value = Outcome.Accepted.class, name = "accepted"),
-    @JsonSubTypes.Type(value = Outcome.Refused.class, name = "refused")
-})
+/** The outcome of a command. Peers exchange the names of these records, so they must not be renamed. */
 public sealed interface Outcome {
     /** The command has taken effect, or had before. */
     record Accepted() implements Outcome {}

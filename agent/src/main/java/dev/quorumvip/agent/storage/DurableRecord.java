@@ -1,11 +1,18 @@
 package dev.quorumvip.agent.storage;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import dev.quorumvip.agent.json.JsonTree;
+import dev.quorumvip.agent.json.StrictJson;
+import dev.quorumvip.agent.json.ValueForm;
+import dev.quorumvip.agent.json.WrongJsonException;
 import dev.quorumvip.agent.storage.RecordFormat.Content;
 import dev.quorumvip.agent.storage.RecordFormat.CorruptRecordException;
 import dev.quorumvip.agent.storage.StorageException.What;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +21,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by several threads.
  *
- * @param <T> a record that {@link RecordJson} can write
+ * @param <T> a record that {@link StrictJson} can write
  */
 public final class DurableRecord<T> {
+    private static final StrictJson JSON = new StrictJson(
+            ValueForm.text(UUID.class, UUID::toString, UUID::fromString),
+            ValueForm.text(Instant.class, Instant::toString, Instant::parse),
+            ValueForm.text(InetAddress.class, InetAddress::getHostAddress, InetAddress::ofLiteral));
+
     private final DurableFile file;
     private final String name;
     private final int version;
@@ -54,12 +66,8 @@ public final class DurableRecord<T> {
      */
     public void write(T newValue) {
         synchronized (writing) {
-            try {
-                String body = RecordJson.MAPPER.writeValueAsString(newValue) + "\n";
-                file.write(RecordFormat.encode(name, version, body));
-            } catch (JsonProcessingException e) {
-                throw new IllegalArgumentException("record " + name + " cannot be written as JSON", e);
-            }
+            String body = new String(JSON.write(newValue), StandardCharsets.UTF_8) + "\n";
+            file.write(RecordFormat.encode(name, version, body));
             value = Optional.of(newValue);
         }
     }
@@ -87,8 +95,8 @@ public final class DurableRecord<T> {
                                 + ": start the release that wrote it, or a later one",
                         null);
             }
-            return RecordJson.MAPPER.readValue(content.body(), type);
-        } catch (CorruptRecordException | JsonProcessingException e) {
+            return JSON.read(JsonTree.parse(content.body().getBytes(StandardCharsets.UTF_8)), type);
+        } catch (CorruptRecordException | WrongJsonException e) {
             throw corrupt(
                     path, String.valueOf(e.getMessage()).lines().findFirst().orElse(""), e);
         }

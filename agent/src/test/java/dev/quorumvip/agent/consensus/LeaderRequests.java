@@ -35,7 +35,6 @@ final class LeaderRequests {
 
     private final TestPeer follower;
     private final RaftMember other;
-    private final LogCodec codec = new LogCodec();
     private long calls;
 
     LeaderRequests(TestPeer follower) {
@@ -81,7 +80,7 @@ final class LeaderRequests {
     /** A snapshot of the founded cluster, in one piece. Like every piece, it names the leader's newest group. */
     InstallSnapshotRequestProto snapshot(long term, TermIndexProto last, LogEntryProto group)
             throws NoSuchAlgorithmException {
-        byte[] state = codec.encodeSnapshot(
+        byte[] state = LogCodec.encodeSnapshot(
                 ClusterState.unfounded().apply(follower.found()).state());
         FileChunkProto.Builder file = FileChunkProto.newBuilder()
                 .setFilename("sm/" + SimpleStateMachineStorage.getSnapshotFileName(last.getTerm(), last.getIndex()))
@@ -122,7 +121,7 @@ final class LeaderRequests {
                 .setTerm(term)
                 .setIndex(index)
                 .setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder()
-                        .setLogData(ByteString.copyFrom(codec.encodeEntry(List.of(command))))
+                        .setLogData(ByteString.copyFrom(LogCodec.encodeEntry(List.of(command))))
                         .setClientId(ByteString.copyFrom(new byte[16]))
                         .setCallId(index))
                 .build();

@@ -2,7 +2,6 @@ package dev.quorumvip.agent.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -43,8 +42,6 @@ class LogCodecTest {
     private static final ClusterAddress V4 = ClusterAddress.parse("192.0.2.1:8800");
     private static final ClusterAddress V6 = ClusterAddress.parse("[2001:db8:0:0:0:0:0:2]:65535");
     private static final UUID CLUSTER = UUID.fromString("01234567-89ab-cdef-0123-456789abcdef");
-
-    private final LogCodec codec = new LogCodec();
 
     private static final VipConflict STRANGER = new VipConflict(
             InetAddress.ofLiteral("192.0.2.5"),
@@ -145,19 +142,13 @@ class LogCodecTest {
     @ParameterizedTest
     @MethodSource({"commands", "laterCommands"})
     void everyCommandComesBackAsItWas(Command command) throws Exception {
-        assertThat(codec.decodeEntry(codec.encodeEntry(List.of(command)))).containsExactly(command);
-    }
-
-    /** It runs on a thread of its own, where a failure would only make the start slower. */
-    @Test
-    void canBePrepared() {
-        assertThatCode(codec::prepare).doesNotThrowAnyException();
+        assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(List.of(command)))).containsExactly(command);
     }
 
     @Test
     void batchKeepsItsOrder() throws Exception {
-        assertThat(codec.decodeEntry(codec.encodeEntry(commands()))).isEqualTo(commands());
-        assertThat(codec.decodeEntry(codec.encodeEntry(List.of()))).isEmpty();
+        assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(commands()))).isEqualTo(commands());
+        assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(List.of()))).isEmpty();
     }
 
     @Test
@@ -173,7 +164,7 @@ class LogCodecTest {
     @EnumSource
     void everyOutcomeComesBackAsItWas(RefusalCause cause) throws Exception {
         List<Outcome> outcomes = List.of(new Outcome.Accepted(), new Outcome.Refused(cause));
-        assertThat(codec.decodeOutcomes(codec.encodeOutcomes(outcomes))).isEqualTo(outcomes);
+        assertThat(LogCodec.decodeOutcomes(LogCodec.encodeOutcomes(outcomes))).isEqualTo(outcomes);
     }
 
     static Stream<ClusterState> states() {
@@ -196,31 +187,32 @@ class LogCodecTest {
                         "web",
                         VipDefinition.of(VipAddress.parse("192.0.2.5/24"))
                                 .placed(new TreeMap<>(), new TreeMap<>(Map.of(name, 101)), new Preemption.Never())));
-        assertThat(codec.decodeEntry(codec.encodeEntry(entry))).isEqualTo(entry);
+        assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(entry))).isEqualTo(entry);
         ClusterState state = ClusterState.unfounded();
         for (Command command : entry) {
             state = state.apply(command).state();
         }
         assertThat(state.member(TWO).orElseThrow().name()).isEqualTo(name);
-        assertThat(codec.decodeSnapshot(codec.encodeSnapshot(state))).isEqualTo(state);
+        assertThat(LogCodec.decodeSnapshot(LogCodec.encodeSnapshot(state))).isEqualTo(state);
     }
 
     @ParameterizedTest
     @MethodSource("states")
     void snapshotComesBackAsItWas(ClusterState state) throws Exception {
-        assertThat(codec.decodeSnapshot(codec.encodeSnapshot(state))).isEqualTo(state);
+        assertThat(LogCodec.decodeSnapshot(LogCodec.encodeSnapshot(state))).isEqualTo(state);
     }
 
     @Test
     void versionOneStaysReadableAndIsWrittenAlike() throws Exception {
-        assertThat(codec.decodeEntry(golden("entry-v1.json"))).isEqualTo(commands());
-        assertThat(codec.decodeSnapshot(golden("snapshot-v1.json"))).isEqualTo(state());
-        assertThat(codec.decodeOutcomes(golden("outcomes-v1.json")))
+        assertThat(LogCodec.decodeEntry(golden("entry-v1.json"))).isEqualTo(commands());
+        assertThat(LogCodec.decodeSnapshot(golden("snapshot-v1.json"))).isEqualTo(state());
+        assertThat(LogCodec.decodeOutcomes(golden("outcomes-v1.json")))
                 .containsExactly(new Outcome.Accepted(), new Outcome.Refused(RefusalCause.NOT_SETTLED));
 
         JsonMapper plain = new JsonMapper();
-        assertThat(plain.readTree(codec.encodeEntry(commands()))).isEqualTo(plain.readTree(golden("entry-v1.json")));
-        assertThat(plain.readTree(codec.encodeSnapshot(state()))).isEqualTo(plain.readTree(golden("snapshot-v1.json")));
+        assertThat(plain.readTree(LogCodec.encodeEntry(commands()))).isEqualTo(plain.readTree(golden("entry-v1.json")));
+        assertThat(plain.readTree(LogCodec.encodeSnapshot(state())))
+                .isEqualTo(plain.readTree(golden("snapshot-v1.json")));
     }
 
     @Test
@@ -228,11 +220,12 @@ class LogCodecTest {
         ClusterState raised =
                 state().apply(new Command.RaiseLevel(new FeatureLevel(2))).state();
         JsonMapper plain = new JsonMapper();
-        assertThat(plain.readTree(codec.encodeSnapshot(raised))
+        assertThat(plain.readTree(LogCodec.encodeSnapshot(raised))
                         .at("/state/raisedLevel")
                         .intValue())
                 .isEqualTo(2);
-        assertThat(codec.decodeSnapshot(codec.encodeSnapshot(raised)).level()).isEqualTo(new FeatureLevel(2));
+        assertThat(LogCodec.decodeSnapshot(LogCodec.encodeSnapshot(raised)).level())
+                .isEqualTo(new FeatureLevel(2));
     }
 
     private static byte[] golden(String name) throws Exception {
@@ -253,7 +246,7 @@ class LogCodecTest {
                 "{\"v\":1,\"commands\":[{\"type\":\"revoke\",\"vip\":\"a\",\"grant\":1,\"reason\":\"BOREDOM\"}]}"
             })
     void whatANewerVersionMayWriteIsRefusedWithAdvice(String entry) {
-        assertThatThrownBy(() -> codec.decodeEntry(entry.getBytes(UTF_8)))
+        assertThatThrownBy(() -> LogCodec.decodeEntry(entry.getBytes(UTF_8)))
                 .isInstanceOf(UnknownEntryException.class)
                 .hasMessageContaining("newer version")
                 .hasMessageContaining("upgrade this node");
@@ -296,15 +289,15 @@ class LogCodecTest {
                         + "{\"closedMillis\":\"1\",\"committedMillis\":5,\"boundMillis\":6,\"announcedMillis\":null}}]}"
             })
     void anythingButAnEntryIsRefused(String entry) {
-        assertThatThrownBy(() -> codec.decodeEntry(entry.getBytes(UTF_8))).isInstanceOf(UnknownEntryException.class);
+        assertThatThrownBy(() -> LogCodec.decodeEntry(entry.getBytes(UTF_8))).isInstanceOf(UnknownEntryException.class);
     }
 
     @Test
     void fieldThatIsMissingInASnapshotIsNotTakenForEmpty() throws Exception {
-        String snapshot = new String(codec.encodeSnapshot(state()), UTF_8);
+        String snapshot = new String(LogCodec.encodeSnapshot(state()), UTF_8);
         for (String field : List.of("\"settling\"", "\"removed\"", "\"lastGrant\"", "\"unassignedBecause\"")) {
             assertThat(snapshot).contains(field);
-            assertThatThrownBy(() -> codec.decodeSnapshot(
+            assertThatThrownBy(() -> LogCodec.decodeSnapshot(
                             snapshot.replace(field, "\"v2\"").getBytes(UTF_8)))
                     .as(field)
                     .isInstanceOf(UnknownEntryException.class);
@@ -315,16 +308,16 @@ class LogCodecTest {
     @ValueSource(longs = {1, 2, 3, 4})
     void damagedBytesNeverGiveAnythingButTheirOwnException(long seed) {
         Random random = new Random(seed);
-        byte[] entry = codec.encodeEntry(commands());
-        byte[] snapshot = codec.encodeSnapshot(state());
+        byte[] entry = LogCodec.encodeEntry(commands());
+        byte[] snapshot = LogCodec.encodeSnapshot(state());
         int refused = 0;
         for (int round = 0; round < 2_000; round++) {
             byte[] damaged = damage((round % 2 == 0 ? entry : snapshot).clone(), random);
             try {
                 if (round % 2 == 0) {
-                    assertThat(codec.decodeEntry(damaged)).isNotNull().doesNotContainNull();
+                    assertThat(LogCodec.decodeEntry(damaged)).isNotNull().doesNotContainNull();
                 } else {
-                    assertThat(codec.decodeSnapshot(damaged)).isNotNull();
+                    assertThat(LogCodec.decodeSnapshot(damaged)).isNotNull();
                 }
             } catch (UnknownEntryException e) {
                 refused++;

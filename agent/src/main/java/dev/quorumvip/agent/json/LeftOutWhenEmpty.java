@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.state;
+package dev.quorumvip.agent.json;
 
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -11,5 +11,5 @@ import java.lang.annotation.Target;
  * there.
  */
 @Retention(RetentionPolicy.RUNTIME)
-@Target({ElementType.RECORD_COMPONENT, ElementType.FIELD, ElementType.METHOD, ElementType.PARAMETER})
-@interface LeftOutWhenEmpty {}
+@Target(ElementType.RECORD_COMPONENT)
+public @interface LeftOutWhenEmpty {}
