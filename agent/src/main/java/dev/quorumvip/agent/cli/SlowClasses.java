@@ -2,7 +2,12 @@ package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.consensus.LogFill;
 import dev.quorumvip.agent.netlink.ZeroPages;
+import dev.quorumvip.agent.state.LogCodec;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Initialises the classes that take longest when an agent starts, on a thread of its own, while another sets up logging
@@ -22,7 +27,8 @@ final class SlowClasses {
             "sun.security.util.CurveDB",
             // 30: libpcap.
             "dev.quorumvip.agent.frames.PcapFramePorts",
-            "org.pcap4j.core.NativeMappings");
+            "org.pcap4j.core.NativeMappings",
+            "org.pcap4j.core.NativeMappings$PcapLibrary");
 
     private SlowClasses() {}
 
@@ -31,6 +37,12 @@ final class SlowClasses {
             NAMES.forEach(SlowClasses::initialise);
             // 13: Ratis fills this buffer byte by byte.
             LogFill.buffer().ifPresent(ZeroPages::release);
+            // 25: the JDK's HTTP server writes the names of day, month and zone into each answer.
+            var unused = DateTimeFormatter.ofPattern("EEE MMM zzz", Locale.US)
+                    .withZone(ZoneId.of("GMT"))
+                    .format(Instant.EPOCH);
+            // 25: the first entries of the log.
+            LogCodec.prepare();
         });
     }
 

@@ -304,6 +304,10 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     /** New log entries were applied, or the leader has changed. */
     public void consensusMoved() {
         Consensus.Applied applied = parts.consensus().applied();
+        if (!lastSeen.founded()) {
+            // The Raft peer has just started, most likely.
+            session.retryOpening();
+        }
         leader.observe(applied.state());
         applied.state()
                 .member(self)

@@ -6,6 +6,8 @@ import dev.quorumvip.agent.address.RouteTable;
 import dev.quorumvip.agent.address.VipRoute;
 import dev.quorumvip.agent.clock.MonotonicClock;
 import dev.quorumvip.agent.fence.KernelFence;
+import dev.quorumvip.agent.netlink.Errno;
+import dev.quorumvip.agent.netlink.NetlinkException;
 import dev.quorumvip.agent.netlink.ThreadPriority;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -101,7 +103,10 @@ public final class WarmUp {
                     }
                 });
             } catch (IOException | IllegalStateException e) {
-                LOG.atWarn().addKeyValue("reason", e.getMessage()).log("the first handover will be slower");
+                boolean agentStops = e instanceof NetlinkException refusal && refusal.errno() == Errno.EBADF;
+                if (!agentStops) {
+                    LOG.atWarn().addKeyValue("reason", e.getMessage()).log("the first handover will be slower");
+                }
             }
         });
     }

@@ -9,7 +9,7 @@ public final class Errno {
     static final int ESRCH = 3;
     static final int EINTR = 4;
     static final int ENXIO = 6;
-    static final int EBADF = 9;
+    public static final int EBADF = 9;
     public static final int EAGAIN = 11;
     static final int EACCES = 13;
     static final int EBUSY = 16;

@@ -186,7 +186,8 @@ public final class Agent implements AutoCloseable {
                     new Opener(keys, member -> home(consensus, member)),
                     this::received,
                     new MetricCounters(metrics),
-                    clock,
+                    // No lease depends on it, and it costs a tenth.
+                    System::nanoTime,
                     e -> faults.fault("the cluster port failed", e),
                     threads));
             if (config.clusterSecret().isPresent()) {
@@ -245,6 +246,7 @@ public final class Agent implements AutoCloseable {
                     hooks,
                     metrics);
             NodeLifecycle home = new NodeLifecycle(parts, consensus, config, data, random, tls, faults, startedAt);
+            home.resume();
             residence = home;
             RestServer rest = closing(
                     new RestServer(config.bindHttp().resolve(), home.controlPlane(health::report), registry, tls));
@@ -263,8 +265,7 @@ public final class Agent implements AutoCloseable {
                     new LogWarmUp(owner, consensus, () -> home.cluster().ifPresent(ClusterMember::rehearse)).begin();
                 }
             };
-            // It runs before the datagrams and requests that wait already. Until then a member takes itself for a new
-            // node.
+            // It runs before the datagrams and requests that wait already.
             CompletableFuture<Void> begun = CompletableFuture.runAsync(begin, owner::deliver);
             owner.start();
             events.start(event -> owner.deliver(() -> home.cluster().ifPresent(in -> in.observe(event))));

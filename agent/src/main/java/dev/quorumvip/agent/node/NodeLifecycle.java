@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
  *   <li>When the cluster removes this node, it gives up all VIPs and records that it was removed.
  * </ol>
  *
- * <p>All methods run on the agent's loop.
+ * <p>All methods but {@link #resume} run on the agent's loop.
  */
 final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(NodeLifecycle.class);
@@ -139,14 +139,20 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
     }
 
     /**
-     * Continues where this node was before a restart, or gets it into a cluster as its configuration says. Call it before
-     * anything else.
+     * Starts the Raft peer if this node is a member already. That takes longest, so it overlaps with the rest of the agent's
+     * start. Call it before the loop starts.
      */
-    void begin() {
-        if (data.membership().value().isPresent()) {
-            Membership known = data.membership().value().get();
+    void resume() {
+        data.membership().value().ifPresent(known -> {
             membership = known;
             raft.start(known);
+        });
+    }
+
+    /** Looks for this node's cluster, or gets it into one as its configuration says. Call it first on the loop. */
+    void begin() {
+        Membership known = membership;
+        if (known != null) {
             lookForVoters(contacts(known));
         } else if (config.awaitFounding()) {
             instructions.resume();

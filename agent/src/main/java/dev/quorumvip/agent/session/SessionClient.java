@@ -19,6 +19,7 @@ import dev.quorumvip.agent.protocol.Message.MemberState;
 import dev.quorumvip.agent.protocol.MessagePages.Page;
 import dev.quorumvip.agent.protocol.RefusalReason;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.runtime.Outbox;
 import dev.quorumvip.agent.state.Command;
 import dev.quorumvip.agent.state.Outcome;
@@ -123,6 +124,7 @@ public final class SessionClient {
     private final Duration leaseDuration;
     private final Duration promise;
     private final Events events;
+    private final Alarm retryAlarm;
     private final AssignmentBook book = new AssignmentBook();
     private final SessionViews views = new SessionViews();
     private final Map<NodeId, Long> lastAnswer = new HashMap<>();
@@ -145,6 +147,10 @@ public final class SessionClient {
 
     private boolean caughtUp;
     private boolean opening;
+
+    /** A proposal to open a session that has failed and waits to be repeated. */
+    private @Nullable Runnable retry;
+
     private int refusals;
     private boolean stopping;
     private boolean removed;
@@ -173,6 +179,7 @@ public final class SessionClient {
         this.leaseDuration = leaseDuration;
         this.promise = promise;
         this.events = events;
+        this.retryAlarm = new Alarm(loop, this::retryOpening);
     }
 
     public VoterSet voters() {
@@ -455,9 +462,19 @@ public final class SessionClient {
                         openRefused(cause, first && epoch == 0);
                     } else {
                         warnIfRefusedForLong(failure);
-                        loop.after(RETRY_AFTER, () -> propose(session, before, first && isUnsent(failure)));
+                        retry = () -> propose(session, before, first && isUnsent(failure));
+                        retryAlarm.after(RETRY_AFTER);
                     }
                 });
+    }
+
+    /** Repeats a failed proposal to open a session now, if there is one. Call it when the Raft peer has started. */
+    public void retryOpening() {
+        Runnable waiting = retry;
+        retry = null;
+        if (waiting != null) {
+            waiting.run();
+        }
     }
 
     private static boolean isUnsent(@Nullable Throwable failure) {

@@ -68,6 +68,19 @@ class SessionClientTest {
         assertThat(bench.log.takeProposed()).as("one at a time").isEmpty();
     }
 
+    @Test
+    void repeatsAFailedProposalOnceWhenTheRaftPeerHasStarted() {
+        bench.tick();
+        bench.disk();
+        bench.loop.run(bench.client()::retryOpening);
+        assertThat(bench.log.takeOnlyProposal()).as("none has failed yet").isEqualTo(opening(1));
+        bench.log.fail();
+        bench.loop.run(bench.client()::retryOpening);
+        assertThat(bench.log.takeOnlyProposal()).isEqualTo(opening(1));
+        bench.loop.advance(Duration.ofMillis(50));
+        assertThat(bench.log.takeProposed()).isEmpty();
+    }
+
     /** The log knows a newer session of this node, so the data directory was restored from a backup. */
     @Test
     void stopsWhenTheDiskIsOlderThanTheLog() {

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -143,6 +144,18 @@ class LogCodecTest {
     @MethodSource({"commands", "laterCommands"})
     void everyCommandComesBackAsItWas(Command command) throws Exception {
         assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(List.of(command)))).containsExactly(command);
+    }
+
+    /** It runs on a thread of its own, where a failure would only make the start slower. */
+    @Test
+    void canBePrepared() {
+        assertThatCode(LogCodec::prepare).doesNotThrowAnyException();
+    }
+
+    @Test
+    void namesOfLaterCommandsStay() {
+        assertThat(new String(LogCodec.encodeEntry(laterCommands()), UTF_8))
+                .isEqualTo("{\"v\":1,\"commands\":[{\"type\":\"raise-level\",\"level\":2}]}");
     }
 
     @Test
