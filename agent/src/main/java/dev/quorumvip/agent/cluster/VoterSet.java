@@ -40,6 +40,9 @@ public record VoterSet(VoterSetVersion version, SortedMap<NodeId, ClusterAddress
      * even set, and a majority of an odd one.
      */
     public boolean needsOneOf(Collection<NodeId> nodes) {
+        if (nodes.isEmpty()) {
+            return false;
+        }
         long others = members.keySet().stream().filter(n -> !nodes.contains(n)).count();
         return others < majority();
     }

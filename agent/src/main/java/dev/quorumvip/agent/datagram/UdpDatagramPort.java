@@ -203,8 +203,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     private void receive(DatagramChannel channel, Selector selector) {
         while (!closed) {
             try {
-                selector.select();
-                selector.selectedKeys().clear();
+                selector.select(ready -> {});
                 // Clears an interrupt: only close() ends the loop, and select() would not wait while one is pending.
                 Thread.interrupted();
                 receiveAll(channel);

@@ -70,7 +70,7 @@ public record FencePlan(Duration setWindow, Duration lifetime, Duration promise)
      * is rightly held.
      */
     public Duration extendEvery() {
-        return lifetime.dividedBy(4);
+        return Duration.ofNanos(lifetime.toNanos() / 4);
     }
 
     private static Duration longer(Duration a, Duration b) {

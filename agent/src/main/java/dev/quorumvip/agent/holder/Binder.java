@@ -213,6 +213,9 @@ record Binder(
     /** Releases the VIPs whose addresses the kernel refused to add or to extend. */
     private void settle(List<Holding> some, Map<AddressOnLink, IOException> refused, long now, boolean anew) {
         some.forEach(h -> holdings.lifetimeSet(h, now));
+        if (refused.isEmpty()) {
+            return;
+        }
         List<Holding> failed = new ArrayList<>();
         for (Holding holding : some) {
             IOException why = firstOf(holding, refused);

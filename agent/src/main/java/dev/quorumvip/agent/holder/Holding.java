@@ -2,6 +2,7 @@ package dev.quorumvip.agent.holder;
 
 import dev.quorumvip.agent.address.AddressOnLink;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
@@ -35,7 +36,11 @@ final class Holding {
     }
 
     static List<AddressOnLink> addresses(Collection<Holding> all) {
-        return all.stream().flatMap(h -> h.addresses.stream()).toList();
+        List<AddressOnLink> addresses = new ArrayList<>(all.size());
+        for (Holding holding : all) {
+            addresses.addAll(holding.addresses);
+        }
+        return addresses;
     }
 
     static List<InetAddress> ips(Collection<Holding> all) {

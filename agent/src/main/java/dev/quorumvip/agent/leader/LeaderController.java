@@ -55,6 +55,12 @@ public final class LeaderController {
     /** How often this class checks the cluster if there are no events, while the agent is awake for others. */
     static final Duration LOOK_AGAIN = Duration.ofMillis(250);
 
+    /** The same while the cluster is calm. */
+    static final Duration LOOK_WHEN_CALM = Duration.ofSeconds(1);
+
+    /** A cluster is not calm for this long after a log entry or a change of leader. */
+    static final Duration CALM_AFTER = Duration.ofSeconds(10);
+
     /** Much longer than an election takes. */
     private static final Duration TURN = Duration.ofMillis(100);
 
@@ -129,6 +135,7 @@ public final class LeaderController {
     private boolean stepping;
     private boolean stopping;
     private boolean looksAgain;
+    private long restsUntil;
     private final Alarm nextLook;
 
     /**
@@ -209,13 +216,35 @@ public final class LeaderController {
             lead(state, loop.now());
         }
         nextLook.after(leading ? untilSomethingIsDue(state) : follow(state));
+        long now = loop.now();
+        restsUntil = isCalm(state, now) ? now + LOOK_WHEN_CALM.minus(LOOK_AGAIN).toNanos() : now;
         if (!looksAgain) {
             looksAgain = true;
-            loop.whenAwakeAfter(LOOK_AGAIN, () -> {
-                looksAgain = false;
-                tick();
-            });
+            loop.whenAwakeAfter(LOOK_AGAIN, this::tickUnlessResting);
         }
+    }
+
+    private void tickUnlessResting() {
+        looksAgain = loop.now() - restsUntil < 0;
+        if (looksAgain) {
+            loop.whenAwakeAfter(LOOK_AGAIN, this::tickUnlessResting);
+        } else {
+            tick();
+        }
+    }
+
+    /**
+     * Whether nothing has happened for a while, and the leader waits for nothing. Whatever is urgent then comes as a
+     * message, a log entry or the end of a promise, and each of these causes a {@link #tick}.
+     */
+    private boolean isCalm(ClusterState state, long now) {
+        if (now - lastEntryAt < CALM_AFTER.toNanos() || proposing || stepping || busy()) {
+            return false;
+        }
+        return !leading
+                || (state.members().keySet().stream().allMatch(node -> peers.heardWithin(node, liveSpan, now))
+                        && state.vips().values().stream()
+                                .allMatch(vip -> vip.assignment().isPresent()));
     }
 
     /** When something would have been due. Most often the nodes have renewed their sessions since then, and nothing is. */
@@ -263,7 +292,7 @@ public final class LeaderController {
         long before = state.voters().orElseThrow().members().keySet().stream()
                 .filter(node -> !node.equals(leader) && node.compareTo(self) < 0)
                 .count();
-        return consensus.succeed(TURN.multipliedBy(before));
+        return consensus.succeed(Duration.ofNanos(TURN.toNanos() * before));
     }
 
     private boolean busy() {

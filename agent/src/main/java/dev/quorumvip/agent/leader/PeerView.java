@@ -86,9 +86,7 @@ public final class PeerView {
             return before == null ? Duration.ZERO : before.pace;
         }
         Duration last = Duration.ofNanos((now - before.atNanos) / (renew.round() - before.round));
-        return before.pace.isZero()
-                ? last
-                : before.pace.multipliedBy(7).plus(last).dividedBy(8);
+        return before.pace.isZero() ? last : Duration.ofNanos((7 * before.pace.toNanos() + last.toNanos()) / 8);
     }
 
     /** A node reports VIPs' addresses on its interfaces that no agent has put there. */

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.netlink;
 
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -10,13 +9,17 @@ import java.util.Arrays;
  * order, unless a method says otherwise.
  */
 public final class NetlinkWriter {
-    private static final int CAPACITY = 256; // an address request takes 80 bytes, a link request 56
+    private static final int CAPACITY = 128; // an address request takes 80 bytes, a link request 56
+    private static final boolean BIG_ENDIAN = ByteOrder.nativeOrder() == ByteOrder.BIG_ENDIAN;
     private static final int SEQUENCE_AT = 8;
 
     /** NLA_F_NESTED of linux/netlink.h, a flag in the type of an attribute that contains attributes. */
     private static final int NESTED = 1 << 15;
 
-    private ByteBuffer out = ByteBuffer.allocate(CAPACITY).order(ByteOrder.nativeOrder());
+    /** No ByteBuffer: with the first compiler it costs several times as much, and each address is written four times a second. */
+    private byte[] out = new byte[CAPACITY];
+
+    private int length;
 
     /** Writes the attributes within a nested attribute. */
     @FunctionalInterface
@@ -29,11 +32,11 @@ public final class NetlinkWriter {
      * @param flags {@code NLM_F_} bits
      */
     public NetlinkWriter(int type, int flags) {
-        out.putInt(0); // nlmsg_len, known at the end
-        out.putShort((short) type);
-        out.putShort((short) flags);
-        out.putInt(0); // nlmsg_seq, given when it is sent
-        out.putInt(0); // nlmsg_pid: the kernel knows the socket
+        u32(0); // nlmsg_len, known at the end
+        u16(type);
+        u16(flags);
+        u32(0); // nlmsg_seq, given when it is sent
+        u32(0); // nlmsg_pid: the kernel knows the socket
     }
 
     /** A request for all entries of a table. */
@@ -42,31 +45,26 @@ public final class NetlinkWriter {
     }
 
     public NetlinkWriter u8(int value) {
-        room(1).put((byte) value);
-        return this;
+        return number(value, Byte.BYTES, BIG_ENDIAN);
     }
 
     public NetlinkWriter u16(int value) {
-        room(2).putShort((short) value);
-        return this;
+        return number(value, Short.BYTES, BIG_ENDIAN);
     }
 
     public NetlinkWriter u32(long value) {
-        room(4).putInt((int) value);
-        return this;
+        return number(value, Integer.BYTES, BIG_ENDIAN);
     }
 
     /** Appends fields and attributes that already have their final form, such as those of a received message. */
     NetlinkWriter bytes(byte[] content) {
-        room(content.length).put(content);
+        int at = take(content.length);
+        System.arraycopy(content, 0, out, at, content.length);
         return this;
     }
 
     public NetlinkWriter attribute(int type, byte[] value) {
-        int length = 4 + value.length;
-        int padding = Netlink.padding(length);
-        room(length + padding).putShort((short) length).putShort((short) type).put(value);
-        out.put(new byte[padding]);
+        header(type, value.length).bytes(value).take(Netlink.padding(value.length));
         return this;
     }
 
@@ -75,44 +73,66 @@ public final class NetlinkWriter {
     }
 
     public NetlinkWriter attributeU32(int type, long... values) {
-        return attribute(type, Netlink.words(values));
+        header(type, Integer.BYTES * values.length);
+        for (long value : values) {
+            u32(value);
+        }
+        return this;
     }
 
     /** In network byte order, for nfnetlink. */
     public NetlinkWriter attributeBe32(int type, long value) {
-        return attribute(type, ByteBuffer.allocate(4).putInt((int) value).array());
+        return header(type, Integer.BYTES).number(value, Integer.BYTES, true);
     }
 
     /** In network byte order, for nfnetlink. */
     public NetlinkWriter attributeBe64(int type, long value) {
-        return attribute(type, ByteBuffer.allocate(8).putLong(value).array());
+        return header(type, Long.BYTES).number(value, Long.BYTES, true);
     }
 
     public NetlinkWriter attributeText(int type, String text) {
-        return attribute(type, (text + '\0').getBytes(StandardCharsets.UTF_8));
+        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+        return attribute(type, Arrays.copyOf(utf8, utf8.length + 1));
     }
 
     /** An attribute that contains attributes. */
     public NetlinkWriter nested(int type, Content content) {
-        int start = out.position();
-        room(4).putShort((short) 0).putShort((short) (type | NESTED));
-        content.writeTo(this);
-        out.putShort(start, (short) (out.position() - start));
+        int start = length;
+        content.writeTo(header(type | NESTED, 0));
+        put(start, length - start, Short.BYTES, BIG_ENDIAN);
         return this;
     }
 
     /** The complete message. It can be written several times, each with another sequence number. */
     public byte[] toBytes(int sequence) {
-        out.putInt(0, out.position());
-        out.putInt(SEQUENCE_AT, sequence);
-        return Arrays.copyOf(out.array(), out.position());
+        put(0, length, Integer.BYTES, BIG_ENDIAN);
+        put(SEQUENCE_AT, sequence, Integer.BYTES, BIG_ENDIAN);
+        return Arrays.copyOf(out, length);
     }
 
-    private ByteBuffer room(int bytes) {
-        if (out.remaining() < bytes) {
-            int capacity = Math.max(2 * out.capacity(), out.position() + bytes);
-            out = ByteBuffer.allocate(capacity).order(ByteOrder.nativeOrder()).put(out.flip());
+    /** {@code struct nlattr}. Its length includes its own four bytes. */
+    private NetlinkWriter header(int type, int valueBytes) {
+        return u16(4 + valueBytes).u16(type);
+    }
+
+    private NetlinkWriter number(long value, int bytes, boolean bigEndian) {
+        put(take(bytes), value, bytes, bigEndian);
+        return this;
+    }
+
+    private void put(int at, long value, int bytes, boolean bigEndian) {
+        for (int i = 0; i < bytes; i++) {
+            out[at + (bigEndian ? bytes - 1 - i : i)] = (byte) (value >>> (Byte.SIZE * i));
         }
-        return out;
+    }
+
+    /** Appends so many zeros, and returns where they begin. */
+    private int take(int bytes) {
+        int at = length;
+        length += bytes;
+        if (length > out.length) {
+            out = Arrays.copyOf(out, Math.max(2 * out.length, length));
+        }
+        return at;
     }
 }

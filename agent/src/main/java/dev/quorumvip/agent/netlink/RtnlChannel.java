@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -196,7 +197,7 @@ final class RtnlChannel implements AutoCloseable {
                 consistent &= !message.hasFlag(Netlink.NLM_F_DUMP_INTR);
                 switch (message.type()) {
                     case Netlink.NLMSG_ERROR, Netlink.NLMSG_DONE -> {
-                        throwIfRefused(message, what);
+                        throwIfRefused(message, () -> what);
                         return consistent ? Optional.of(messages) : Optional.empty();
                     }
                     case Netlink.NLMSG_NOOP -> {}
@@ -218,16 +219,17 @@ final class RtnlChannel implements AutoCloseable {
             sequences.add(nextSequence());
             datagram.writeBytes(changes.get(i).write(flags).toBytes(sequences.getLast()));
         }
-        socket.send(datagram.toByteArray(), what.apply(from));
+        String first = what.apply(from);
+        socket.send(datagram.toByteArray(), first);
         boolean complete = false;
         while (!complete) {
-            for (NetlinkMessage message : NetlinkMessage.parseAll(socket.receive(what.apply(from)))) {
+            for (NetlinkMessage message : NetlinkMessage.parseAll(socket.receive(first))) {
                 int number = sequences.indexOf(message.sequence());
                 if (number < 0 || message.type() != Netlink.NLMSG_ERROR) {
                     continue;
                 }
                 try {
-                    throwIfRefused(message, what.apply(from + number));
+                    throwIfRefused(message, () -> what.apply(from + number));
                 } catch (NetlinkException e) {
                     refused.put(from + number, e);
                 }
@@ -237,12 +239,12 @@ final class RtnlChannel implements AutoCloseable {
     }
 
     /** {@code struct nlmsgerr}, and the int at the end of a dump: 0 or a negative errno. */
-    private static void throwIfRefused(NetlinkMessage message, String what)
+    private static void throwIfRefused(NetlinkMessage message, Supplier<String> what)
             throws NetlinkException, PacketFormatException {
         PacketReader payload = message.payload();
         int error = payload.i32("error");
         if (error != 0) {
-            throw new NetlinkException(-error, what, reasonInWords(message, payload));
+            throw new NetlinkException(-error, what.get(), reasonInWords(message, payload));
         }
     }
 

@@ -19,8 +19,8 @@ final class FenceTable {
     static final Duration TICK = Duration.ofMillis(10);
 
     /**
-     * Closed gates open this long after the last lease began or was extended: the agent is gone by then, or the tables
-     * were loaded from a file at boot. The kernel removed the addresses long before, since a lease lasts a minute at
+     * Closed gates open this long after the agent's last sign of life: the agent is gone by then, or the tables were
+     * loaded from a file at boot. The kernel removed the addresses long before, since a lease lasts a minute at
      * most.
      */
     static final Duration WITHOUT_AGENT = Duration.ofMinutes(5);
@@ -148,20 +148,27 @@ final class FenceTable {
 
     /** With a permit: removes all grants, and begins a lease in place of any that runs. */
     static List<NftChange> begin(long timeoutMillis) {
-        return leaseAfter(NO_LEASE, timeoutMillis);
+        return leaseAfter(NO_LEASE, timeoutMillis, true);
     }
 
-    /** With a permit: extends the running lease. If something other than the permit is missing, it is the lease. */
-    static List<NftChange> extend(long timeoutMillis) {
-        return leaseAfter(END_LEASE, timeoutMillis);
+    /**
+     * With a permit: extends the running lease. If something other than the permit is missing, it is the lease.
+     *
+     * @param signOfLife whether {@link #WITHOUT_AGENT} begins anew
+     */
+    static List<NftChange> extend(long timeoutMillis, boolean signOfLife) {
+        return leaseAfter(END_LEASE, timeoutMillis, signOfLife);
     }
 
-    private static List<NftChange> leaseAfter(List<NftChange> first, long timeoutMillis) {
+    private static List<NftChange> leaseAfter(List<NftChange> first, long timeoutMillis, boolean signOfLife) {
         List<NftChange> changes = new ArrayList<>(List.of(USE_PERMIT));
         changes.addAll(first);
-        changes.addAll(AGENT_IS_THERE);
-        changes.addAll(forEachFamily(
-                family -> List.of(new NftChange.AddElements(family.number(), LEASE, protocol(family), timeoutMillis))));
+        if (signOfLife) {
+            changes.addAll(AGENT_IS_THERE);
+        }
+        for (PacketFamily family : PacketFamily.values()) {
+            changes.add(new NftChange.AddElements(family.number(), LEASE, protocol(family), timeoutMillis));
+        }
         return changes;
     }
 

@@ -19,6 +19,7 @@ import java.util.OptionalInt;
 final class NftChannel implements NftTransactions {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
     private static final int SEQUENCE_MAX = 1 << 30;
+    private static final String WHAT = "change the nftables table";
 
     private final NetlinkSocket socket;
     private final String table;
@@ -38,13 +39,12 @@ final class NftChannel implements NftTransactions {
     public OptionalInt commitUnlessMissing(List<NftChange> changes) throws NetlinkException {
         int first = lastSequence > SEQUENCE_MAX ? 1 : lastSequence + 1;
         lastSequence = first + changes.size() + 1;
-        String what = changes.getFirst().words();
-        socket.send(encode(changes, first), what);
+        socket.send(encode(changes, first), WHAT);
         OptionalInt missing = OptionalInt.empty();
         boolean complete = false;
         try {
             while (!complete) {
-                for (NetlinkMessage message : NetlinkMessage.parseAll(socket.receive(what))) {
+                for (NetlinkMessage message : NetlinkMessage.parseAll(socket.receive(WHAT))) {
                     int change = message.sequence() - first - 1; // -1 for the batch as a whole
                     if (message.type() != Netlink.NLMSG_ERROR || change < -1 || change >= changes.size()) {
                         continue;
@@ -62,7 +62,7 @@ final class NftChannel implements NftTransactions {
             }
             return missing;
         } catch (PacketFormatException e) {
-            throw new NetlinkException(what, e);
+            throw new NetlinkException(WHAT, e);
         }
     }
 

@@ -60,6 +60,9 @@ public final class NftFence implements KernelFence {
      */
     static final int CALM_AGAIN = 300;
 
+    /** Not each extension renews the set {@code agent}: that would double its changes. */
+    private static final Duration SIGN_OF_LIFE_EACH = Duration.ofSeconds(2);
+
     private static final int ATTEMPTS = 3;
 
     /** Removing this many IPv6 addresses takes a datagram of 112 KiB; a socket usually takes 208. */
@@ -73,6 +76,9 @@ public final class NftFence implements KernelFence {
     private final Set<InetAddress> guarded = new HashSet<>();
     private int serial;
     private boolean begun;
+
+    /** The deadline of the lease with which the set {@code agent} was last renewed. */
+    private long signOfLifeWith;
 
     /** How many of the next permits are long ones. */
     private int longPermits;
@@ -139,6 +145,7 @@ public final class NftFence implements KernelFence {
             OptionalInt missing = kernel.commitUnlessMissing(FenceTable.begin(timeoutMillis));
             if (missing.isEmpty()) {
                 begun = true;
+                signOfLifeWith = deadlineNanos;
                 return true;
             }
             if (missing.getAsInt() > 0) {
@@ -157,8 +164,10 @@ public final class NftFence implements KernelFence {
             if (!begun || timeoutMillis < FenceTable.TICK.toMillis()) {
                 return false;
             }
-            OptionalInt missing = kernel.commitUnlessMissing(FenceTable.extend(timeoutMillis));
+            boolean signOfLife = deadlineNanos - signOfLifeWith >= SIGN_OF_LIFE_EACH.toNanos();
+            OptionalInt missing = kernel.commitUnlessMissing(FenceTable.extend(timeoutMillis, signOfLife));
             if (missing.isEmpty()) {
+                signOfLifeWith = signOfLife ? deadlineNanos : signOfLifeWith;
                 return true;
             }
             if (missing.getAsInt() == 0) {

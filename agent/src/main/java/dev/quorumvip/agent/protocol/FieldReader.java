@@ -28,10 +28,10 @@ import dev.quorumvip.agent.protocol.Message.Timing;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -53,7 +53,7 @@ final class FieldReader {
     private final ByteBuffer in;
 
     FieldReader(byte[] bytes) {
-        this.in = ByteBuffer.wrap(bytes).asReadOnlyBuffer();
+        this.in = ByteBuffer.wrap(bytes);
     }
 
     int offset() {
@@ -79,7 +79,14 @@ final class FieldReader {
     }
 
     int u8(String what) throws PacketFormatException {
-        need(Byte.BYTES, what);
+        return u8("", what);
+    }
+
+    /** The field's name comes in two parts, because to join them for each datagram costs more than the reading. */
+    private int u8(String prefix, String what) throws PacketFormatException {
+        if (!in.hasRemaining()) {
+            throw new PacketFormatException(prefix + what + " is cut off", offset());
+        }
         return in.get() & 0xff;
     }
 
@@ -154,7 +161,7 @@ final class FieldReader {
     }
 
     String name(String what) throws PacketFormatException {
-        return utf8(u8("length of " + what), what);
+        return utf8(u8("length of ", what), what);
     }
 
     String text(int maxBytes, String what) throws PacketFormatException {
@@ -169,18 +176,19 @@ final class FieldReader {
     private String utf8(int length, String what) throws PacketFormatException {
         need(length, what);
         int offset = offset();
-        ByteBuffer encoded = in.slice(offset, length);
-        in.position(offset + length);
-        try {
-            return StandardCharsets.UTF_8.newDecoder().decode(encoded).toString();
-        } catch (CharacterCodingException e) {
+        byte[] encoded = new byte[length];
+        in.get(encoded);
+        String text = new String(encoded, StandardCharsets.UTF_8);
+        // Invalid bytes have become U+FFFD.
+        if (!Arrays.equals(text.getBytes(StandardCharsets.UTF_8), encoded)) {
             throw new PacketFormatException(what + " is not UTF-8", offset);
         }
+        return text;
     }
 
     InetAddress ip(String what) throws PacketFormatException {
         int offset = offset();
-        int length = u8("length of " + what);
+        int length = u8("length of ", what);
         if (length != 4 && length != 16) {
             throw new PacketFormatException(what + " has " + length + " bytes", offset);
         }
@@ -206,7 +214,7 @@ final class FieldReader {
     ClusterAddress address(String what) throws PacketFormatException {
         InetAddress ip = ip(what);
         int offset = offset();
-        int port = u16("port of " + what);
+        int port = u16("port");
         return valid(offset, () -> new ClusterAddress(ip, port));
     }
 
@@ -223,7 +231,7 @@ final class FieldReader {
 
     /** The items are read one by one, so that a wrong count cannot allocate much memory. */
     <T> List<T> list(String what, Field<T> field) throws PacketFormatException {
-        int count = u8("number of " + what);
+        int count = u8("number of ", what);
         List<T> items = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             items.add(field.read());

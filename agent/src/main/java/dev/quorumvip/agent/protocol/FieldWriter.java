@@ -21,8 +21,6 @@ import dev.quorumvip.agent.protocol.Message.Stray;
 import dev.quorumvip.agent.protocol.Message.Timing;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -65,8 +63,13 @@ final class FieldWriter {
     }
 
     FieldWriter u8(int value, String what) {
+        return u8(value, "", what);
+    }
+
+    /** The field's name comes in two parts, because to join them for each datagram costs more than the writing. */
+    private FieldWriter u8(int value, String prefix, String what) {
         if (value < 0 || value > 0xff) {
-            throw new IllegalArgumentException(what + " " + value + " is not within 0..255");
+            throw new IllegalArgumentException(prefix + what + " " + value + " is not within 0..255");
         }
         out.put((byte) value);
         return this;
@@ -113,7 +116,7 @@ final class FieldWriter {
     /** One byte of length, then UTF-8. */
     FieldWriter name(String value, String what) {
         byte[] utf8 = utf8(value, what);
-        u8(utf8.length, "length of " + what);
+        u8(utf8.length, "length of ", what);
         out.put(utf8);
         return this;
     }
@@ -133,19 +136,12 @@ final class FieldWriter {
     }
 
     private static byte[] utf8(String value, String what) {
-        // Only a surrogate can be half a character. All others are spared the encoder: names are measured by the
-        // hundred.
-        if (value.chars().noneMatch(c -> Character.isSurrogate((char) c))) {
-            return value.getBytes(StandardCharsets.UTF_8);
+        byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
+        // Half a character has become '?'.
+        if (!new String(utf8, StandardCharsets.UTF_8).equals(value)) {
+            throw new IllegalArgumentException(what + " is no Unicode text");
         }
-        try {
-            ByteBuffer encoded = StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(value));
-            byte[] bytes = new byte[encoded.remaining()];
-            encoded.get(bytes);
-            return bytes;
-        } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(what + " is no Unicode text", e);
-        }
+        return utf8;
     }
 
     /** One byte of length, 4 or 16, then the address. */
@@ -174,7 +170,7 @@ final class FieldWriter {
 
     /** One byte of count, then the items. */
     <T> FieldWriter list(Collection<T> items, Consumer<T> field, String what) {
-        u8(items.size(), "number of " + what);
+        u8(items.size(), "number of ", what);
         items.forEach(field);
         return this;
     }

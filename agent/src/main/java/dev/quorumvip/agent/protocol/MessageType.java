@@ -30,6 +30,8 @@ public enum MessageType {
     REJECTED(37),
     CHOSEN(38);
 
+    private static final MessageType[] ALL = values();
+
     private final int code;
 
     MessageType(int code) {
@@ -68,7 +70,7 @@ public enum MessageType {
     }
 
     static MessageType ofCode(int code, int offset) throws PacketFormatException {
-        for (MessageType type : values()) {
+        for (MessageType type : ALL) {
             if (type.code == code) {
                 return type;
             }

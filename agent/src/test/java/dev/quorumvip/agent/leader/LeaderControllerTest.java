@@ -125,6 +125,54 @@ class LeaderControllerTest {
     }
 
     @Test
+    void inACalmClusterASilentNodeIsNoticedAsSoon() {
+        untilCalm();
+        renewFor(PROMISE.plusMillis(25), A, B);
+        assertThat(outbox.take(Message.Close.class)).isNotEmpty();
+    }
+
+    @Test
+    void inACalmClusterItLooksLessOften() {
+        untilCalm();
+        defineUnnoticed();
+        renewFor(LeaderController.LOOK_AGAIN.multipliedBy(2), A, B, C);
+        assertThat(log.takeProposed()).isEmpty();
+        renewFor(LeaderController.LOOK_WHEN_CALM.dividedBy(2).plusMillis(25), A, B, C);
+        assertThat(log.takeOnlyProposal()).hasOnlyElementsOfType(Command.Assign.class);
+    }
+
+    @Test
+    void afterALogEntryItLooksOftenAgain() {
+        untilCalm();
+        bench.run(() -> controller.observe(log.state()));
+        tick();
+        defineUnnoticed();
+        renewFor(LeaderController.LOOK_AGAIN.plusMillis(5), A, B, C);
+        assertThat(log.takeOnlyProposal()).hasOnlyElementsOfType(Command.Assign.class);
+    }
+
+    private void untilCalm() {
+        tick();
+        renewFor(LeaderController.CALM_AFTER, A, B, C);
+        tick();
+        outbox.take();
+        assertThat(log.takeProposed()).isEmpty();
+    }
+
+    /** Gives the leader something to do, without telling it. */
+    private void defineUnnoticed() {
+        log.append(new Command.SetVip("db", VipDefinition.of(VipAddress.parse("192.0.2.101/24"))));
+    }
+
+    /** Lets time pass, with renewals of these nodes. Only the controller's own timers make it look. */
+    private void renewFor(Duration span, NodeId... nodes) {
+        for (long left = span.toMillis(); left > 0; left -= 5) {
+            bench.clock.advance(Duration.ofMillis(5));
+            bench.run(() -> List.of(nodes).forEach(this::renew));
+        }
+    }
+
+    @Test
     void doesNothingWithoutLeading() {
         log.lead(false, B);
         bench.advance(PROMISE.dividedBy(2));

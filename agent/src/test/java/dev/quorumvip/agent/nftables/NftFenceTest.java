@@ -254,6 +254,18 @@ class NftFenceTest {
     }
 
     @Test
+    void extensionsAreSignsOfLife() throws Exception {
+        open(LEASE, WEB);
+        Duration step = LEASE.dividedBy(2);
+        for (long left = 2 * FenceTable.WITHOUT_AGENT.dividedBy(step); left > 0; left--) {
+            clock.advance(step);
+            assertThat(fence.extend(in(LEASE))).isTrue();
+        }
+        clock.advance(FenceTable.WITHOUT_AGENT.minusSeconds(3));
+        assertThat(kernel.passes(WEB)).isFalse();
+    }
+
+    @Test
     void replacesTheTableOfAnEarlierLife() throws Exception {
         open(LEASE, WEB);
         NftFence next = kernel.fence();

@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Renewals count as heartbeats. They prove as often that leader and followers reach each other, and cost a tenth.
  *
- * <p>Raft still sends a heartbeat each second. Without an answer to it, renewals count for nothing: the leader sends
+ * <p>Raft still sends a heartbeat every two seconds. Without an answer to it, renewals count for nothing: the leader sends
  * heartbeats as usual, and the followers' time-outs run. So a peer that renews, but whose Raft is stuck, is found out.
  *
  * <p>And a follower can start an election as soon as the leader has been silent for Raft's shortest time-out, when a new
  * leader is wanted before the old one's leases end.
  */
 public final class RaftTimeouts {
-    private static final long HEARTBEAT_EACH_MILLIS = 1_000;
+    private static final long HEARTBEAT_EACH_MILLIS = 2_000;
 
-    /** One heartbeat of the leader may be late, and one may be missed here. */
-    private static final long HEARTBEATS_MISSING_MILLIS = 3 * HEARTBEAT_EACH_MILLIS;
+    /** The leader's heartbeat may be a second late. */
+    private static final long HEARTBEATS_MISSING_MILLIS = HEARTBEAT_EACH_MILLIS + 1_000;
 
     private final RaftServerImpl peer;
     private Timestamp heartbeat = Timestamp.currentTime();
