@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -107,6 +108,40 @@ public final class AgentRest {
 
     public boolean ready() {
         return tryGet("/readyz").filter(reply -> reply.status() == 200).isPresent();
+    }
+
+    /**
+     * Waits until an agent that starts is ready. While it does not listen yet, one thread tries to connect. A thread for
+     * each try would take a sixth as much processor time as the agent's start.
+     *
+     * @return false if it was not ready within the limit
+     */
+    public boolean awaitReady(Duration pause, Duration limit) throws InterruptedException {
+        long end = System.nanoTime() + limit.toNanos();
+        try {
+            return node.namespace().call(() -> {
+                for (boolean listens = false; System.nanoTime() - end < 0; Thread.sleep(pause)) {
+                    listens = listens || listens();
+                    if (listens && ready()) {
+                        return true;
+                    }
+                }
+                return false;
+            });
+        } catch (InterruptedException | RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException("cannot wait for the agent on " + node, e);
+        }
+    }
+
+    private static boolean listens() {
+        try (Socket socket = new Socket()) {
+            socket.connect(SERVER, (int) LIMIT.toMillis());
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
     }
 
     /** The sum of a Prometheus metric over all label sets that contain {@code labels}; 0 when there is none. */

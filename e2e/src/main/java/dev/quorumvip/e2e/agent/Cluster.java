@@ -163,6 +163,11 @@ public final class Cluster implements Services, AutoCloseable {
      */
     public void askAs(SSLContext caller) {
         tls = Optional.of(caller);
+        keepConnections();
+    }
+
+    /** From now on reads share one connection to each agent. */
+    public void keepConnections() {
         kept = Optional.of(new KeptConnections());
     }
 

@@ -102,6 +102,7 @@ final class FootprintRun {
 
     private List<Double> starts(Cluster cluster) throws InterruptedException {
         Node restarted = cluster.nodes().getLast();
+        cluster.keepConnections();
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < starts; i++) {
             AgentProcess before = cluster.agent(restarted);
@@ -112,12 +113,9 @@ final class FootprintRun {
             Thread.sleep(REST);
             long began = System.nanoTime();
             cluster.start(restarted);
-            while (!cluster.rest(restarted).ready()) {
-                if (System.nanoTime() - began > READY.toNanos()) {
-                    throw new IllegalStateException(
-                            restarted + " was not ready within " + READY + ":\n" + cluster.condition());
-                }
-                Thread.sleep(POLL);
+            if (!cluster.rest(restarted).awaitReady(POLL, READY)) {
+                throw new IllegalStateException(
+                        restarted + " was not ready within " + READY + ":\n" + cluster.condition());
             }
             millis.add((System.nanoTime() - began) / 1e6);
             Thread.sleep(SETTLED);
