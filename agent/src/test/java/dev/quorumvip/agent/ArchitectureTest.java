@@ -118,7 +118,6 @@ class ArchitectureTest {
             "..agent.definition..",
             "..agent.state..",
             "..agent.json..",
-            "..agent.storage..",
             "..agent.config..",
             "..agent.rest..",
             "..agent.health",

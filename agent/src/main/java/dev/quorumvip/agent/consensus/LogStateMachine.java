@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LogStateMachine extends BaseStateMachine {
     private static final Applied NOTHING = new Applied(-1, ClusterState.unfounded());
+
     private final SnapshotFiles snapshots = new SnapshotFiles();
     private final UnaryOperator<byte[]> queries;
     private final ListenerCalls events;

@@ -70,6 +70,7 @@ public record FencePlan(Duration setWindow, Duration lifetime, Duration promise)
      * is rightly held.
      */
     public Duration extendEvery() {
+        // Duration would calculate with BigDecimal, for each renewal.
         return Duration.ofNanos(lifetime.toNanos() / 4);
     }
 

@@ -292,6 +292,7 @@ public final class LeaderController {
         long before = state.voters().orElseThrow().members().keySet().stream()
                 .filter(node -> !node.equals(leader) && node.compareTo(self) < 0)
                 .count();
+        // Duration would calculate with BigDecimal, several times a second.
         return consensus.succeed(Duration.ofNanos(TURN.toNanos() * before));
     }
 

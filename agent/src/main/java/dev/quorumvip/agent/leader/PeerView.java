@@ -86,6 +86,7 @@ public final class PeerView {
             return before == null ? Duration.ZERO : before.pace;
         }
         Duration last = Duration.ofNanos((now - before.atNanos) / (renew.round() - before.round));
+        // Duration would calculate with BigDecimal, for each renewal.
         return before.pace.isZero() ? last : Duration.ofNanos((7 * before.pace.toNanos() + last.toNanos()) / 8);
     }
 

@@ -167,7 +167,9 @@ public final class NftFence implements KernelFence {
             boolean signOfLife = deadlineNanos - signOfLifeWith >= SIGN_OF_LIFE_EACH.toNanos();
             OptionalInt missing = kernel.commitUnlessMissing(FenceTable.extend(timeoutMillis, signOfLife));
             if (missing.isEmpty()) {
-                signOfLifeWith = signOfLife ? deadlineNanos : signOfLifeWith;
+                if (signOfLife) {
+                    signOfLifeWith = deadlineNanos;
+                }
                 return true;
             }
             if (missing.getAsInt() == 0) {

@@ -186,7 +186,7 @@ public final class Agent implements AutoCloseable {
                     new Opener(keys, member -> home(consensus, member)),
                     this::received,
                     new MetricCounters(metrics),
-                    // No lease depends on it, and it costs a tenth.
+                    // No lease depends on this clock, and it needs no call through JNA.
                     System::nanoTime,
                     e -> faults.fault("the cluster port failed", e),
                     threads));

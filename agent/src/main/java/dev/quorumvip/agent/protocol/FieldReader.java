@@ -73,8 +73,13 @@ final class FieldReader {
     }
 
     private void need(int bytes, String what) throws PacketFormatException {
+        need(bytes, "", what);
+    }
+
+    /** The field's name comes in two parts, because to join them for each datagram costs more than the reading. */
+    private void need(int bytes, String prefix, String what) throws PacketFormatException {
         if (in.remaining() < bytes) {
-            throw new PacketFormatException(what + " is cut off", offset());
+            throw new PacketFormatException(prefix + what + " is cut off", offset());
         }
     }
 
@@ -82,11 +87,8 @@ final class FieldReader {
         return u8("", what);
     }
 
-    /** The field's name comes in two parts, because to join them for each datagram costs more than the reading. */
     private int u8(String prefix, String what) throws PacketFormatException {
-        if (!in.hasRemaining()) {
-            throw new PacketFormatException(prefix + what + " is cut off", offset());
-        }
+        need(Byte.BYTES, prefix, what);
         return in.get() & 0xff;
     }
 
@@ -99,8 +101,8 @@ final class FieldReader {
         return value;
     }
 
-    private int u16(String what) throws PacketFormatException {
-        need(Short.BYTES, what);
+    private int u16(String prefix, String what) throws PacketFormatException {
+        need(Short.BYTES, prefix, what);
         return in.getShort() & 0xffff;
     }
 
@@ -166,7 +168,7 @@ final class FieldReader {
 
     String text(int maxBytes, String what) throws PacketFormatException {
         int offset = offset();
-        int length = u16("length of " + what);
+        int length = u16("length of ", what);
         if (length > maxBytes) {
             throw new PacketFormatException(what + " has " + length + " bytes, more than " + maxBytes, offset);
         }
@@ -214,7 +216,7 @@ final class FieldReader {
     ClusterAddress address(String what) throws PacketFormatException {
         InetAddress ip = ip(what);
         int offset = offset();
-        int port = u16("port");
+        int port = u16("port of ", what);
         return valid(offset, () -> new ClusterAddress(ip, port));
     }
 
@@ -316,7 +318,7 @@ final class FieldReader {
         int offset = offset();
         long definition = i64("definition number");
         InabilityReason reason = code(WireCodes.INABILITY_REASON);
-        int loweredBy = reason == InabilityReason.LOWERED ? u16("lowered by") : 0;
+        int loweredBy = reason == InabilityReason.LOWERED ? u16("", "lowered by") : 0;
         return valid(offset, () -> new Inability(new DefinitionNumber(definition), reason, loweredBy));
     }
 

@@ -166,10 +166,7 @@ class LeaderControllerTest {
 
     /** Lets time pass, with renewals of these nodes. Only the controller's own timers make it look. */
     private void renewFor(Duration span, NodeId... nodes) {
-        for (long left = span.toMillis(); left > 0; left -= 5) {
-            bench.clock.advance(Duration.ofMillis(5));
-            bench.run(() -> List.of(nodes).forEach(this::renew));
-        }
+        pass(span, () -> List.of(nodes).forEach(this::renew));
     }
 
     @Test
@@ -666,15 +663,19 @@ class LeaderControllerTest {
 
     /** Lets time pass, with ticks and with renewals of these nodes alone. */
     private void keepAliveFor(Duration span, NodeId... nodes) {
+        pass(span, () -> {
+            List.of(nodes).forEach(this::renew);
+            controller.tick();
+        });
+    }
+
+    private void pass(Duration span, Runnable eachStep) {
         Duration left = span;
         Duration step = Duration.ofMillis(5);
         while (left.isPositive()) {
             bench.clock.advance(left.compareTo(step) < 0 ? left : step);
             left = left.minus(step);
-            bench.run(() -> {
-                List.of(nodes).forEach(this::renew);
-                controller.tick();
-            });
+            bench.run(eachStep);
         }
     }
 
