@@ -10,6 +10,13 @@ public interface FramePort extends AutoCloseable {
     void send(byte[] frame) throws FramePortException;
 
     /**
+     * From now on the port may drop other frames than these. A new port drops none.
+     *
+     * @throws FramePortException if it may go on dropping frames that are needed now. Close it then
+     */
+    default void listenFor(Interest interest) throws FramePortException {}
+
+    /**
      * Stops receiving. Waits up to a second if a frame is being delivered. It may be called more than once.
      */
     @Override

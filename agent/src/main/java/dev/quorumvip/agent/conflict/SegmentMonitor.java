@@ -7,6 +7,7 @@ import dev.quorumvip.agent.address.LinkTable;
 import dev.quorumvip.agent.address.LiveLink;
 import dev.quorumvip.agent.address.MacAddress;
 import dev.quorumvip.agent.address.NetworkEvent;
+import dev.quorumvip.agent.announcement.Interest;
 import dev.quorumvip.agent.announcement.NeighbourClaim;
 import dev.quorumvip.agent.announcement.NeighbourMessage;
 import dev.quorumvip.agent.announcement.NeighbourPacket;
@@ -138,6 +139,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
     private volatile Set<InetAddress> held = Set.of();
     private volatile Set<InetAddress> askedFor = Set.of();
     private volatile Set<InetAddress> witnessed = Set.of();
+    private Interest filter = Interest.NONE;
     private ClusterState state = ClusterState.unfounded();
     private @Nullable Set<MacAddress> members;
     private List<Link> links = List.of();
@@ -170,6 +172,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
         this.endAgain = new Alarm(loop, this::tellEndAgain);
         readLinks();
         this.told = chooseMacs();
+        announcer.listenFor(filter);
     }
 
     /** The hardware addresses that this node reports to the others. */
@@ -414,11 +417,23 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
         listen();
     }
 
-    /** Brings {@link #listensFor} up to date. */
+    /**
+     * Brings {@link #listensFor} up to date, and the kernel's filter if that would drop something needed. A filter that passes
+     * too much stays, because changing it would delay a handover.
+     */
     void listen() {
+        boolean passed = held == conflicts.held() || filter.claims().containsAll(conflicts.held());
         held = conflicts.held();
         askedFor = conflicts.askedFor();
         witnessed = witness.addresses();
+        if (!passed
+                || !filter.probes().containsAll(askedFor)
+                || !filter.claims().containsAll(witnessed)) {
+            Set<InetAddress> claims = HashSet.newHashSet(held.size() + askedFor.size() + witnessed.size());
+            List.of(held, askedFor, witnessed).forEach(claims::addAll);
+            filter = new Interest(claims, askedFor);
+            announcer.listenFor(filter);
+        }
     }
 
     /** Passes on the known hardware addresses. Before the members are known, no machine counts as a stranger. */

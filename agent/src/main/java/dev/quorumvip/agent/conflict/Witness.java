@@ -35,8 +35,8 @@ public final class Witness {
     /** The least average time between two requests. So each of a thousand addresses is asked for every 50 s. */
     private static final Duration SPACING = Duration.ofMillis(50);
 
-    /** The requests of so long are sent together. Each wakes all agents on the segment, which costs more than reading it. */
-    private static final Duration BATCH = Duration.ofSeconds(1);
+    /** The requests of so long are sent together, since the kernel's filter changes for each batch. */
+    private static final Duration BATCH = Duration.ofSeconds(2);
 
     /** The most machines that are recorded for one address. */
     private static final int MOST_MACS = 8;
@@ -46,6 +46,7 @@ public final class Witness {
 
     private final Map<InetAddress, Window> windows = new LinkedHashMap<>();
     private final Map<InetAddress, Sighting> sightings = new LinkedHashMap<>();
+    private final Map<InetAddress, Sighting> doubtful = new LinkedHashMap<>();
     private long nextNanos;
 
     /** @param now a clock reading in nanoseconds, of the clock that all later ones are from */
@@ -61,6 +62,7 @@ public final class Witness {
         watched.putAll(wanted);
         windows.keySet().retainAll(wanted.keySet());
         sightings.keySet().retainAll(wanted.keySet());
+        doubtful.keySet().retainAll(wanted.keySet());
     }
 
     /** When to call {@link #tick} next, as a clock reading; empty while nothing is watched. */
@@ -117,6 +119,11 @@ public final class Witness {
         return List.copyOf(sightings.values());
     }
 
+    /** Those of them in which another machine than the holder has answered. */
+    List<Sighting> doubtful() {
+        return List.copyOf(doubtful.values());
+    }
+
     /** The last sighting of {@code address}; empty if it is not watched or was not asked for yet. */
     Optional<Sighting> sighting(InetAddress address) {
         return Optional.ofNullable(sightings.get(address));
@@ -135,9 +142,13 @@ public final class Witness {
         if (before != null && before.macs().equals(macs) && before.holder().equals(window.target.holder())) {
             since = before.sinceNanos();
         }
-        sightings.put(
-                address,
-                new Sighting(window.target.vip(), address, macs, window.target.holder(), since, window.askedNanos));
+        Sighting seen =
+                new Sighting(window.target.vip(), address, macs, window.target.holder(), since, window.askedNanos);
+        sightings.put(address, seen);
+        switch (seen.verdict()) {
+            case NOBODY, HOLDER -> doubtful.remove(address);
+            case ANOTHER, SEVERAL -> doubtful.put(address, seen);
+        }
     }
 
     /** A request and its answers. */

@@ -111,7 +111,7 @@ final class WitnessMonitor {
 
     private void judge() {
         Map<String, Claimant> now = new HashMap<>();
-        for (Sighting seen : witness.sightings()) {
+        for (Sighting seen : witness.doubtful()) {
             intruder(seen).ifPresent(claimant -> now.putIfAbsent(seen.vip(), claimant));
         }
         now.forEach(this::alarm);
@@ -148,15 +148,11 @@ final class WitnessMonitor {
             return Optional.empty();
         }
         boolean twice = seen.askedNanos() - seen.sinceNanos() > 0;
-        return switch (seen.verdict()) {
-            case NOBODY, HOLDER -> Optional.empty();
-            case ANOTHER, SEVERAL ->
-                seen.macs().stream()
-                        .filter(mac -> !seen.holder().contains(mac)
-                                && !segment.holderOf(seen.vip()).contains(mac))
-                        .filter(mac -> twice || known.whose(mac) == KnownMacs.Whose.STRANGER)
-                        .min(Comparator.comparingLong(MacAddress::bits))
-                        .map(mac -> new Claimant(seen.address(), mac.bits(), ConflictKind.SEEN_BY_WITNESS));
-        };
+        return seen.macs().stream()
+                .filter(mac -> !seen.holder().contains(mac)
+                        && !segment.holderOf(seen.vip()).contains(mac))
+                .filter(mac -> twice || known.whose(mac) == KnownMacs.Whose.STRANGER)
+                .min(Comparator.comparingLong(MacAddress::bits))
+                .map(mac -> new Claimant(seen.address(), mac.bits(), ConflictKind.SEEN_BY_WITNESS));
     }
 }

@@ -1,8 +1,10 @@
 package dev.quorumvip.agent.frames;
 
 import dev.quorumvip.agent.netlink.SharedLibrary;
+import java.lang.reflect.Field;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.pcap4j.core.PcapHandle;
 
 /**
  * Has pcap4j take libpcap by the name that programs are linked with. By itself it looks for one that only development packages
@@ -26,6 +28,17 @@ final class Libpcap {
      */
     static int readTimeoutMillis(String version) {
         return BEFORE_1_10.matcher(version).find() ? 100 : 10_000;
+    }
+
+    /** The handle's packet socket. pcap4j has no method for that, and its own way to change a filter loses frames. */
+    static int socketOf(PcapHandle handle) {
+        try {
+            Field pcap = PcapHandle.class.getDeclaredField("handle");
+            pcap.setAccessible(true);
+            return SharedLibrary.call(System.getProperty(SETTING, "pcap"), "pcap_fileno", pcap.get(handle));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this version of pcap4j keeps its handle elsewhere", e);
+        }
     }
 
     static void find() {

@@ -4,6 +4,7 @@ import dev.quorumvip.agent.announcement.FrameListener;
 import dev.quorumvip.agent.announcement.FramePort;
 import dev.quorumvip.agent.announcement.FramePortException;
 import dev.quorumvip.agent.announcement.FramePortException.Reason;
+import dev.quorumvip.agent.announcement.Interest;
 import java.util.concurrent.locks.ReentrantLock;
 import org.pcap4j.core.NotOpenException;
 import org.pcap4j.core.PcapHandle;
@@ -24,6 +25,7 @@ final class PcapFramePort implements FramePort {
 
     private final String interfaceName;
     private final PcapHandle handle;
+    private final int socket;
     private final FrameListener listener;
     private final ReentrantLock sending = new ReentrantLock();
     private final Thread receiver;
@@ -32,6 +34,7 @@ final class PcapFramePort implements FramePort {
     PcapFramePort(String interfaceName, PcapHandle handle, FrameListener listener) {
         this.interfaceName = interfaceName;
         this.handle = handle;
+        this.socket = Libpcap.socketOf(handle);
         this.listener = listener;
         this.receiver =
                 Thread.ofPlatform().daemon().name("frames-" + interfaceName).unstarted(this::receive);
@@ -53,6 +56,23 @@ final class PcapFramePort implements FramePort {
             throw new FramePortException(Reason.FAILED, interfaceName, "frame not sent: " + e.getMessage(), e);
         } catch (NotOpenException e) {
             throw closedException();
+        } finally {
+            sending.unlock();
+        }
+    }
+
+    @Override
+    public void listenFor(Interest interest) throws FramePortException {
+        sending.lock();
+        try {
+            if (closed) {
+                throw closedException();
+            }
+            // The kernel has room for some hundred addresses, or some thousand (net.core.optmem_max).
+            if (!FrameFilter.of(interest).attachTo(socket)
+                    && !FrameFilter.ofAll().attachTo(socket)) {
+                throw new FramePortException(Reason.FAILED, interfaceName, "the kernel refused a filter", null);
+            }
         } finally {
             sending.unlock();
         }

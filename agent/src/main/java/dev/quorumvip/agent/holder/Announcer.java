@@ -8,6 +8,7 @@ import dev.quorumvip.agent.announcement.FrameListener;
 import dev.quorumvip.agent.announcement.FramePort;
 import dev.quorumvip.agent.announcement.FramePortException;
 import dev.quorumvip.agent.announcement.FramePorts;
+import dev.quorumvip.agent.announcement.Interest;
 import dev.quorumvip.agent.announcement.NdpPacket;
 import dev.quorumvip.agent.announcement.NeighbourPacket;
 import dev.quorumvip.agent.announcement.RouterRole;
@@ -16,7 +17,7 @@ import dev.quorumvip.agent.cluster.GrantNumber;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.Comparator;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,8 +48,8 @@ public final class Announcer implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(5);
 
     /**
-     * How much of its interval a refresh may come early, together with another announcement. Each frame wakes all agents on
-     * the segment, and a batch wakes them once.
+     * How much of its interval a refresh may come early, together with another announcement. A batch wakes
+     * this agent once.
      */
     private static final int EARLY_PERCENT = 10;
 
@@ -65,6 +67,8 @@ public final class Announcer implements AutoCloseable {
     private final Map<InetAddress, Course> byAddress = new HashMap<>();
     private final AnnouncementPace pace = new AnnouncementPace(TOGETHER, PAUSE);
     private long nextLook;
+    /** Null while the listener gets all frames. */
+    private @Nullable Interest interest;
 
     private record Open(String name, FramePort port) {}
 
@@ -90,6 +94,19 @@ public final class Announcer implements AutoCloseable {
     /** Opens an interface ahead of time, because that takes tens of milliseconds. */
     public void prepare(Link link) throws FramePortException {
         port(link);
+    }
+
+    /** From now on the listener needs only these frames, on every interface. */
+    public void listenFor(Interest now) {
+        interest = now;
+        for (Map.Entry<Integer, Open> each : Map.copyOf(open).entrySet()) {
+            try {
+                each.getValue().port.listenFor(now);
+            } catch (FramePortException e) {
+                LOG.atDebug().addKeyValue("reason", e.getMessage()).log("the interface is opened again when needed");
+                forget(each.getKey());
+            }
+        }
     }
 
     /**
@@ -179,15 +196,32 @@ public final class Announcer implements AutoCloseable {
             return OptionalLong.empty();
         }
         if (now - nextLook >= 0) {
-            List<Course> due = courses.values().stream()
-                    .filter(c -> now - c.earliest >= 0)
-                    .sorted(Comparator.comparing((Course c) -> c.sent > 0).thenComparingLong(c -> c.next - now))
-                    .toList();
-            due.stream().takeWhile(c -> pace.take(now)).forEach(this::send);
-            long next = courses.values().stream().mapToLong(c -> c.next).min().orElse(now);
-            nextLook = next - now > 0 ? next : pace.nextNanos();
+            long wait = sendDue(now);
+            nextLook = wait > 0 ? now + wait : pace.nextNanos();
         }
         return OptionalLong.of(nextLook);
+    }
+
+    /** Returns the nanoseconds from now to the next announcement. */
+    private long sendDue(long now) {
+        long wait = Long.MAX_VALUE;
+        List<Course> due = new ArrayList<>();
+        for (Course course : courses.values()) {
+            if (now - course.earliest >= 0) {
+                due.add(course);
+            } else {
+                wait = Math.min(wait, course.next - now);
+            }
+        }
+        due.sort((a, b) ->
+                (a.sent > 0) == (b.sent > 0) ? Long.signum(a.next - b.next) : Integer.compare(a.sent, b.sent));
+        for (Course course : due) {
+            if (pace.take(now)) {
+                send(course);
+            }
+            wait = Math.min(wait, course.next - now);
+        }
+        return wait;
     }
 
     private void sendOrLeaveToTick(Course course) {
@@ -285,6 +319,9 @@ public final class Announcer implements AutoCloseable {
         if (known == null) {
             known = new Open(link.name(), ports.open(link.name(), listener));
             open.put(link.index(), known);
+            if (interest != null) {
+                known.port.listenFor(interest);
+            }
         }
         return known.port;
     }

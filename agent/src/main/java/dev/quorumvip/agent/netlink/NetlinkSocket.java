@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.netlink;
 
 import com.sun.jna.Memory;
-import com.sun.jna.Pointer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -84,16 +83,7 @@ public final class NetlinkSocket implements AutoCloseable {
 
     /** Attaches {@link OwnAddressFilter}. If the kernel refuses it, all notifications pass. */
     void dropOwnAdditions() {
-        byte[] instructions = OwnAddressFilter.instructions();
-        try (Memory program = new Memory(instructions.length)) {
-            program.write(0, instructions, 0, instructions.length);
-            byte[] sockFprog = ByteBuffer.allocate(2 * Long.BYTES)
-                    .order(ByteOrder.nativeOrder())
-                    .putShort(0, (short) (instructions.length / OwnAddressFilter.INSTRUCTION_BYTES))
-                    .putLong(Long.BYTES, Pointer.nativeValue(program))
-                    .array();
-            setOption(Libc.SOL_SOCKET, Libc.SO_ATTACH_FILTER, sockFprog);
-        }
+        var unused = OwnAddressFilter.program().attachTo(fd);
     }
 
     /** Makes the kernel filter a list by the fields of the request. Kernels before 4.20 list everything. */

@@ -19,4 +19,9 @@ public final class SharedLibrary {
             return false;
         }
     }
+
+    /** Calls a function that takes one argument and returns an {@code int}. */
+    public static int call(String library, String function, Object argument) {
+        return NativeLibrary.getInstance(library).getFunction(function).invokeInt(new Object[] {argument});
+    }
 }

@@ -11,6 +11,7 @@ public final class SimulatedFramePorts implements FramePorts {
     private final List<Sent> sent = new ArrayList<>();
     private final List<String> opened = new ArrayList<>();
     private final List<String> closed = new ArrayList<>();
+    private final List<Interest> filters = new ArrayList<>();
     private FramePortException.@Nullable Reason failing;
 
     /** A frame that was sent. */
@@ -24,7 +25,7 @@ public final class SimulatedFramePorts implements FramePorts {
         }
     }
 
-    /** From now on every frame is refused for this reason; null ends that. */
+    /** From now on every frame and filter is refused for this reason; null ends that. */
     public void fail(FramePortException.@Nullable Reason reason) {
         failing = reason;
     }
@@ -46,17 +47,32 @@ public final class SimulatedFramePorts implements FramePorts {
         return List.copyOf(closed);
     }
 
+    /** The filters that were set, in that order. */
+    public List<Interest> filters() {
+        return List.copyOf(filters);
+    }
+
     @Override
     public FramePort open(String interfaceName, FrameListener listener) {
         opened.add(interfaceName);
         return new FramePort() {
             @Override
             public void send(byte[] frame) throws FramePortException {
+                failIfAsked();
+                sent.add(new Sent(interfaceName, parse(frame)));
+            }
+
+            @Override
+            public void listenFor(Interest interest) throws FramePortException {
+                failIfAsked();
+                filters.add(interest);
+            }
+
+            private void failIfAsked() throws FramePortException {
                 FramePortException.Reason reason = failing;
                 if (reason != null) {
                     throw new FramePortException(reason, interfaceName, "the test made it fail", null);
                 }
-                sent.add(new Sent(interfaceName, parse(frame)));
             }
 
             @Override

@@ -165,20 +165,20 @@ class WitnessTest {
                 .toList();
         witness.watch(many);
         Map<InetAddress, Integer> asked = new HashMap<>();
-        int seconds = 100;
-        List<Integer> perSecond = new ArrayList<>();
-        for (int second = 0; second < seconds; second++) {
+        List<Integer> perTwoSeconds = new ArrayList<>();
+        for (int second = 2; second <= 100; second += 2) {
             int before = asked.values().stream().mapToInt(Integer::intValue).sum();
-            while (now < T0 + (second + 1) * 1_000L * MILLI) {
+            while (now < T0 + second * 1_000L * MILLI) {
                 witness.tick(now).forEach(address -> {
                     asked.merge(address, 1, Integer::sum);
                     witness.heard(Segment.answer(address, MEMBER));
                 });
                 now = witness.nextTickNanos().orElseThrow();
             }
-            perSecond.add(asked.values().stream().mapToInt(Integer::intValue).sum() - before);
+            perTwoSeconds.add(
+                    asked.values().stream().mapToInt(Integer::intValue).sum() - before);
         }
-        assertThat(perSecond).allSatisfy(count -> assertThat(count).isLessThanOrEqualTo(20));
+        assertThat(perTwoSeconds).containsOnly(40);
         assertThat(asked).hasSize(1_000);
         assertThat(asked.values()).as("two rounds of 50 s").containsOnly(2);
         assertThat(witness.sightings())
@@ -188,15 +188,15 @@ class WitnessTest {
     }
 
     @Test
-    void asksForManyAddressesInOneBatchEachSecond() {
+    void asksForManyAddressesInOneBatchEveryTwoSeconds() {
         witness.watch(IntStream.range(0, 50)
                 .mapToObj(i -> new Watched("vip-" + i, address(i), Set.of(MEMBER)))
                 .toList());
-        assertThat(witness.tick(T0)).hasSize(10).startsWith(address(0));
+        assertThat(witness.tick(T0)).hasSize(20).startsWith(address(0));
         assertThat(witness.nextTickNanos()).hasValue(T0 + WINDOW);
         assertThat(witness.tick(T0 + WINDOW)).isEmpty();
-        assertThat(witness.nextTickNanos()).hasValue(T0 + 1_000 * MILLI);
-        assertThat(witness.tick(T0 + 1_000 * MILLI)).hasSize(10).startsWith(address(10));
+        assertThat(witness.nextTickNanos()).hasValue(T0 + 2_000 * MILLI);
+        assertThat(witness.tick(T0 + 2_000 * MILLI)).hasSize(20).startsWith(address(20));
     }
 
     @Test
@@ -209,6 +209,18 @@ class WitnessTest {
         witness.tick(T0 + INTERVAL / 2 + WINDOW);
         assertThat(witness.tick(T0 + INTERVAL)).containsExactly(VIP);
         assertThat(witness.sightings()).as("one for each address").hasSize(2);
+    }
+
+    @Test
+    void doubtsASightingUntilOnlyTheHolderAnswersOrTheAddressIsNotWatched() {
+        Sighting wrong = round(Segment.answer(VIP, NEXT_HOLDER));
+        assertThat(witness.doubtful()).containsExactly(wrong);
+        round(Segment.answer(VIP, MEMBER));
+        assertThat(witness.doubtful()).isEmpty();
+        Sighting two = round(Segment.answer(VIP, MEMBER), Segment.answer(VIP, NEXT_HOLDER));
+        assertThat(witness.doubtful()).containsExactly(two);
+        witness.watch(List.of());
+        assertThat(witness.doubtful()).isEmpty();
     }
 
     @Test

@@ -10,8 +10,10 @@ import dev.quorumvip.agent.announcement.ArpPacket;
 import dev.quorumvip.agent.announcement.FramePort;
 import dev.quorumvip.agent.announcement.FramePortException;
 import dev.quorumvip.agent.announcement.FramePortException.Reason;
+import dev.quorumvip.agent.announcement.Interest;
 import dev.quorumvip.agent.announcement.NdpPacket;
 import dev.quorumvip.agent.announcement.NdpPacket.Kind;
+import dev.quorumvip.agent.announcement.NeighbourPacket;
 import dev.quorumvip.agent.netlink.RtnlLinkTable;
 import dev.quorumvip.agent.netlink.WithoutCapabilities;
 import dev.quorumvip.agent.netns.VethPair;
@@ -24,12 +26,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PcapFramePortsTest {
+    private static final MacAddress STRANGER = MacAddress.parse("02:00:00:00:00:77");
+
     private final PcapFramePorts ports = new PcapFramePorts();
     private final Frames nearFrames = new Frames();
     private final Frames farFrames = new Frames();
@@ -203,6 +212,65 @@ class PcapFramePortsTest {
     }
 
     @Test
+    void dropsTheFramesThatItsListenerDoesNotNeed() throws Exception {
+        Inet4Address probed = address(1);
+        Inet4Address other = address(2);
+        Inet6Address other6 = (Inet6Address) InetAddress.ofLiteral("2001:db8::11");
+        List<NeighbourPacket> needed = List.of(
+                ArpPacket.gratuitousRequest(STRANGER, vip),
+                ArpPacket.gratuitousReply(STRANGER, vip),
+                request(vip, other),
+                ArpPacket.probe(STRANGER, probed),
+                NdpPacket.unsolicited(STRANGER, vip6, false),
+                NdpPacket.probe(STRANGER, vip6));
+        try (FramePort near = openNear();
+                FramePort sameMachine = net.inNear(() -> ports.open("eth0", new Frames()));
+                FramePort far = openFar()) {
+            near.listenFor(new Interest(Set.of(vip, vip6), Set.of(probed)));
+            sameMachine.send(ArpPacket.gratuitousReply(STRANGER, vip).toBytes());
+            far.send(PcapFramePorts.warmUpFrame());
+            send(
+                    far,
+                    List.of(
+                            ArpPacket.gratuitousRequest(STRANGER, other),
+                            request(other, vip),
+                            ArpPacket.probe(STRANGER, vip),
+                            NdpPacket.unsolicited(STRANGER, other6, false)));
+            send(far, needed);
+            assertThat(fromStranger(needed.size())).containsExactlyInAnyOrderElementsOf(needed);
+            assertThat(nearFrames.unreadable()).isEmpty();
+        }
+    }
+
+    /** A jump reaches over 255 addresses, and a filter has at most 4,096 instructions. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 255, 256, 600, 5_000})
+    void passesTheFramesOfEachOfManyAddresses(int count) throws Exception {
+        Set<InetAddress> many = new LinkedHashSet<>();
+        IntStream.range(0, count).forEach(i -> many.add(address(i)));
+        try (FramePort near = openNear();
+                FramePort far = openFar()) {
+            near.listenFor(Interest.NONE);
+            near.listenFor(new Interest(many, many));
+            for (int i = 0; i < count; i += count > 600 ? 499 : 1) {
+                List<NeighbourPacket> needed =
+                        List.of(ArpPacket.gratuitousReply(STRANGER, address(i)), ArpPacket.probe(STRANGER, address(i)));
+                send(far, needed);
+                assertThat(fromStranger(2)).containsExactlyInAnyOrderElementsOf(needed);
+            }
+        }
+    }
+
+    @Test
+    void setsNoFilterAfterItWasClosed() throws Exception {
+        FramePort near = openNear();
+        near.close();
+        assertThatExceptionOfType(FramePortException.class)
+                .isThrownBy(() -> near.listenFor(Interest.NONE))
+                .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.CLOSED));
+    }
+
+    @Test
     void survivesTheInterfaceGoingDownAndUp() throws Exception {
         try (FramePort near = openNear();
                 FramePort far = openFar()) {
@@ -335,6 +403,31 @@ class PcapFramePortsTest {
                 }
             }
         }
+    }
+
+    private static Inet4Address address(int number) {
+        return Inet4Address.ofLiteral("198.18." + number / 256 + "." + number % 256);
+    }
+
+    private static ArpPacket request(Inet4Address from, Inet4Address wanted) {
+        return new ArpPacket(
+                MacAddress.BROADCAST, STRANGER, ArpPacket.Operation.REQUEST, STRANGER, from, MacAddress.ZERO, wanted);
+    }
+
+    private static void send(FramePort port, List<NeighbourPacket> packets) throws FramePortException {
+        for (NeighbourPacket packet : packets) {
+            port.send(packet.toBytes());
+        }
+    }
+
+    /** The next frames at the near port, without those that the far kernel sends by itself. */
+    private List<NeighbourPacket> fromStranger(int count) throws InterruptedException {
+        List<NeighbourPacket> heard = new ArrayList<>();
+        while (heard.size() < count) {
+            heard.add(nearFrames.await(
+                    NeighbourPacket.class, frame -> frame.source().equals(STRANGER)));
+        }
+        return heard;
     }
 
     private boolean isAbout(NdpPacket heard, Kind kind) {

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.announcement.AnnouncementSchedule;
 import dev.quorumvip.agent.announcement.ArpPacket;
 import dev.quorumvip.agent.announcement.FrameListener;
 import dev.quorumvip.agent.announcement.FramePortException;
+import dev.quorumvip.agent.announcement.Interest;
 import dev.quorumvip.agent.announcement.NdpPacket;
 import dev.quorumvip.agent.announcement.SimulatedFramePorts;
 import dev.quorumvip.agent.announcement.SimulatedFramePorts.Sent;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +49,25 @@ class AnnouncerTest {
                         new Sent("eth0", ArpPacket.gratuitousRequest(web.link().mac(), ip)),
                         new Sent("eth0", ArpPacket.gratuitousReply(web.link().mac(), ip)));
         assertThat(counted).containsExactly("request", "reply");
+    }
+
+    @Test
+    void givesItsFilterToAPortThatIsOpenedLater() {
+        announcer.listenFor(Interest.NONE);
+        start(web);
+        assertThat(ports.filters()).containsExactly(Interest.NONE);
+    }
+
+    @Test
+    void replacesAPortThatKeepsItsFormerFilter() {
+        Interest wider = new Interest(Set.of(webIp), Set.of());
+        start(web);
+        ports.fail(FramePortException.Reason.FAILED);
+        announcer.listenFor(wider);
+        assertThat(ports.closed()).containsExactly("eth0");
+        ports.fail(null);
+        announcer.defend(webIp);
+        assertThat(ports.filters()).containsExactly(wider);
     }
 
     @Test

@@ -55,6 +55,7 @@ final class MemberBench implements AutoCloseable {
     final LoopBench loop = new LoopBench();
     final ScriptedConsensus log = new ScriptedConsensus();
     final Outgoing outbox = new Outgoing();
+    final SimulatedFramePorts ports = new SimulatedFramePorts();
     final SimulatedAddressTable addresses = new SimulatedAddressTable(loop.clock, ETH0);
 
     final SimulatedLinkTable links = new SimulatedLinkTable();
@@ -86,8 +87,7 @@ final class MemberBench implements AutoCloseable {
                 addresses,
                 links,
                 new SimulatedRouteTable(ETH0),
-                new Announcer(
-                        new SimulatedFramePorts(), loop.clock, RouterRole.HOST, new FrameListener() {}, kind -> {}),
+                new Announcer(ports, loop.clock, RouterRole.HOST, new FrameListener() {}, kind -> {}),
                 Fence.byAddressLifetime(TIMING, "a test"),
                 PortFilter.NONE,
                 SourceNat.NONE,
@@ -118,6 +118,11 @@ final class MemberBench implements AutoCloseable {
     }
 
     void confirm(NodeId voter) {
+        confirm(voter, MemberState.MEMBER);
+    }
+
+    /** @param member what the voter's replica says of this node */
+    void confirm(NodeId voter, MemberState member) {
         loop.run(cluster.session()::renew);
         Message.Renew newest = outbox.take(Message.Renew.class).getLast();
         Knowledge known = new Knowledge(
@@ -125,7 +130,7 @@ final class MemberBench implements AutoCloseable {
                 Math.max(toldIndex, log.applied().index()),
                 Optional.empty(),
                 log.state().voters().orElseThrow(),
-                MemberState.MEMBER,
+                member,
                 cluster.session().epoch(),
                 List.of());
         loop.run(() -> cluster.received(

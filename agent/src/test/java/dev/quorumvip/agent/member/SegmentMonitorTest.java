@@ -6,6 +6,7 @@ import static dev.quorumvip.agent.testkit.Sample.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.address.MacAddress;
+import dev.quorumvip.agent.announcement.Interest;
 import dev.quorumvip.agent.announcement.NeighbourClaim;
 import dev.quorumvip.agent.cluster.FeatureLevel;
 import dev.quorumvip.agent.cluster.NodeId;
@@ -17,6 +18,7 @@ import dev.quorumvip.agent.state.Command;
 import dev.quorumvip.agent.state.TransitionReason;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +36,22 @@ class SegmentMonitorTest {
             assignWeb(bench, A);
             bench.loop.advance(ClaimProbe.JITTER);
             assertThat(bench.cluster().segment().listensFor(WEB.ip())).isTrue();
+            assertThat(bench.ports.filters().getLast()).isEqualTo(new Interest(Set.of(WEB.ip()), Set.of(WEB.ip())));
+        }
+    }
+
+    /** A VIP that comes from another node is bound without a probe. */
+    @Test
+    void getsClaimsOfAnAddressThatItTakesOver() {
+        try (MemberBench bench = new MemberBench()) {
+            bench.start();
+            bench.confirm();
+            bench.log.append(new Command.SetVip("web", VipDefinition.of(WEB)));
+            bench.log.append(new Command.Assign("web", session(A, 1), TransitionReason.FIRST_ASSIGNMENT, 1_000));
+            bench.moved();
+            bench.confirmedFor(Duration.ofSeconds(1));
+            assertThat(bench.addresses.ours()).hasSize(1);
+            assertThat(bench.ports.filters().getLast().claims()).containsExactly(WEB.ip());
         }
     }
 
@@ -48,6 +66,9 @@ class SegmentMonitorTest {
             assertThat(stepsListeningForWeb(bench))
                     .as("only after each request")
                     .isBetween(1, 20);
+            assertThat(bench.ports.filters())
+                    .as("one filter for all requests")
+                    .containsOnlyOnce(new Interest(Set.of(WEB.ip()), Set.of()));
             bench.log.empty();
             bench.moved();
             bench.loop.advance(Duration.ofSeconds(2));
