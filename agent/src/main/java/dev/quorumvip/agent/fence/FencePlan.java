@@ -66,11 +66,17 @@ public record FencePlan(Duration setWindow, Duration lifetime, Duration promise)
     }
 
     /**
-     * The time between two extensions of the lifetime. It is short enough that the kernel never removes an address that
-     * is rightly held.
+     * The time between two extensions of the lifetime under a lease. It is short enough that the kernel never removes an
+     * address that is rightly held: nearly half of the lifetime if the other half outlasts a lease, and a quarter if not.
      */
     public Duration extendEvery() {
         // Duration would calculate with BigDecimal, for each renewal.
+        long nanos = lifetime.toNanos();
+        return Duration.ofNanos(promise.toNanos() <= nanos / 2 ? nanos / 20 * 9 : nanos / 4);
+    }
+
+    /** The same for a VIP that is kept without a lease. It is always a quarter, so that it stays through longer pauses. */
+    public Duration extendKeptEvery() {
         return Duration.ofNanos(lifetime.toNanos() / 4);
     }
 

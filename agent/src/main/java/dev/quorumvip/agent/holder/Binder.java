@@ -132,7 +132,7 @@ record Binder(
      * @return false if the time for that passed meanwhile
      */
     boolean extendLifetimes(SessionLease lease) {
-        List<Holding> due = holdings.due(clock.nanos(), plan.extendEvery().toNanos());
+        List<Holding> due = holdings.due(clock.nanos(), plan.extendEvery(), plan.lifetime());
         return due.isEmpty() || !mayTouch(lease) || put(due, lease, false);
     }
 

@@ -38,7 +38,10 @@ final class Holding {
     static List<AddressOnLink> addresses(Collection<Holding> all) {
         List<AddressOnLink> addresses = new ArrayList<>(all.size());
         for (Holding holding : all) {
-            addresses.addAll(holding.addresses);
+            // Not addAll, which copies each short list to an array first.
+            for (int i = 0; i < holding.addresses.size(); i++) {
+                addresses.add(holding.addresses.get(i));
+            }
         }
         return addresses;
     }

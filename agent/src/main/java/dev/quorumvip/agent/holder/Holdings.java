@@ -3,6 +3,7 @@ package dev.quorumvip.agent.holder;
 import dev.quorumvip.agent.address.AddressOnLink;
 import dev.quorumvip.agent.cluster.GrantNumber;
 import dev.quorumvip.agent.protocol.Message.AssignedVip;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -118,14 +119,16 @@ final class Holdings {
 
     /**
      * The VIPs whose lifetime has to be extended now. If many are due together, half of them are returned now and the
-     * rest the next time, so that they spread over time. A VIP that has waited twice as long is always returned.
+     * rest the next time, so that they spread over time. A VIP whose lifetime is half used up is always returned.
      */
-    List<Holding> due(long now, long everyNanos) {
+    List<Holding> due(long now, Duration every, Duration lifetime) {
+        long everyNanos = every.toNanos();
+        long latestNanos = lifetime.toNanos() / 2;
         int most = Math.max(FEW, Math.ceilDiv(byAge.size(), 2));
         List<Holding> due = new ArrayList<>();
         for (Holding holding : byAge) {
             long age = now - holding.setAt();
-            if (age < everyNanos || (due.size() >= most && age < 2 * everyNanos)) {
+            if (age < everyNanos || (due.size() >= most && age < latestNanos)) {
                 break;
             }
             due.add(holding);

@@ -88,7 +88,7 @@ final class Keeping {
             binder.keepWithoutLease(newly);
             listener.keptChanged(held(holdings.kept()));
         }
-        binder.prolongKept(holdings.due(clock.nanos(), plan.extendEvery().toNanos()));
+        binder.prolongKept(holdings.due(clock.nanos(), plan.extendKeptEvery(), plan.lifetime()));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.netlink;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -9,14 +10,14 @@ import java.util.Arrays;
  * order, unless a method says otherwise.
  */
 public final class NetlinkWriter {
-    private static final int CAPACITY = 128; // an address request takes 80 bytes, a link request 56
+    static final int CAPACITY = 80; // an IPv4 address request takes 76 bytes, a link request 56
     private static final boolean BIG_ENDIAN = ByteOrder.nativeOrder() == ByteOrder.BIG_ENDIAN;
     private static final int SEQUENCE_AT = 8;
 
     /** NLA_F_NESTED of linux/netlink.h, a flag in the type of an attribute that contains attributes. */
     private static final int NESTED = 1 << 15;
 
-    /** No ByteBuffer: with the first compiler it costs several times as much, and each address is written four times a second. */
+    /** No ByteBuffer: with the first compiler it costs several times as much, and each address is written twice a second. */
     private byte[] out = new byte[CAPACITY];
 
     private int length;
@@ -32,11 +33,10 @@ public final class NetlinkWriter {
      * @param flags {@code NLM_F_} bits
      */
     public NetlinkWriter(int type, int flags) {
-        u32(0); // nlmsg_len, known at the end
+        take(Integer.BYTES); // nlmsg_len, known at the end
         u16(type);
         u16(flags);
-        u32(0); // nlmsg_seq, given when it is sent
-        u32(0); // nlmsg_pid: the kernel knows the socket
+        take(2 * Integer.BYTES); // nlmsg_seq, given when it is sent, and nlmsg_pid: the kernel knows the socket
     }
 
     /** A request for all entries of a table. */
@@ -105,9 +105,19 @@ public final class NetlinkWriter {
 
     /** The complete message. It can be written several times, each with another sequence number. */
     public byte[] toBytes(int sequence) {
+        complete(sequence);
+        return Arrays.copyOf(out, length);
+    }
+
+    /** The same, for a datagram of several messages. */
+    public void appendTo(ByteArrayOutputStream datagram, int sequence) {
+        complete(sequence);
+        datagram.write(out, 0, length);
+    }
+
+    private void complete(int sequence) {
         put(0, length, Integer.BYTES, BIG_ENDIAN);
         put(SEQUENCE_AT, sequence, Integer.BYTES, BIG_ENDIAN);
-        return Arrays.copyOf(out, length);
     }
 
     /** {@code struct nlattr}. Its length includes its own four bytes. */

@@ -37,7 +37,7 @@ final class Precedence {
     }
 
     boolean isWithoutOwn(int interfaceIndex) {
-        return withoutOwn.contains(interfaceIndex);
+        return !withoutOwn.isEmpty() && withoutOwn.contains(interfaceIndex);
     }
 
     /**

@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +63,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
         List<AddressOnLink> address = List.of(new AddressOnLink(interfaceIndex, ip, prefixLength));
         keepSecondaries(address);
         Map<AddressOnLink, IOException> refused =
-                channel.changeAll("unbind", address, RtnlAddressTable::removal, Set.of());
+                channel.changeEach("unbind", address, RtnlAddressTable::removal, Set.of());
         boolean gone = refused.values().stream()
                 .anyMatch(e -> e instanceof NetlinkException why && GONE.contains(why.errno()));
         if (!gone) {
@@ -76,7 +75,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
     @Override
     public Map<AddressOnLink, IOException> bindAll(Collection<AddressOnLink> all, Duration validLifetime) {
         Map<AddressOnLink, IOException> refused =
-                channel.changeAll("bind", all, additions(BIND, validLifetime), Set.of());
+                channel.changeEach("bind", all, addition(BIND, validLifetime), Set.of());
         List<AddressOnLink> existing = refused.entrySet().stream()
                 .filter(e -> e.getValue() instanceof NetlinkException why && why.errno() == Errno.EEXIST)
                 .map(Map.Entry::getKey)
@@ -98,19 +97,19 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
         } catch (IOException e) {
             return existing.stream().collect(Collectors.toMap(address -> address, address -> e));
         }
-        return channel.changeAll("bind", existing, additions(BIND, validLifetime), Set.of());
+        return channel.changeEach("bind", existing, addition(BIND, validLifetime), Set.of());
     }
 
     @Override
     public Map<AddressOnLink, IOException> extendAll(Collection<AddressOnLink> all, Duration validLifetime) {
-        return channel.changeAll("extend", all, additions(EXTEND, validLifetime), Set.of());
+        return channel.changeEach("extend", all, addition(EXTEND, validLifetime), Set.of());
     }
 
     @Override
     public Map<AddressOnLink, IOException> unbindAll(Collection<AddressOnLink> all) {
         keepSecondaries(all);
         List<RtnlChannel.Change> othersRoutes = othersRoutes(all);
-        Map<AddressOnLink, IOException> refused = channel.changeAll("unbind", all, RtnlAddressTable::removal, GONE);
+        Map<AddressOnLink, IOException> refused = channel.changeEach("unbind", all, RtnlAddressTable::removal, GONE);
         channel.changeAll(othersRoutes, number -> "restore a route"); // The kernel refuses those that still exist.
         return refused;
     }
@@ -141,15 +140,15 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
         return channel.exchange(request, "list addresses", AddressMessage::parse);
     }
 
-    private Function<AddressOnLink, List<RtnlChannel.Change>> additions(int newaddrFlags, Duration validLifetime) {
+    private RtnlChannel.ChangeOf<AddressOnLink> addition(int newaddrFlags, Duration validLifetime) {
         Duration lifetime = AddressTable.wholeSeconds(validLifetime);
-        return address -> List.of(flags -> AddressMessage.ours(address, precedence.scope(address), lifetime)
-                .write(new NetlinkWriter(Rtnetlink.RTM_NEWADDR, newaddrFlags | flags)));
+        return (address, flags) -> AddressMessage.ours(address, precedence.scope(address), lifetime)
+                .write(new NetlinkWriter(Rtnetlink.RTM_NEWADDR, newaddrFlags | flags));
     }
 
-    private static List<RtnlChannel.Change> removal(AddressOnLink address) {
-        return List.of(flags -> AddressMessage.ours(address, Rtnetlink.RT_SCOPE_UNIVERSE, Duration.ZERO)
-                .writeKey(new NetlinkWriter(Rtnetlink.RTM_DELADDR, flags)));
+    private static NetlinkWriter removal(AddressOnLink address, int flags) {
+        return AddressMessage.ours(address, Rtnetlink.RT_SCOPE_UNIVERSE, Duration.ZERO)
+                .writeKey(new NetlinkWriter(Rtnetlink.RTM_DELADDR, flags));
     }
 
     /**

@@ -116,6 +116,12 @@ final class RtnlChannel implements AutoCloseable {
         NetlinkWriter write(int flags);
     }
 
+    /** Writes the request for the change of an item, like {@link Change}. */
+    @FunctionalInterface
+    interface ChangeOf<T> {
+        NetlinkWriter write(T item, int flags);
+    }
+
     /**
      * Makes the changes that each item needs, in their order.
      *
@@ -133,8 +139,19 @@ final class RtnlChannel implements AutoCloseable {
                 all.add(change);
             }
         }
+        return byItem(itemOf, changeAll(all, number -> verb + " " + itemOf.get(number)), done);
+    }
+
+    /** The same with one change for each item. It allocates less, which counts for what is done every second. */
+    <T> Map<T, IOException> changeEach(String verb, Collection<T> items, ChangeOf<T> change, Set<Integer> done) {
+        List<T> all = new ArrayList<>(items);
+        return byItem(all, changeEach(all, change, number -> verb + " " + all.get(number)), done);
+    }
+
+    private static <T> Map<T, IOException> byItem(
+            List<T> itemOf, Map<Integer, NetlinkException> errors, Set<Integer> done) {
         Map<T, IOException> refused = new LinkedHashMap<>();
-        changeAll(all, number -> verb + " " + itemOf.get(number)).forEach((number, why) -> {
+        errors.forEach((number, why) -> {
             if (!done.contains(why.errno())) {
                 refused.putIfAbsent(itemOf.get(number), why);
             }
@@ -150,13 +167,18 @@ final class RtnlChannel implements AutoCloseable {
      * @return the errors, by the number of the change. If the answer is missing, it is ETIMEDOUT or similar
      */
     Map<Integer, NetlinkException> changeAll(List<Change> changes, IntFunction<String> what) {
+        return changeEach(changes, Change::write, what);
+    }
+
+    private <T> Map<Integer, NetlinkException> changeEach(List<T> items, ChangeOf<T> change, IntFunction<String> what) {
         Map<Integer, NetlinkException> refused = new TreeMap<>();
-        for (int from = 0; from < changes.size(); from += MAX_BATCH) {
-            int end = Math.min(changes.size(), from + MAX_BATCH);
+        for (int from = 0; from < items.size(); from += MAX_BATCH) {
+            int end = Math.min(items.size(), from + MAX_BATCH);
             @Nullable NetlinkException failure = null;
             turn.lock();
             try {
-                changeTogether(changes, from, end, what, refused);
+                int first = nextSequences(end - from);
+                changeTogether(datagram(items.subList(from, end), change, first), first, from, end, what, refused);
             } catch (NetlinkException e) {
                 failure = e;
             } catch (PacketFormatException e) {
@@ -185,7 +207,7 @@ final class RtnlChannel implements AutoCloseable {
     /** Returns empty if the table changed during the dump, because entries may be missing then. */
     private Optional<List<NetlinkMessage>> exchangeOnce(NetlinkWriter request, String what)
             throws NetlinkException, PacketFormatException {
-        int sequence = nextSequence();
+        int sequence = nextSequences(1);
         socket.send(request.toBytes(sequence), what);
         List<NetlinkMessage> messages = new ArrayList<>();
         boolean consistent = true;
@@ -207,33 +229,40 @@ final class RtnlChannel implements AutoCloseable {
         }
     }
 
-    /** Sends the requests for changes in one datagram, and adds errors until the last one is answered. */
-    private void changeTogether(
-            List<Change> changes, int from, int end, IntFunction<String> what, Map<Integer, NetlinkException> refused)
-            throws NetlinkException, PacketFormatException {
-        ByteArrayOutputStream datagram = new ByteArrayOutputStream();
-        List<Integer> sequences = new ArrayList<>();
-        for (int i = from; i < end; i++) {
+    private static <T> byte[] datagram(List<T> items, ChangeOf<T> change, int firstSequence) {
+        ByteArrayOutputStream datagram = new ByteArrayOutputStream(items.size() * NetlinkWriter.CAPACITY);
+        for (int i = 0; i < items.size(); i++) {
             // The kernel always reports errors, but a success only if the request asks for it.
-            int flags = Netlink.NLM_F_REQUEST | (i == end - 1 ? Netlink.NLM_F_ACK : 0);
-            sequences.add(nextSequence());
-            datagram.writeBytes(changes.get(i).write(flags).toBytes(sequences.getLast()));
+            int flags = Netlink.NLM_F_REQUEST | (i == items.size() - 1 ? Netlink.NLM_F_ACK : 0);
+            change.write(items.get(i), flags).appendTo(datagram, firstSequence + i);
         }
+        return datagram.toByteArray();
+    }
+
+    /** Sends the changes with these numbers, and adds errors until the last one is answered. */
+    private void changeTogether(
+            byte[] datagram,
+            int firstSequence,
+            int from,
+            int end,
+            IntFunction<String> what,
+            Map<Integer, NetlinkException> refused)
+            throws NetlinkException, PacketFormatException {
         String first = what.apply(from);
-        socket.send(datagram.toByteArray(), first);
+        socket.send(datagram, first);
         boolean complete = false;
         while (!complete) {
             for (NetlinkMessage message : NetlinkMessage.parseAll(socket.receive(first))) {
-                int number = sequences.indexOf(message.sequence());
-                if (number < 0 || message.type() != Netlink.NLMSG_ERROR) {
+                int number = from + message.sequence() - firstSequence;
+                if (number < from || number >= end || message.type() != Netlink.NLMSG_ERROR) {
                     continue;
                 }
                 try {
-                    throwIfRefused(message, () -> what.apply(from + number));
+                    throwIfRefused(message, () -> what.apply(number));
                 } catch (NetlinkException e) {
-                    refused.put(from + number, e);
+                    refused.put(number, e);
                 }
-                complete |= number == sequences.size() - 1;
+                complete |= number == end - 1;
             }
         }
     }
@@ -258,8 +287,10 @@ final class RtnlChannel implements AutoCloseable {
         return text == null ? "" : LinkMessage.text(text, "NLMSGERR_ATTR_MSG");
     }
 
-    private int nextSequence() {
-        lastSequence = lastSequence == Integer.MAX_VALUE ? 1 : lastSequence + 1; // 0 is for notifications
-        return lastSequence;
+    /** The first of so many sequence numbers in a row. */
+    private int nextSequences(int count) {
+        int first = lastSequence > Integer.MAX_VALUE - count ? 1 : lastSequence + 1; // 0 is for notifications
+        lastSequence = first + (count - 1);
+        return first;
     }
 }

@@ -19,6 +19,7 @@ import java.util.OptionalInt;
 final class NftChannel implements NftTransactions {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
     private static final int SEQUENCE_MAX = 1 << 30;
+    private static final int USUAL_BATCH_BYTES = 640;
     private static final String WHAT = "change the nftables table";
 
     private final NetlinkSocket socket;
@@ -77,14 +78,14 @@ final class NftChannel implements NftTransactions {
      * overflow the socket with a few hundred.
      */
     private byte[] encode(List<NftChange> changes, int first) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        bytes.writeBytes(border(Nft.NFNL_MSG_BATCH_BEGIN).toBytes(first));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream(USUAL_BATCH_BYTES);
+        border(Nft.NFNL_MSG_BATCH_BEGIN).appendTo(bytes, first);
         int sequence = first;
         for (NftChange change : changes) {
             boolean last = sequence == first + changes.size() - 1;
-            bytes.writeBytes(message(change, last ? Netlink.NLM_F_ACK : 0).toBytes(++sequence));
+            message(change, last ? Netlink.NLM_F_ACK : 0).appendTo(bytes, ++sequence);
         }
-        bytes.writeBytes(border(Nft.NFNL_MSG_BATCH_END).toBytes(sequence + 1));
+        border(Nft.NFNL_MSG_BATCH_END).appendTo(bytes, sequence + 1);
         return bytes.toByteArray();
     }
 

@@ -39,6 +39,12 @@ class FencePlanTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"FAST, 450", "BALANCED, 450", "CONSERVATIVE, 500"})
+    void extendsMoreRarelyWhereHalfALifetimeOutlastsTheLease(FailoverProfile profile, long extendEvery) {
+        assertThat(FencePlan.byKernelFence(profile.timing()).extendEvery()).isEqualTo(Duration.ofMillis(extendEvery));
+    }
+
+    @ParameterizedTest
     @EnumSource(FailoverProfile.class)
     void extendsOftenEnoughThatAHealthyHolderKeepsItsAddress(FailoverProfile profile) {
         LeaseTiming timing = profile.timing();

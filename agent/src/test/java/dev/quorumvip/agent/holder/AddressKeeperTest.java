@@ -137,7 +137,7 @@ class AddressKeeperTest {
     }
 
     @Test
-    void extendsOnlyWhenAQuarterOfTheLifetimeIsGone() {
+    void extendsOnlyWhenNearlyHalfOfTheLifetimeIsGone() {
         keep(bench.confirm(), WEB);
         bench.addresses.takeDone();
         bench.clock.advance(EXTEND_EVERY.minus(INSTANT));

@@ -49,7 +49,7 @@ final class HolderBench implements HolderListener {
     static final Duration LIFETIME = Duration.ofSeconds(1);
 
     /** A quarter of the lifetime. */
-    static final Duration EXTEND_EVERY = Duration.ofMillis(250);
+    static final Duration EXTEND_EVERY = Duration.ofMillis(450);
 
     static final Instant WALL = Instant.parse("2025-06-01T12:00:00Z");
 

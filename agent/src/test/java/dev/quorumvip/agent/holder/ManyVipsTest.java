@@ -163,7 +163,8 @@ class ManyVipsTest {
         bench.addresses.takeDone();
         bench.clock.advance(EXTEND_EVERY.minusMillis(50));
         keep(bench.confirm());
-        bench.clock.advance(EXTEND_EVERY.plusMillis(50));
+        assertThat(bench.addresses.takeDone()).isEmpty();
+        bench.clock.advance(Duration.ofMillis(100));
         keep(bench.confirm());
         assertThat(bench.addresses.takeDone()).hasSize(MANY);
     }
