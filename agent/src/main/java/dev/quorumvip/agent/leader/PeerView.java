@@ -129,6 +129,12 @@ public final class PeerView {
         return Optional.ofNullable(heard.get(node));
     }
 
+    /** The grants under which the node has VIPs on its interfaces, by its own reports. */
+    public Set<GrantNumber> grantsOf(NodeId node) {
+        Heard last = heard.get(node);
+        return last == null ? Set.of() : last.holdings.keySet();
+    }
+
     public boolean heardWithin(NodeId node, Duration span, long now) {
         return of(node).filter(h -> h.isWithin(span, now)).isPresent();
     }

@@ -248,7 +248,12 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
                 boolean newlyEligible = peers.heard(renew, from, parts.loop().now());
                 Optional<NodeId> leads = knownLeader();
                 session.views()
-                        .partAbout(sender, parts.consensus().applied(), leads, Optional.of(session.voters()))
+                        .partAbout(
+                                renew.session(),
+                                peers.grantsOf(sender),
+                                parts.consensus().applied(),
+                                leads,
+                                Optional.of(session.voters()))
                         .ifPresent(known -> parts.leaseVoter().renew(renew, known, reply -> send(from, reply)));
                 if (newlyEligible && leader.leading()) {
                     leader.tick();
@@ -260,6 +265,9 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
             }
             case Message.Ack ack -> {
                 session.answered(sender, ack);
+                if (ack.known().member() == Message.MemberState.UNKNOWN) {
+                    holdings.listAgain(); // a voter keeps only the reports of those that are members in its replica
+                }
                 if (session.allAnswered()) {
                     renewals.answered(leader.leading());
                 }

@@ -70,6 +70,11 @@ public final class AssignmentBook {
         return List.copyOf(assigned.values());
     }
 
+    /** The grants of all these. */
+    Set<GrantNumber> grants() {
+        return assigned.keySet();
+    }
+
     /** Removes a grant for good. Returns false if it was released before. */
     boolean release(GrantNumber grant) {
         assigned.remove(grant);

@@ -25,7 +25,7 @@ public final class HoldingPages {
     private static final int REPEATS = 3;
 
     /** After this long without a page, each is sent once more, in case a voter has forgotten them unnoticed. */
-    private static final Duration PAUSE = Duration.ofSeconds(4);
+    private static final Duration PAUSE = Duration.ofSeconds(20);
 
     private List<Holding> all = List.of();
     private long pagesLeft;
@@ -37,7 +37,7 @@ public final class HoldingPages {
         listAgain();
     }
 
-    /** A voter may not know the list: it is new, was restarted, or has lost renewals. */
+    /** A voter may not know the list: it is new, was restarted, has lost renewals, or its replica lags. */
     public void listAgain() {
         pagesLeft = (long) REPEATS * MessagePages.holding(all, 0).pages();
     }

@@ -299,7 +299,7 @@ public final class SessionClient {
         recipients.putAll(voters.members());
         recipients.remove(self);
         outbox.sendToAll(recipients.values(), message);
-        views.partAbout(self, consensus.applied(), leader, Optional.of(voters))
+        views.partAbout(current.session(), book.grants(), consensus.applied(), leader, Optional.of(voters))
                 .ifPresent(known -> ownVoter.renew(message, known, reply -> answered(self, reply)));
     }
 

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.session;
 
+import dev.quorumvip.agent.cluster.GrantNumber;
 import dev.quorumvip.agent.cluster.NodeId;
 import dev.quorumvip.agent.cluster.SessionId;
 import dev.quorumvip.agent.cluster.VoterSet;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What this node's replica of the log says about each node's session, in the form in which it is sent to that node.
@@ -44,12 +46,20 @@ public final class SessionViews {
                 session.map(s -> assignments.of(state, s)).orElse(List.of())));
     }
 
-    /** The same, with the assignments that {@link AssignmentPages} chooses for the next answer to {@code node}. */
+    /**
+     * The same, with the assignments that {@link AssignmentPages} chooses for the next answer to a renewal.
+     *
+     * @param learned grants that the renewing session certainly knows of
+     */
     public Optional<Knowledge> partAbout(
-            NodeId node, Consensus.Applied applied, Optional<NodeId> leader, Optional<VoterSet> fallback) {
-        return about(node, applied, leader, fallback)
-                .map(whole -> pages.computeIfAbsent(node, first -> new AssignmentPages())
-                        .next(whole));
+            SessionId renewing,
+            Set<GrantNumber> learned,
+            Consensus.Applied applied,
+            Optional<NodeId> leader,
+            Optional<VoterSet> fallback) {
+        return about(renewing.node(), applied, leader, fallback)
+                .map(whole -> pages.computeIfAbsent(renewing.node(), first -> new AssignmentPages())
+                        .next(whole, whole.openEpoch() == renewing.epoch() ? learned : Set.of()));
     }
 
     private static MemberState memberState(ClusterState state, NodeId node) {

@@ -54,6 +54,12 @@ class ListedVipsTest {
     }
 
     @Test
+    void listsThemForAVoterWhoseReplicaDoesNotHaveThisNodeYet() {
+        bench.confirm(B, Message.MemberState.UNKNOWN);
+        assertThat(listedAfterAnswersOf(B)).isEqualTo(VIPS);
+    }
+
+    @Test
     void listsThemForANewVoter() {
         VoterSet before = bench.log.state().voters().orElseThrow();
         var members = new TreeMap<>(before.members());

@@ -21,9 +21,9 @@ class HoldingPagesTest {
     private long round;
 
     @Test
-    void listsManyVipsThreeTimesAndThenEveryFourSeconds() {
+    void listsManyVipsThreeTimesAndThenEveryTwentySeconds() {
         hold(TWO_PAGES);
-        assertThat(renewals(90, FeatureLevel.NEWEST)).isEqualTo("LLLLLL" + (".".repeat(39) + "LL").repeat(2) + "..");
+        assertThat(renewals(410, FeatureLevel.NEWEST)).isEqualTo("LLLLLL" + (".".repeat(199) + "LL").repeat(2) + "..");
     }
 
     @Test

@@ -22,13 +22,19 @@ import dev.quorumvip.agent.state.TransitionReason;
 import dev.quorumvip.agent.testkit.Sample;
 import dev.quorumvip.agent.testkit.ScriptedConsensus;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SessionViewsTest {
     private final ScriptedConsensus log = new ScriptedConsensus();
     private final SessionViews views = new SessionViews();
+    private final Set<GrantNumber> learned = new HashSet<>();
 
     @Test
     void isEmptyWithoutAnyVoterSet() {
@@ -126,6 +132,30 @@ class SessionViewsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2})
+    void repeatsOnlyWhatTheOpenSessionMayNotKnow(long openEpoch) {
+        Sample.found(log);
+        log.append(new Command.OpenSession(session(B, openEpoch)));
+        for (int i = 1; i <= 10; i++) {
+            set("vip" + i, i);
+            assign("vip" + i, B, openEpoch);
+            learned.add(new GrantNumber(i));
+        }
+        learned.remove(new GrantNumber(3));
+        log.append(new Command.Revoke("vip7", new GrantNumber(7), TransitionReason.VIP_CHANGED));
+        List<String> repeated =
+                IntStream.range(0, 19).mapToObj(i -> part(B).assignments()).toList().subList(11, 19).stream()
+                        .flatMap(List::stream)
+                        .map(AssignedVip::vip)
+                        .toList();
+        if (openEpoch == 1) {
+            assertThat(repeated).containsExactly("vip3", "vip7");
+        } else {
+            assertThat(repeated).as("the report is of an earlier session").hasSize(10);
+        }
+    }
+
     @Test
     void sendsEachAssignmentSoonThoughNewOnesKeepComing() {
         Sample.found(log);
@@ -155,7 +185,7 @@ class SessionViewsTest {
     }
 
     private Knowledge part(NodeId node) {
-        return views.partAbout(node, log.applied(), Optional.of(A), Optional.empty())
+        return views.partAbout(session(node, 1), learned, log.applied(), Optional.of(A), Optional.empty())
                 .orElseThrow();
     }
 
