@@ -31,7 +31,7 @@ public record ArpPacket(
     /** The length of a frame with its Ethernet header and without padding. */
     public static final int FRAME_LENGTH = 42;
 
-    private static final int ETHERTYPE_ARP = 0x0806; // RFC 826, ether_type$ADDRESS_RESOLUTION
+    public static final int ETHERTYPE_ARP = 0x0806; // RFC 826, ether_type$ADDRESS_RESOLUTION
     private static final int HARDWARE_ETHERNET = 1; // RFC 826, ares_hrd$Ethernet
     private static final int PROTOCOL_IPV4 = 0x0800;
     private static final int IPV4_LENGTH = 4;

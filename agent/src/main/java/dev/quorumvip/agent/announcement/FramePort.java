@@ -10,7 +10,7 @@ public interface FramePort extends AutoCloseable {
     void send(byte[] frame) throws FramePortException;
 
     /**
-     * From now on the port may drop other frames than these. A new port drops none.
+     * From now on the port may drop frames that are not of this interest. A new port drops none.
      *
      * @throws FramePortException if it may go on dropping frames that are needed now. Close it then
      */

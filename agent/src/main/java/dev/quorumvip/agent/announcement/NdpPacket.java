@@ -52,7 +52,7 @@ public record NdpPacket(
     /** Every machine on the link (RFC 4291 §2.7.1). */
     static final Inet6Address ALL_NODES = (Inet6Address) InetAddress.ofLiteral("ff02::1");
 
-    static final int ETHERTYPE_IPV6 = 0x86dd; // RFC 2464 §3
+    public static final int ETHERTYPE_IPV6 = 0x86dd; // RFC 2464 §3
     private static final int ETHERNET_HEADER = 14;
     private static final int IPV6_HEADER = 40;
     private static final int ADDRESSES_AT = ETHERNET_HEADER + 8;
@@ -62,7 +62,7 @@ public record NdpPacket(
     private static final int OPTION_UNIT = 8; // RFC 4861 §4.6: lengths are in units of eight octets
     private static final int IPV6_LENGTH = 16;
     private static final int VERSION = 6;
-    private static final int NEXT_HEADER_ICMPV6 = 58; // RFC 4443 §2.1
+    public static final int NEXT_HEADER_ICMPV6 = 58; // RFC 4443 §2.1
     private static final int HOP_LIMIT = 255; // RFC 4861 §7.1: a forwarded packet has less
     private static final int ALL_ONES = 0xffff;
 

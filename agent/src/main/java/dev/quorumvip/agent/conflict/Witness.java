@@ -114,12 +114,7 @@ public final class Witness {
         }
     }
 
-    /** The last sighting of each watched address. Addresses that were not asked for yet are missing. */
-    public List<Sighting> sightings() {
-        return List.copyOf(sightings.values());
-    }
-
-    /** Those of them in which another machine than the holder has answered. */
+    /** The last sighting of each address for which a machine other than the holder has answered. */
     List<Sighting> doubtful() {
         return List.copyOf(doubtful.values());
     }

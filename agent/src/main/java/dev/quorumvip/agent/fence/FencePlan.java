@@ -72,7 +72,7 @@ public record FencePlan(Duration setWindow, Duration lifetime, Duration promise)
     public Duration extendEvery() {
         // Duration would calculate with BigDecimal, for each renewal.
         long nanos = lifetime.toNanos();
-        return Duration.ofNanos(promise.toNanos() <= nanos / 2 ? nanos / 20 * 9 : nanos / 4);
+        return promise.toNanos() <= nanos / 2 ? Duration.ofNanos(nanos / 20 * 9) : extendKeptEvery();
     }
 
     /** The same for a VIP that is kept without a lease. It is always a quarter, so that it stays through longer pauses. */

@@ -6,7 +6,9 @@ import static dev.quorumvip.agent.netlink.SocketFilter.A_IS_WORD_AT_K;
 import static dev.quorumvip.agent.netlink.SocketFilter.PACKET_TYPE;
 import static dev.quorumvip.agent.netlink.SocketFilter.SKIP_K;
 
+import dev.quorumvip.agent.announcement.ArpPacket;
 import dev.quorumvip.agent.announcement.Interest;
+import dev.quorumvip.agent.announcement.NdpPacket;
 import dev.quorumvip.agent.netlink.SocketFilter;
 import java.net.InetAddress;
 import java.util.Set;
@@ -20,12 +22,9 @@ import java.util.Set;
 final class FrameFilter {
     private static final int OUTGOING = 4; // PACKET_OUTGOING of packet(7)
     private static final int ETHERTYPE_AT = 12;
-    private static final int ARP = 0x0806;
     private static final int ARP_SENDER_AT = 28; // ar$spa and ar$tpa of RFC 826
     private static final int ARP_TARGET_AT = 38;
-    private static final int IPV6 = 0x86dd;
     private static final int NEXT_HEADER_AT = 20;
-    private static final int ICMPV6 = 58;
     private static final int ICMPV6_TYPE_AT = 54;
     private static final int SOLICITATION = 135; // RFC 4861 §4.3 and §4.4
     private static final int ADVERTISEMENT = 136;
@@ -53,7 +52,7 @@ final class FrameFilter {
                 .append(probes);
         SocketFilter ipv6 = new SocketFilter()
                 .then(A_IS_BYTE_AT_K, NEXT_HEADER_AT)
-                .ifEqual(ICMPV6, 0, 4)
+                .ifEqual(NdpPacket.NEXT_HEADER_ICMPV6, 0, 4)
                 .then(A_IS_BYTE_AT_K, ICMPV6_TYPE_AT)
                 .ifEqual(SOLICITATION, 0, 1)
                 .pass()
@@ -65,8 +64,8 @@ final class FrameFilter {
                 .then(A_IS_WORD_AT_K, PACKET_TYPE)
                 .ifEqual(OUTGOING, 3, 0)
                 .then(A_IS_HALF_WORD_AT_K, ETHERTYPE_AT)
-                .ifEqual(ARP, 2 + ipv6.length(), 0)
-                .ifEqual(IPV6, 1, 0)
+                .ifEqual(ArpPacket.ETHERTYPE_ARP, 2 + ipv6.length(), 0)
+                .ifEqual(NdpPacket.ETHERTYPE_IPV6, 1, 0)
                 .drop()
                 .append(ipv6)
                 .append(arp)

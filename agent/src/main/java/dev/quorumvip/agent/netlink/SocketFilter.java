@@ -7,7 +7,8 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 
 /**
- * A program in classic BPF, by which the kernel decides which packets a socket receives (Documentation/networking/filter.rst).
+ * A classic BPF program. The kernel runs it on each packet to decide whether a socket gets that packet. The instructions are
+ * described in Documentation/networking/filter.rst of Linux.
  * A is the accumulator, X the index register, k the instruction's constant. Loads from a packet are big-endian.
  */
 public final class SocketFilter {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,11 +41,11 @@ class WitnessTest {
         assertThat(witness.tick(now)).containsExactly(VIP);
         witness.heard(Segment.answer(VIP, MEMBER));
         assertThat(witness.tick(now + WINDOW - 1)).isEmpty();
-        assertThat(witness.sightings()).isEmpty();
+        assertThat(sightings()).isEmpty();
         Sighting seen = sighting(Set.of(MEMBER), MEMBER, T0, T0);
         assertThat(witness.tick(now + WINDOW)).isEmpty();
         assertThat(seen.verdict()).isEqualTo(Verdict.HOLDER);
-        assertThat(witness.sightings()).containsExactly(seen);
+        assertThat(sightings()).containsExactly(seen);
         assertThat(witness.nextTickNanos()).hasValue(T0 + INTERVAL);
         assertThat(witness.tick(T0 + INTERVAL - 1)).isEmpty();
         assertThat(witness.tick(T0 + INTERVAL)).containsExactly(VIP);
@@ -133,7 +134,7 @@ class WitnessTest {
         witness.heard(Segment.answer(VIP, MEMBER));
         witness.watch(List.of(web(NEXT_HOLDER)));
         assertThat(witness.tick(now + WINDOW)).isEmpty();
-        assertThat(witness.sightings()).isEmpty();
+        assertThat(sightings()).isEmpty();
         now += INTERVAL;
         assertThat(round(Segment.answer(VIP, NEXT_HOLDER)))
                 .extracting(Sighting::verdict)
@@ -181,10 +182,7 @@ class WitnessTest {
         assertThat(perTwoSeconds).containsOnly(40);
         assertThat(asked).hasSize(1_000);
         assertThat(asked.values()).as("two rounds of 50 s").containsOnly(2);
-        assertThat(witness.sightings())
-                .hasSize(1_000)
-                .extracting(Sighting::verdict)
-                .containsOnly(Verdict.HOLDER);
+        assertThat(sightings()).hasSize(1_000).extracting(Sighting::verdict).containsOnly(Verdict.HOLDER);
     }
 
     @Test
@@ -208,7 +206,7 @@ class WitnessTest {
         assertThat(witness.tick(T0 + INTERVAL / 2)).containsExactly(VIP6);
         witness.tick(T0 + INTERVAL / 2 + WINDOW);
         assertThat(witness.tick(T0 + INTERVAL)).containsExactly(VIP);
-        assertThat(witness.sightings()).as("one for each address").hasSize(2);
+        assertThat(sightings()).as("one for each address").hasSize(2);
     }
 
     @Test
@@ -228,7 +226,7 @@ class WitnessTest {
         round(Segment.answer(VIP, MEMBER));
         assertThat(witness.tick(now)).containsExactly(VIP);
         witness.watch(List.of());
-        assertThat(witness.sightings()).isEmpty();
+        assertThat(sightings()).isEmpty();
         assertThat(witness.tick(now + WINDOW)).isEmpty();
         assertThat(witness.nextTickNanos()).isEmpty();
         assertThat(witness.tick(now + INTERVAL)).isEmpty();
@@ -255,8 +253,17 @@ class WitnessTest {
         return only();
     }
 
+    /** Of all addresses that these tests use. */
+    private List<Sighting> sightings() {
+        return Stream.<InetAddress>concat(
+                        Stream.of(VIP, VIP6), IntStream.range(0, 1_000).mapToObj(WitnessTest::address))
+                .distinct()
+                .flatMap(address -> witness.sighting(address).stream())
+                .toList();
+    }
+
     private Sighting only() {
-        return witness.sightings().getFirst();
+        return sightings().getFirst();
     }
 
     private static Watched web(MacAddress holder) {

@@ -48,7 +48,7 @@ final class HolderBench implements HolderListener {
     static final Duration WINDOW = Duration.ofMillis(200);
     static final Duration LIFETIME = Duration.ofSeconds(1);
 
-    /** A quarter of the lifetime. */
+    /** Nearly half of the lifetime. */
     static final Duration EXTEND_EVERY = Duration.ofMillis(450);
 
     static final Instant WALL = Instant.parse("2025-06-01T12:00:00Z");
