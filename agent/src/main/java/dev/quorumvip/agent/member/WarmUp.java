@@ -8,7 +8,6 @@ import dev.quorumvip.agent.clock.MonotonicClock;
 import dev.quorumvip.agent.fence.KernelFence;
 import dev.quorumvip.agent.netlink.Errno;
 import dev.quorumvip.agent.netlink.NetlinkException;
-import dev.quorumvip.agent.netlink.ThreadPriority;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -78,7 +77,7 @@ public final class WarmUp {
     }
 
     /**
-     * Warms up on a separate thread with low priority. That takes some seconds of processor time, so begin when the
+     * Warms up on a separate thread. That takes some seconds of processor time, so begin when the
      * agent is ready. It changes nothing that the agent uses.
      *
      * @param frames warms up what sends announcements
@@ -87,7 +86,6 @@ public final class WarmUp {
     public static void begin(
             AddressTable addresses, RouteTable routes, Part frames, Optional<KernelFence> spare, MonotonicClock clock) {
         Thread.ofPlatform().daemon().name("warm-up").start(() -> {
-            ThreadPriority.lower();
             try {
                 frames.run();
                 if (spare.isPresent()) {
@@ -95,6 +93,7 @@ public final class WarmUp {
                 }
                 for (int round = 0; round < WIRE_ROUNDS; round++) {
                     touchTheWire(addresses, routes);
+                    giveWay();
                 }
                 unheard(() -> {
                     WarmUpCluster rehearsal = new WarmUpCluster();
@@ -109,6 +108,15 @@ public final class WarmUp {
                 }
             }
         });
+    }
+
+    /**
+     * Lets other threads go first. A low priority would do that too, but the kernel would then suspend this thread in the middle
+     * of Java code, where each garbage collection has to wait for it.
+     */
+    @SuppressWarnings("ThreadPriorityCheck") // Only speed depends on it.
+    static void giveWay() {
+        Thread.yield();
     }
 
     /** Drops the log lines of the simulated cluster. */
@@ -133,6 +141,7 @@ public final class WarmUp {
                 spare.extend(deadlineNanos);
                 spare.shut(NOBODY);
                 spare.remove(NOBODY);
+                giveWay();
             }
         }
     }

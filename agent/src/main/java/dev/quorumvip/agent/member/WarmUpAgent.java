@@ -145,6 +145,7 @@ final class WarmUpAgent implements ClusterMember.Owner {
         Life now = life;
         if (now != null) {
             now.loop.turn(() -> work.accept(now.inside));
+            WarmUp.giveWay();
         }
     }
 

@@ -39,6 +39,7 @@ final class Libc {
     static final int CLOCK_BOOTTIME = 7;
     static final int SCHED_OTHER = 0;
     static final int SCHED_RR = 2;
+    static final int SCHED_BATCH = 3;
     static final int SCHED_RESET_ON_FORK = 0x40000000;
     static final int PRIO_PROCESS = 0;
     static final int MADV_DONTNEED = 4;

@@ -11,10 +11,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sets the nice value of single threads: a high one where work can wait, and a low one where leases depend on it.
+ * Tells the kernel which threads leases depend on, and which can wait. A priority or policy that the user has given the
+ * process stays.
  *
- * <p>A sandbox may forbid both, and a low value needs CAP_SYS_NICE or RLIMIT_NICE. A thread then keeps the value that it
- * has, which matters only on a busy machine.
+ * <p>No thread gets less processor time than a normal one. The JVM stops all threads to collect garbage, and waits for the
+ * last one to get there. On busy cores, one with nice 10 holds up the leases for 100 to 400 ms.
+ *
+ * <p>A sandbox may forbid these changes, and a low nice value needs CAP_SYS_NICE or RLIMIT_NICE. A thread then stays as it
+ * is, which matters only on a busy machine.
  */
 public final class ThreadPriority {
     private static final Logger LOG = LoggerFactory.getLogger(ThreadPriority.class);
@@ -27,21 +31,13 @@ public final class ThreadPriority {
     /** Collects the garbage, while all Java threads stand still. */
     private static final String COLLECTOR = "VM Thread";
 
-    /** On a busy machine, such a thread gets a tenth of what a normal one gets (sched(7)). */
-    static final int PATIENT = 10;
-
-    /** On a busy machine, such a thread gets nine times what a normal one gets. */
+    /** On a busy machine, such a thread gets nine times what a normal one gets (sched(7)). */
     static final int URGENT = -10;
 
     /** The calling thread, for setpriority(2). On Linux, each thread has its own priority. */
     private static final int THIS_THREAD = 0;
 
     private ThreadPriority() {}
-
-    /** Lowers the priority of the calling thread for good. */
-    public static void lower() {
-        set(THIS_THREAD, PATIENT);
-    }
 
     /** A thread that raises its priority when it starts. Threads and programs that it starts are normal ones. */
     public static Thread urgent(Runnable work) {
@@ -52,33 +48,33 @@ public final class ThreadPriority {
     }
 
     /**
-     * Raises the priority of the JVM's collector, and lowers that of its compilers. The compilers are busy during a first
-     * handover, and would slow down the very code that they compile. Later compiler threads inherit the priority.
+     * Raises the priority of the JVM's collector, and gives its compilers SCHED_BATCH, so that they interrupt no thread when
+     * they wake up. They wake up during a first handover, and would slow down the very code that they compile. Later
+     * compiler threads inherit the policy.
      */
     public static void adjustJvm() {
         names().forEach((thread, name) -> {
             if (name.equals(COLLECTOR)) {
                 raise(thread);
             } else if (COMPILERS.contains(name)) {
-                set(thread, PATIENT);
+                schedule(thread, Libc.SCHED_BATCH);
             }
         });
     }
 
-    /** A priority or policy that the user has given the process stays. */
     private static void raise(int thread) {
-        if (Libc.getpriority(Libc.PRIO_PROCESS, thread) == 0
-                && Libc.sched_getscheduler(thread) == Libc.SCHED_OTHER
-                && Libc.sched_setscheduler(thread, Libc.SCHED_OTHER | Libc.SCHED_RESET_ON_FORK, new int[] {0}) == 0) {
-            set(thread, URGENT);
+        if (schedule(thread, Libc.SCHED_OTHER | Libc.SCHED_RESET_ON_FORK)
+                && Libc.setpriority(Libc.PRIO_PROCESS, thread, URGENT) != 0) {
+            int errno = Libc.errno();
+            LOG.atDebug().addKeyValue("errno", errno).log("cannot raise a thread's priority");
         }
     }
 
-    private static void set(int thread, int nice) {
-        if (Libc.setpriority(Libc.PRIO_PROCESS, thread, nice) != 0) {
-            int errno = Libc.errno();
-            LOG.atDebug().addKeyValue("nice", nice).addKeyValue("errno", errno).log("cannot set a thread's priority");
-        }
+    /** Sets the policy of a thread that is a normal one so far. Returns whether it did. */
+    private static boolean schedule(int thread, int policy) {
+        return Libc.getpriority(Libc.PRIO_PROCESS, thread) == 0
+                && Libc.sched_getscheduler(thread) == Libc.SCHED_OTHER
+                && Libc.sched_setscheduler(thread, policy, new int[] {0}) == 0;
     }
 
     /** The names of this process's threads, by id. */

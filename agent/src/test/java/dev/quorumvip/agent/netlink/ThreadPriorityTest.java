@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -18,23 +20,19 @@ class ThreadPriorityTest {
     }
 
     @Test
-    void raisesTheJvmsCollectorAndLowersItsCompilers() {
+    void raisesTheJvmsCollector() {
         ThreadPriority.adjustJvm();
 
         assertThat(niceOf("VM Thread")).containsExactly(ThreadPriority.URGENT);
-        assertThat(niceOf(".*Compiler.*")).isNotEmpty().containsOnly(ThreadPriority.PATIENT);
         assertThat(niceOf(0)).as("this thread").isZero();
     }
 
     @Test
-    void lowersOnlyTheCallingThread() throws Exception {
-        Thread.ofPlatform().start(() -> {
-            ThreadPriority.lower();
-            tellNice();
-        });
+    void compilersInterruptNobodyButGetTheirShareOfTheProcessor() {
+        ThreadPriority.adjustJvm();
 
-        assertThat(nice.get(1, TimeUnit.MINUTES)).isEqualTo(ThreadPriority.PATIENT);
-        assertThat(niceOf(0)).as("this thread").isZero();
+        assertThat(threads(".*Compiler.*").map(Libc::sched_getscheduler)).containsOnly(Libc.SCHED_BATCH);
+        assertThat(niceOf(".*Compiler.*")).as("a collection waits for them").containsOnly(0);
     }
 
     @Test
@@ -65,10 +63,13 @@ class ThreadPriorityTest {
     }
 
     private static List<Integer> niceOf(String name) {
+        return threads(name).map(ThreadPriorityTest::niceOf).toList();
+    }
+
+    private static Stream<Integer> threads(String name) {
         return ThreadPriority.names().entrySet().stream()
                 .filter(thread -> thread.getValue().matches(name))
-                .map(thread -> niceOf(thread.getKey()))
-                .toList();
+                .map(Map.Entry::getKey);
     }
 
     /** @param thread 0 for the calling one */
