@@ -44,6 +44,10 @@ public final class AgentMetrics {
     private final Meters meters;
     private final Map<String, Counter> sent = new ConcurrentHashMap<>();
     private final Map<String, Counter> received = new ConcurrentHashMap<>();
+
+    /** By VIP and reason. To find them in the registry would take a look at each series. */
+    private final Map<String, Map<String, Counter>> transitions = new ConcurrentHashMap<>();
+
     private final Timer renewalRoundTrip;
     private final Timer leaseMargin;
     private final Timer fsync;
@@ -192,7 +196,10 @@ public final class AgentMetrics {
     public void forget(String vip) {
         holders.remove(vip);
         lastOutage.remove(vip);
-        registry.find("quorumvip.vip.transitions").tag("vip", vip).meters().forEach(registry::remove);
+        Map<String, Counter> byReason = transitions.remove(vip);
+        if (byReason != null) {
+            byReason.values().forEach(registry::remove);
+        }
     }
 
     /**
@@ -201,7 +208,18 @@ public final class AgentMetrics {
      * @param reason one of a fixed set, such as {@code session-expired}
      */
     public void transition(String vip, String reason) {
-        meters.count("quorumvip.vip.transitions", "Changes of holder seen by this node", "vip", vip, "reason", reason);
+        transitions
+                .computeIfAbsent(vip, first -> new ConcurrentHashMap<>())
+                .computeIfAbsent(
+                        reason,
+                        first -> meters.counter(
+                                "quorumvip.vip.transitions",
+                                "Changes of holder seen by this node",
+                                "vip",
+                                vip,
+                                "reason",
+                                reason))
+                .increment();
     }
 
     /** Sets, for each VIP with health checks, whether they pass on this node. Empty if that is not known yet. */
