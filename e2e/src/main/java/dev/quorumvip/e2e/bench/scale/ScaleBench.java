@@ -29,8 +29,16 @@ import picocli.CommandLine.Option;
                         + " and how a node's death is borne. Writes scale.md and scale.svg.",
         mixinStandardHelpOptions = true)
 public final class ScaleBench extends BenchProgram {
+    private static final int MOST_NODES = 9;
+
     @Option(names = "--vips", split = ",", paramLabel = "N", description = "default: 1,10,100,1000")
     private List<Integer> counts = List.of(1, 10, 100, 1_000);
+
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "3 to " + MOST_NODES + "; with 4, or more than 5, some are spares; default: ${DEFAULT-VALUE}")
+    private int nodes = 5;
 
     @Option(
             names = "--profile",
@@ -71,6 +79,9 @@ public final class ScaleBench extends BenchProgram {
     @Override
     public Integer call() throws Exception {
         QuorumVip chosen = chosen("--profile", profile, QuorumVip.values(), QuorumVip::profile);
+        if (nodes < 3 || nodes > MOST_NODES) {
+            throw wrong("--nodes: 3 to " + MOST_NODES + ", not " + nodes);
+        }
         if (seconds < 1) {
             throw wrong("--seconds: at least 1, not " + seconds);
         }
@@ -83,7 +94,7 @@ public final class ScaleBench extends BenchProgram {
             }
         }
         Path place = output == null ? Files.createTempDirectory("quorumvip-scale-") : output;
-        ScaleRun run = new ScaleRun(chosen, Duration.ofSeconds(seconds), kills, System.out);
+        ScaleRun run = new ScaleRun(nodes, chosen, Duration.ofSeconds(seconds), kills, System.out);
         List<Measurement> measured = new ArrayList<>();
         for (int count : counts) {
             measured.add(run.with(count, place.resolve("vips-" + count)));
@@ -98,9 +109,13 @@ public final class ScaleBench extends BenchProgram {
     }
 
     private void report(List<Measurement> measured, Path place) throws IOException {
-        String command = "bin/bench scale --vips %s --profile %s --seconds %d --kills %d"
+        String command = "bin/bench scale --vips %s --nodes %d --profile %s --seconds %d --kills %d"
                 .formatted(
-                        counts.stream().map(String::valueOf).collect(Collectors.joining(",")), profile, seconds, kills);
+                        counts.stream().map(String::valueOf).collect(Collectors.joining(",")),
+                        nodes,
+                        profile,
+                        seconds,
+                        kills);
         String text = MarkdownReport.text(
                 LocalDate.now(ZoneId.systemDefault()),
                 command,

@@ -17,10 +17,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Five agents and so many virtual IPs: they are added, left in peace, and then one node after the other is killed. */
+/** Some agents and so many virtual IPs: they are added, left in peace, and then one node after the other is killed. */
 final class ScaleRun {
-    static final int NODES = 5;
-
     private static final Duration ROUND = Duration.ofMillis(100);
     private static final Duration FORMED = Duration.ofSeconds(90);
     private static final Duration ADDED = Duration.ofSeconds(120);
@@ -28,13 +26,15 @@ final class ScaleRun {
     /** Until the first announcements are repeated and the log has the timings of all. */
     private static final Duration SETTLE = Duration.ofSeconds(12);
 
+    private final int nodes;
     private final QuorumVip profile;
     private final Duration idle;
     private final int kills;
     private final PrintStream out;
 
     /** @param kills of nodes that do not lead; with any, the leader is killed once as well */
-    ScaleRun(QuorumVip profile, Duration idle, int kills, PrintStream out) {
+    ScaleRun(int nodes, QuorumVip profile, Duration idle, int kills, PrintStream out) {
+        this.nodes = nodes;
         this.profile = profile;
         this.idle = idle;
         this.kills = kills;
@@ -43,8 +43,8 @@ final class ScaleRun {
 
     /** @throws IllegalStateException when the agents form no cluster, or the virtual IPs do not all answer */
     Measurement with(int vips, Path directory) throws Exception {
-        out.printf("%d virtual IPs on %d nodes%n", vips, NODES);
-        try (TestNetwork network = TestNetwork.create(NODES);
+        out.printf("%d virtual IPs on %d nodes%n", vips, nodes);
+        try (TestNetwork network = TestNetwork.create(nodes);
                 Cluster cluster = Cluster.on(network, directory)) {
             cluster.found(cluster.nodes(), "--failover-profile", profile.profile());
             if (!cluster.awaitFounded(FORMED)) {

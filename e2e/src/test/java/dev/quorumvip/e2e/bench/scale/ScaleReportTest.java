@@ -70,6 +70,7 @@ class ScaleReportTest {
         assertThat(ScaleBench.execute("--vips", "0")).isEqualTo(2);
         assertThat(ScaleBench.execute("--vips", "70000")).isEqualTo(2);
         assertThat(ScaleBench.execute("--kills", "-1")).isEqualTo(2);
+        assertThat(ScaleBench.execute("--nodes", "2")).isEqualTo(2);
         assertThat(ScaleBench.execute("--profile", "hasty")).isEqualTo(2);
     }
 }
