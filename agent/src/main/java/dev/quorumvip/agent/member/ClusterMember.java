@@ -199,8 +199,8 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
         this.interfaces = new Alarm(parts.loop(), this::interfacesChanged);
         this.abilities = new EligibilityReporter(
                 parts.loop(), parts.timing(), parts.checks(), keeper::withoutInterface, this::tellAbilities);
-        this.definitions =
-                new DefinitionsFeed(self, parts.loop(), parts.consensus(), this::defined, segment::membersAre);
+        this.definitions = new DefinitionsFeed(
+                self, parts.loop(), parts.consensus(), session::newestIndexHeard, this::defined, segment::membersAre);
         Duration lease = parts.timing().leaseDuration();
         this.leader = new LeaderController(
                 self,

@@ -54,12 +54,14 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
      * The cluster as one node sees it. Non-voters ask the leader for it. The two may run different releases.
      *
      * @param featureLevel null from a leader of the first release
+     * @param logIndex the last entry of the log that it contains; 0 from a leader of the first release
      */
     public record View(
             List<VipStatus> vips,
             List<MemberStatus> members,
             RebalanceStatus rebalancing,
-            @Nullable FeatureLevelStatus featureLevel) {
+            @Nullable FeatureLevelStatus featureLevel,
+            long logIndex) {
         /** The leader's view, as the node with this id reports it. */
         public View seenBy(long node) {
             return new View(
@@ -68,7 +70,8 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                             .map(m -> with(m, m.session(), m.live(), m.id() == node))
                             .toList(),
                     rebalancing,
-                    featureLevel);
+                    featureLevel,
+                    logIndex);
         }
 
         /** The same view, in which the named VIPs are marked as kept without a quorum. */
@@ -81,12 +84,13 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                                     .toList(),
                             members,
                             rebalancing,
-                            featureLevel);
+                            featureLevel,
+                            logIndex);
         }
     }
 
     /** The view before this node has heard of the cluster. */
-    public static final View NOTHING = new View(List.of(), List.of(), RebalanceStatus.OFF, null);
+    public static final View NOTHING = new View(List.of(), List.of(), RebalanceStatus.OFF, null, 0);
 
     /** Whether this node's own replica can answer for the cluster; otherwise a voter must be asked. */
     public boolean canAnswer(ClusterMember cluster) {
@@ -100,7 +104,8 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
 
     /** The view of this node's own replica; from the loop's thread. */
     public View view(ClusterMember cluster, long now) {
-        ClusterState state = consensus.applied().state();
+        Consensus.Applied applied = consensus.applied();
+        ClusterState state = applied.state();
         boolean confirmed = confirmed(cluster, now);
         return new View(
                 state.vips().values().stream()
@@ -108,7 +113,8 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                         .toList(),
                 members(cluster, now),
                 new RebalanceStatus(state.rebalancing(), state.keptEven()),
-                cluster.featureLevel());
+                cluster.featureLevel(),
+                applied.index());
     }
 
     /** The view's members alone, which are few. */
@@ -149,7 +155,8 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                         .map(m -> with(m, SessionState.UNKNOWN, null, m.self()))
                         .toList(),
                 former.rebalancing,
-                former.featureLevel);
+                former.featureLevel,
+                former.logIndex);
     }
 
     private static MemberStatus with(MemberStatus m, SessionState session, @Nullable Boolean live, boolean self) {

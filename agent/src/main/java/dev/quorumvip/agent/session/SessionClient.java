@@ -237,6 +237,11 @@ public final class SessionClient {
         return true;
     }
 
+    /** The highest log index that a voter has reported as applied. */
+    public long newestIndexHeard() {
+        return newestIndexHeard;
+    }
+
     /** Whether this node's replica of the log has been behind those of the voters for longer than a commit takes. */
     public boolean lagsAt(long now) {
         return behind && now - behindSince > LAG_ALLOWED.toNanos();

@@ -65,7 +65,7 @@ class AgentControlPlaneTest {
     void aMemberIsUnknownOnlyToWhoKnowsTheMembers() {
         assertThatExceptionOfType(UnknownNameException.class)
                 .isThrownBy(() -> planeThatSees(
-                                Optional.of(new View(List.of(), List.of(MEMBER), RebalanceStatus.OFF, null)))
+                                Optional.of(new View(List.of(), List.of(MEMBER), RebalanceStatus.OFF, null, 0)))
                         .removeMember("n1"));
         assertThatExceptionOfType(NoQuorumException.class)
                 .isThrownBy(() -> planeThatSees(Optional.empty()).removeMember("n1"))
@@ -90,7 +90,8 @@ class AgentControlPlaneTest {
         Sample.found(log);
         VipDefinition owned = VipDefinition.of(VipAddress.parse("192.0.2.9/24")).ownedBy(new Owner("uid-1", 5));
         log.append(new Command.SetVip("web", owned));
-        AgentControlPlane plane = planeThatSees(Optional.of(new View(List.of(), List.of(), RebalanceStatus.OFF, null)));
+        AgentControlPlane plane =
+                planeThatSees(Optional.of(new View(List.of(), List.of(), RebalanceStatus.OFF, null, 0)));
         VipDefinition other = VipDefinition.of(VipAddress.parse("192.0.2.9/24"));
         assertThat(conflict(() -> plane.putVip("web", other, false)).reason()).isEqualTo(ProblemReason.OWNED);
         assertThat(conflict(() -> plane.putVip("web", owned.ownedBy(new Owner("uid-1", 4)), false))
@@ -102,7 +103,7 @@ class AgentControlPlaneTest {
         assertThat(conflict(() -> plane.deleteVip("web", new DeleteClaim.OwnedBy("uid-2"))))
                 .hasMessageContaining("does not belong to owner 'uid-2'");
         AgentControlPlane seeing = planeThatSees(
-                Optional.of(new View(List.of(status("web", owned)), List.of(), RebalanceStatus.OFF, null)));
+                Optional.of(new View(List.of(status("web", owned)), List.of(), RebalanceStatus.OFF, null, 0)));
         assertThat(conflict(() -> seeing.putVip("web", other, false))).hasMessageContaining("owner 'uid-1'");
         assertThat(conflict(() -> seeing.putVip("web", owned.ownedBy(new Owner("uid-1", 4)), false)))
                 .hasMessageContaining("generation 5");
@@ -127,7 +128,7 @@ class AgentControlPlaneTest {
     }
 
     private AgentControlPlane planeAtLevel(FeatureLevelStatus level) {
-        return planeThatSees(Optional.of(new View(List.of(), List.of(), RebalanceStatus.OFF, level)));
+        return planeThatSees(Optional.of(new View(List.of(), List.of(), RebalanceStatus.OFF, level, 0)));
     }
 
     @Test
@@ -171,7 +172,7 @@ class AgentControlPlaneTest {
     /** A former voter that returns replaces its Raft peer some seconds after it is ready. */
     @Test
     void aQuestionWaitsForARaftPeerThatIsReplaced() {
-        log.answer(Json.bytes(new View(List.of(), List.of(MEMBER), RebalanceStatus.OFF, null)));
+        log.answer(Json.bytes(new View(List.of(), List.of(MEMBER), RebalanceStatus.OFF, null, 0)));
         log.starting();
 
         assertThat(new Views(1, log, bench.loop).fromLeader().map(View::members))
@@ -184,7 +185,7 @@ class AgentControlPlaneTest {
         Sample.found(log);
         log.starting();
 
-        planeThatSees(Optional.of(new View(List.of(), List.of(), RebalanceStatus.OFF, null)))
+        planeThatSees(Optional.of(new View(List.of(), List.of(), RebalanceStatus.OFF, null, 0)))
                 .putVip("web", VipDefinition.of(VipAddress.parse("192.0.2.9/24")), false);
 
         assertThat(log.applied().state().vip("web")).isPresent();

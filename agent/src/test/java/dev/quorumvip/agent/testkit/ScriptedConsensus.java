@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,11 +30,12 @@ public final class ScriptedConsensus implements Consensus {
     private final List<SortedMap<NodeId, RaftMember>> raftChanges = Collections.synchronizedList(new ArrayList<>());
     private final List<Duration> turns = Collections.synchronizedList(new ArrayList<>());
     private final List<NodeId> heirs = Collections.synchronizedList(new ArrayList<>());
+    private final AtomicInteger queries = new AtomicInteger();
     private volatile Applied applied = new Applied(0, ClusterState.unfounded());
     private volatile Leadership leadership = new Leadership(false, null, 0);
     private volatile SortedMap<NodeId, RaftMember> raftMembers = new TreeMap<>();
     private volatile boolean starting;
-    private volatile Optional<byte[]> answer = Optional.empty();
+    private volatile Optional<CompletableFuture<byte[]>> answer = Optional.empty();
     private boolean atOnce;
 
     private record Proposal(List<Command> commands, CompletableFuture<List<Outcome>> answer) {}
@@ -55,7 +57,17 @@ public final class ScriptedConsensus implements Consensus {
 
     /** From now on the leader gives this answer to queries. */
     public void answer(byte[] bytes) {
-        answer = Optional.of(bytes);
+        answer(CompletableFuture.completedFuture(bytes));
+    }
+
+    /** From now on queries wait for this answer. */
+    public void answer(CompletableFuture<byte[]> later) {
+        answer = Optional.of(later);
+    }
+
+    /** How often the leader was asked. */
+    public int queries() {
+        return queries.get();
     }
 
     /** The oldest proposal under way commits. */
@@ -151,8 +163,8 @@ public final class ScriptedConsensus implements Consensus {
 
     @Override
     public CompletableFuture<byte[]> query(byte[] question) {
+        queries.incrementAndGet();
         return answer.filter(bytes -> !starting)
-                .map(CompletableFuture::completedFuture)
                 .orElseGet(() -> CompletableFuture.failedFuture(new NoQuorumException("nobody answers")));
     }
 
