@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.address;
 
+import java.util.HexFormat;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +83,6 @@ public record MacAddress(long bits) {
     /** Lower-case pairs with colons, such as {@code 02:00:5e:10:00:01}. */
     @Override
     public String toString() {
-        return String.format("%012x", bits).replaceAll("..(?!$)", "$0:");
+        return HexFormat.ofDelimiter(":").formatHex(toBytes());
     }
 }

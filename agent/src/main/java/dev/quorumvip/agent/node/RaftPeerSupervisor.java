@@ -16,6 +16,7 @@ import dev.quorumvip.agent.member.AgentParts;
 import dev.quorumvip.agent.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.FaultHandler;
+import dev.quorumvip.agent.runtime.SharedAnswers;
 import dev.quorumvip.agent.state.ClusterState;
 import dev.quorumvip.agent.state.Command;
 import dev.quorumvip.agent.storage.Membership;
@@ -60,6 +61,7 @@ final class RaftPeerSupervisor {
     private final FaultHandler faults;
     private final EventLog events;
     private final Supplier<View> view;
+    private final SharedAnswers<byte[]> views = new SharedAnswers<>();
     private final Runnable changed;
     private final Runnable leftGroup;
     private final AgentLoop.Signal moved;
@@ -118,7 +120,8 @@ final class RaftPeerSupervisor {
                 RatisConfig.Timing.forLease(config.timing().leaseDuration()),
                 tls);
         starter.start(
-                () -> new RatisConsensus(peerConfig, new Listener(), question -> Views.answer(loop.ask(view))),
+                () -> new RatisConsensus(
+                        peerConfig, new Listener(), question -> Views.answer(views, () -> loop.ask(view))),
                 peer -> use(peer, membership));
     }
 

@@ -4,6 +4,7 @@ import dev.quorumvip.agent.consensus.Consensus;
 import dev.quorumvip.agent.member.ClusterStatusReport;
 import dev.quorumvip.agent.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.SharedAnswers;
 import dev.quorumvip.api.Json;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,15 +35,17 @@ final class Views {
         this.loop = loop;
     }
 
-    /** The leader's answer to such a request. Called on a thread of the consensus. */
-    static byte[] answer(CompletableFuture<View> view) {
+    /** The leader's answer to such a request. Spares that ask at the same time share it. Called on a thread of the consensus. */
+    static byte[] answer(SharedAnswers<byte[]> shared, Supplier<CompletableFuture<View>> view) {
         try {
-            return Json.bytes(view.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
+            return shared.get(
+                    "view",
+                    () -> Json.bytes(waitFor(view.get(), () -> {
+                        throw new IllegalStateException("the leader cannot tell");
+                    })));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
-        } catch (ExecutionException | TimeoutException e) {
-            throw new IllegalStateException("the leader cannot tell", e);
         }
     }
 

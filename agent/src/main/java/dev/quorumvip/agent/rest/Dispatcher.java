@@ -20,6 +20,7 @@ record Dispatcher(
         CallLimiter reads,
         CallLimiter changes,
         StreamLimiter streams,
+        BodyLimiter bodies,
         WriteTimeout writes)
         implements HttpHandler {
     private static final Logger log = LoggerFactory.getLogger(Dispatcher.class);
@@ -43,7 +44,7 @@ record Dispatcher(
             }
             Response.Stream stream = response.stream();
             if (stream == null || exchange.getRequestMethod().equals("HEAD")) {
-                sendWhole(exchange, response);
+                sendIfThereIsRoom(exchange, response);
             } else if (streams.enter(stream)) {
                 try {
                     send(exchange, response, stream);
@@ -85,6 +86,18 @@ record Dispatcher(
         };
     }
 
+    private void sendIfThereIsRoom(HttpExchange exchange, Response response) throws IOException {
+        if (!bodies.enter(response.body())) {
+            sendWhole(exchange, Problems.tooManySlowReaders());
+            return;
+        }
+        try {
+            sendWhole(exchange, response);
+        } finally {
+            bodies.leave(response.body());
+        }
+    }
+
     /** Closes the exchange within the time limit as well, because only that sends what is buffered. */
     private void sendWhole(HttpExchange exchange, Response response) throws IOException {
         writes.within(() -> {
@@ -94,8 +107,9 @@ record Dispatcher(
                 exchange.getResponseHeaders().set("Content-Length", String.valueOf(response.body().length));
             }
             exchange.sendResponseHeaders(response.status(), head ? -1 : response.body().length);
-            if (!head) {
-                exchange.getResponseBody().write(response.body());
+            byte[] body = response.body();
+            for (int at = 0; !head && at < body.length; at += HttpLimits.WRITE_BYTES) {
+                exchange.getResponseBody().write(body, at, Math.min(HttpLimits.WRITE_BYTES, body.length - at));
             }
             exchange.close();
         });

@@ -9,18 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /** The routes of dqlite-vip, in its format. It has a single VIP, which here is the one named {@value DqliteVip#NAME}. */
-record DqliteRoutes(ControlPlane plane, VipRequestValidator validator) {
+record DqliteRoutes(ControlPlane plane, VipRequestValidator validator, SharedReads shared) {
     private static final String VIP = "vip";
 
     void addTo(Router router) {
-        router.add("GET", "/status", this::status)
-                .add("GET", "/vip", this::get)
-                .add("PUT", "/vip", this::put)
-                .add("DELETE", "/vip", this::delete);
-    }
-
-    private Response status(Request request) {
-        return Response.json(200, DqliteStatus.of(plane.status()));
+        shared.addTo(router, "/status", () -> DqliteStatus.of(plane.status()));
+        router.add("GET", "/vip", this::get).add("PUT", "/vip", this::put).add("DELETE", "/vip", this::delete);
     }
 
     private Response get(Request request) throws ControlPlaneException {

@@ -22,6 +22,12 @@ public final class HttpLimits {
     /** How long a client may take to read a response, or one write of a stream. */
     public static final Duration WRITING = Duration.ofSeconds(10);
 
+    /** The most that is written at once. The JDK's server keeps twice the largest write for as long as the connection is open. */
+    static final int WRITE_BYTES = 16 * 1024;
+
+    /** The most memory for large responses that clients have not read yet. The status of 1,000 VIPs has 0.9 MB. */
+    static final int UNREAD_BYTES = 8 * 1024 * 1024;
+
     /** How many event streams may be open at once. */
     public static final int STREAMS = 32;
 

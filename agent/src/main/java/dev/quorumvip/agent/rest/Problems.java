@@ -32,6 +32,10 @@ final class Problems {
         };
     }
 
+    static Response tooManySlowReaders() {
+        return unavailable(ProblemReason.BUSY, "other clients are still reading large responses; try again");
+    }
+
     static Response tooManyStreams() {
         return unavailable(
                 ProblemReason.BUSY,

@@ -85,6 +85,7 @@ public final class RestServer implements AutoCloseable {
                         new CallLimiter("read", HttpLimits.CALLS, HttpLimits.HANDLING),
                         new CallLimiter("change", HttpLimits.CALLS, HttpLimits.HANDLING),
                         streams,
+                        new BodyLimiter(HttpLimits.UNREAD_BYTES),
                         writes));
         listening.start();
         server = listening;
@@ -142,8 +143,9 @@ public final class RestServer implements AutoCloseable {
     static Router routes(ControlPlane plane, PrometheusMeterRegistry metrics, Duration heartbeat) {
         Router router = new Router();
         VipRequestValidator validator = new VipRequestValidator(plane::nodeAddresses);
-        new DqliteRoutes(plane, validator).addTo(router);
-        new V1Routes(plane, validator).addTo(router);
+        SharedReads shared = new SharedReads();
+        new DqliteRoutes(plane, validator, shared).addTo(router);
+        new V1Routes(plane, validator, shared).addTo(router);
         new EventRoutes(plane, heartbeat).addTo(router);
         new ProbeRoutes(plane, metrics).addTo(router);
         FileRoutes.addTo(router);

@@ -9,14 +9,14 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /** The routes under {@code /v1}, except for events. */
-record V1Routes(ControlPlane plane, VipRequestValidator validator) {
+record V1Routes(ControlPlane plane, VipRequestValidator validator, SharedReads shared) {
     /** A Kubernetes node has some thirty labels. Each has at most 380 bytes. */
     private static final int MOST_LABELS = 128;
 
     void addTo(Router router) {
-        router.add("GET", "/v1/status", request -> Response.json(200, plane.status()))
-                .add("GET", "/v1/vips", request -> Response.json(200, new VipList(plane.vips())))
-                .add("GET", "/v1/vips/{name}", this::vip)
+        shared.addTo(router, "/v1/status", plane::status);
+        shared.addTo(router, "/v1/vips", () -> new VipList(plane.vips()));
+        router.add("GET", "/v1/vips/{name}", this::vip)
                 .add("PUT", "/v1/vips/{name}", this::putVip)
                 .add("DELETE", "/v1/vips/{name}", change(this::deleteVip))
                 .add("POST", "/v1/vips/{name}/move", change(this::moveVip))

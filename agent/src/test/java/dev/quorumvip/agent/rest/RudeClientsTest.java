@@ -173,6 +173,22 @@ class RudeClientsTest {
     }
 
     @Test
+    void refusesLargeResponsesWhileTooMuchIsUnread() throws Exception {
+        fillEvents(40, 300_000);
+        server.plane.moved(41, "db", "x".repeat(HttpLimits.WRITE_BYTES));
+        String large = "/v1/events?follow=false&vip=db";
+        assertThat(server.get(large).statusCode()).isEqualTo(200);
+        try (Socket socket = server.connect()) {
+            socket.setReceiveBufferSize(SMALL);
+            write(socket, "GET /v1/events?follow=false HTTP/1.1\r\nHost: x\r\n\r\n");
+            assertThat(socket.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 200");
+
+            assertThat(server.get(large).body()).contains("\"reason\":\"BUSY\"", "still reading");
+            assertThat(server.get("/status").statusCode()).isEqualTo(200);
+        }
+    }
+
+    @Test
     @Execution(ExecutionMode.CONCURRENT)
     void dropsAnEventStreamThatIsNotRead() throws Exception {
         try (Socket socket = server.connect()) {

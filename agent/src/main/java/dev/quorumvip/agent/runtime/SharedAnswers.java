@@ -1,0 +1,44 @@
+package dev.quorumvip.agent.runtime;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Computes expensive answers one at a time. Threads that wait with the same question share one answer. It is computed after
+ * all of them have asked, so it is never stale.
+ *
+ * <p>With many VIPs, a view of the cluster takes the agent's loop tens of milliseconds. Behind several of them, the acks of a
+ * renewal would wait until the lease expires.
+ */
+public final class SharedAnswers<T> {
+    private final Lock turn = new ReentrantLock(true);
+
+    /** For each question, where the threads that wait now will find their answer. */
+    private final Map<String, AtomicReference<T>> waiting = new ConcurrentHashMap<>();
+
+    /** Computes an answer. */
+    @FunctionalInterface
+    public interface Source<T, E extends Exception> {
+        T answer() throws E;
+    }
+
+    /** An exception of {@code source} is not shared: the next thread tries again. */
+    public <E extends Exception> T get(String question, Source<T, E> source) throws E, InterruptedException {
+        AtomicReference<T> shared = waiting.computeIfAbsent(question, first -> new AtomicReference<>());
+        turn.lockInterruptibly();
+        try {
+            T answer = shared.get();
+            if (answer == null) {
+                waiting.remove(question, shared);
+                answer = source.answer();
+                shared.set(answer);
+            }
+            return answer;
+        } finally {
+            turn.unlock();
+        }
+    }
+}
