@@ -14,7 +14,6 @@ import dev.quorumvip.agent.state.ClusterState;
 import dev.quorumvip.agent.state.Member;
 import dev.quorumvip.agent.state.Vip;
 import dev.quorumvip.api.Json;
-import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.VipStatus;
 import java.io.IOException;
 import java.time.Duration;
@@ -151,9 +150,9 @@ final class DefinitionsFeed {
     /** Any thread may call it. */
     private Optional<Answer> read(byte[] answer) {
         try {
-            View view = Json.read(answer, View.class).seenBy(self.value());
+            View view = Json.read(answer, View.class);
             Set<MacAddress> macs = view.members().stream()
-                    .filter(member -> !member.self())
+                    .filter(member -> member.id() != self.value())
                     .flatMap(member -> member.macs().stream())
                     .map(MacAddress::parse)
                     .collect(Collectors.toSet());
@@ -164,9 +163,9 @@ final class DefinitionsFeed {
         }
     }
 
-    private static Definitions definitions(View view) {
+    private Definitions definitions(View view) {
         SortedMap<String, String> labels = view.members().stream()
-                .filter(MemberStatus::self)
+                .filter(member -> member.id() == self.value())
                 .findFirst()
                 .map(member -> new TreeMap<>(member.labels()))
                 .orElseGet(TreeMap::new);
