@@ -73,7 +73,8 @@ class BenchIT {
         assertThat(Double.parseDouble(cells.get(5).split(" ", 2)[0]))
                 .as("memory")
                 .isBetween(50.0, 400.0);
-        assertThat(cells.getLast()).as("with two").isEqualTo("0");
+        assertThat(cells.get(10)).as("with two").isEqualTo("0");
+        assertThat(cells.get(11)).as("interrupted").isEqualTo("0, 0");
         assertThat(output.resolve("scale.svg")).isNotEmptyFile();
         assertThat(namespacesOfThisThread()).isSubsetOf(before);
     }

@@ -6,10 +6,12 @@ import dev.quorumvip.e2e.agent.HttpReply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 
 /** Very many virtual IPs of a cluster, each with one address of a run of consecutive ones. */
 public final class Fleet {
@@ -53,19 +55,28 @@ public final class Fleet {
      * @throws IllegalStateException when one is refused
      */
     public void define() throws Exception {
+        requestForEach("PUT", index -> "{\"address\":\"" + address(index) + "/32\"}", Set.of(202));
+    }
+
+    /** Deletes all of them in the same way. After a request that took too long, the VIP may be gone already. */
+    void delete() throws Exception {
+        requestForEach("DELETE", index -> "", Set.of(202, 404));
+    }
+
+    private void requestForEach(String method, IntFunction<String> bodies, Set<Integer> expected) throws Exception {
         AgentRest door = cluster.rest(cluster.nodes().getFirst());
         try (ExecutorService workers = Executors.newFixedThreadPool(TOGETHER)) {
             List<Future<HttpReply>> replies = new ArrayList<>();
             for (int i = 0; i < size; i++) {
                 String path = "/v1/vips/v%04d".formatted(i);
-                String body = "{\"address\":\"" + address(i) + "/32\"}";
-                replies.add(workers.submit(() -> put(door, path, body)));
+                String body = bodies.apply(i);
+                replies.add(workers.submit(() -> request(door, method, path, body)));
             }
             try {
                 for (Future<HttpReply> reply : replies) {
                     HttpReply answer = reply.get(2 * PATIENCE.toSeconds(), TimeUnit.SECONDS);
-                    if (answer.status() != 202) {
-                        throw new IllegalStateException("a virtual IP was refused: " + answer.body());
+                    if (!expected.contains(answer.status())) {
+                        throw new IllegalStateException(method + " was refused: " + answer.body());
                     }
                 }
             } finally {
@@ -75,11 +86,11 @@ public final class Fleet {
     }
 
     /** Again after 503, as long as patience lasts: the cluster may be busy, and setting a thing twice does no harm. */
-    private static HttpReply put(AgentRest door, String path, String body) {
+    private static HttpReply request(AgentRest door, String method, String path, String body) {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
-        HttpReply reply = door.request("PUT", path, body);
+        HttpReply reply = door.request(method, path, body);
         while (reply.status() == BUSY && System.nanoTime() - deadline < 0) {
-            reply = door.request("PUT", path, body);
+            reply = door.request(method, path, body);
         }
         return reply;
     }

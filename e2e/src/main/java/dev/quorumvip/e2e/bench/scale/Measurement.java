@@ -13,6 +13,8 @@ import java.util.List;
  * @param cpuPercent of a core, of each agent, while nothing happens
  * @param residentMegabytes of each agent
  * @param kills in their order
+ * @param interruptedByAdding VIPs that agents took off unasked while all were added
+ * @param interruptedByDeleting the same while all were deleted
  */
 record Measurement(
         int vips,
@@ -21,7 +23,9 @@ record Measurement(
         int most,
         List<Double> cpuPercent,
         List<Double> residentMegabytes,
-        List<Kill> kills) {
+        List<Kill> kills,
+        int interruptedByAdding,
+        int interruptedByDeleting) {
     Measurement {
         cpuPercent = List.copyOf(cpuPercent);
         residentMegabytes = List.copyOf(residentMegabytes);

@@ -2,6 +2,7 @@ package dev.quorumvip.e2e.bench.scale;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.AgentProcess;
+import dev.quorumvip.e2e.agent.AgentRest;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.bench.contender.QuorumVip;
 import dev.quorumvip.e2e.bench.footprint.ProcessCost;
@@ -17,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Some agents and so many virtual IPs: they are added, left in peace, and then one node after the other is killed. */
+/** Some agents and so many virtual IPs: they are added and left in peace, nodes are killed, and they are deleted. */
 final class ScaleRun {
     private static final Duration ROUND = Duration.ofMillis(100);
     private static final Duration FORMED = Duration.ofSeconds(90);
@@ -63,6 +64,7 @@ final class ScaleRun {
         awaitAllAnswer(cluster, probe);
         Duration added = Duration.ofNanos(System.nanoTime() - begun);
         out.printf("  all answer after %d ms%n", added.toMillis());
+        int interruptedByAdding = Interruptions.of(cluster);
         Map<String, Integer> spread = spread(cluster);
         Thread.sleep(SETTLE);
         List<Double> cpu = cpuPercent(cluster);
@@ -85,7 +87,21 @@ final class ScaleRun {
                 spread.values().stream().mapToInt(i -> i).max().orElse(0),
                 cpu,
                 memory,
-                killed);
+                killed,
+                interruptedByAdding,
+                interruptedByDeleting(fleet, cluster));
+    }
+
+    private static int interruptedByDeleting(Fleet fleet, Cluster cluster) throws Exception {
+        int before = Interruptions.of(cluster);
+        fleet.delete();
+        AgentRest rest = cluster.rest(cluster.nodes().getFirst());
+        if (!Cluster.await(
+                ADDED,
+                () -> "[]".equals(rest.get("/v1/vips").json().path("vips").toString()))) {
+            throw new IllegalStateException("not all are gone within " + ADDED + ":\n" + cluster.condition());
+        }
+        return Interruptions.of(cluster) - before;
     }
 
     private static double max(List<Double> values) {

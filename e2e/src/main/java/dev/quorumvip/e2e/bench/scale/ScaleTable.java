@@ -8,8 +8,8 @@ import java.util.Locale;
 /** A Markdown table, a line for each number of virtual IPs; docs/PERFORMANCE.md explains its columns. */
 final class ScaleTable {
     private static final String HEAD = """
-            | VIPs | on a node | added, ms | idle CPU, % | RSS, MB | killed with | last back, ms | of the leader | others' lost | with two |
-            | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
+            | VIPs | on a node | added, ms | idle CPU, % | RSS, MB | killed with | last back, ms | of the leader | others' lost | with two | interrupted |
+            | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
             """;
 
     private final List<Measurement> measured;
@@ -28,7 +28,7 @@ final class ScaleTable {
     private static String row(Measurement each) {
         return String.format(
                 Locale.ROOT,
-                "| %d | %s | %d | %s | %s | %s | %s | %s | %s | %d |",
+                "| %d | %s | %d | %s | %s | %s | %s | %s | %s | %d | %d, %d |",
                 each.vips(),
                 range(each.fewest(), each.most()),
                 each.added().toMillis(),
@@ -38,7 +38,9 @@ final class ScaleTable {
                 lastBack(each.kills(), false),
                 lastBack(each.kills(), true),
                 othersLost(each.kills()),
-                each.kills().stream().mapToInt(Kill::doubleAnswers).sum());
+                each.kills().stream().mapToInt(Kill::doubleAnswers).sum(),
+                each.interruptedByAdding(),
+                each.interruptedByDeleting());
     }
 
     private static String range(int least, int most) {

@@ -16,7 +16,7 @@ import org.xml.sax.InputSource;
 
 class ScaleReportTest {
     private static final Measurement ONE = new Measurement(
-            1, Duration.ofMillis(650), 0, 1, List.of(1.0, 2.0, 1.5), List.of(100.0, 110.0, 102.0), List.of());
+            1, Duration.ofMillis(650), 0, 1, List.of(1.0, 2.0, 1.5), List.of(100.0, 110.0, 102.0), List.of(), 0, 0);
 
     private static final Measurement MANY = new Measurement(
             1_000,
@@ -28,7 +28,9 @@ class ScaleReportTest {
             List.of(
                     kill(false, 200, 720, 0, 0, 0, 0),
                     kill(false, 250, 760, 3, 4, 0, 0),
-                    kill(true, 250, 880, 0, 0, 2, 17)));
+                    kill(true, 250, 880, 0, 0, 2, 17)),
+            5,
+            301);
 
     private static Kill kill(
             boolean leader, int held, long backMillis, int away, int othersLost, int doubles, long missed) {
@@ -39,9 +41,19 @@ class ScaleReportTest {
     @Test
     void tableTellsTheLeadersDeathFromTheOthers() {
         assertThat(new ScaleTable(List.of(ONE, MANY)).toString())
-                .contains("| 1 | 0 to 1 | 650 | 1.5 (2.0) | 102 (110) | none | none | none | 0 | 0 |")
+                .contains("| 1 | 0 to 1 | 650 | 1.5 (2.0) | 102 (110) | none | none | none | 0 | 0 | 0, 0 |")
                 .contains("| 1000 | 200 | 8400 | 3.3 (4.0) | 121 (130) | 200 to 250 | 740 (760), 3 stayed away |"
-                        + " 880 (880) | 4, 17 frames unseen | 2 |");
+                        + " 880 (880) | 4, 17 frames unseen | 2 | 5, 301 |");
+    }
+
+    @Test
+    void countsTheVipsThatWereTakenOffUnasked() {
+        assertThat(Interruptions.in("""
+                INFO  Binder VIP bound vips="11" vip="a b"
+                INFO  Binder VIP taken off vip="a" grant="20" reason="the cluster asks for it back"
+                INFO  Binder VIP taken off vips="291" vip="b c" reason="the lease has expired"
+                INFO  Binder VIP taken off vip="d" grant="21" reason="the kernel fence had closed"
+                """)).isEqualTo(292);
     }
 
     @Test
