@@ -11,7 +11,6 @@ import dev.quorumvip.agent.eligibility.Timings;
 import dev.quorumvip.agent.founding.Instruction;
 import dev.quorumvip.agent.founding.InstructionHandler.Refusal;
 import dev.quorumvip.agent.lease.LeaseTiming;
-import dev.quorumvip.agent.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.rest.ConflictException;
 import dev.quorumvip.agent.rest.ControlPlane;
 import dev.quorumvip.agent.rest.DeleteClaim;
@@ -63,11 +62,11 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     /**
-     * The VIPs and members of the cluster.
+     * The cluster's feature level; empty if a leader of the first release was asked.
      *
-     * @throws NoQuorumException if this node has never learned them, from its own replica or from the leader
+     * @throws NoQuorumException if neither this node's replica nor the leader can tell
      */
-    abstract View view() throws NoQuorumException;
+    abstract Optional<FeatureLevelStatus> featureLevel() throws NoQuorumException;
 
     /**
      * Accepts an instruction to found or join a cluster. Returns the refusal, or empty once the instruction is on
@@ -79,11 +78,6 @@ abstract class AgentControlPlane implements ControlPlane {
 
     /** Warnings about the subnets of a virtual IP's addresses, as far as this node knows the others' addresses. */
     abstract List<String> strangeSubnets(String vip, List<VipAddress> addresses);
-
-    @Override
-    public List<VipStatus> vips() throws NoQuorumException {
-        return view().vips();
-    }
 
     @Override
     public List<String> putVip(String name, VipDefinition definition, boolean takeOver)
@@ -114,7 +108,7 @@ abstract class AgentControlPlane implements ControlPlane {
         if (definition.laterFields().isEmpty()) {
             return;
         }
-        FeatureLevelStatus cluster = view().featureLevel();
+        FeatureLevelStatus cluster = featureLevel().orElse(null);
         for (LaterField field : definition.laterFields()) {
             if (cluster == null || cluster.level() < field.level().value()) {
                 throw new ConflictException(

@@ -10,6 +10,7 @@ import dev.quorumvip.agent.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.rest.NoQuorumException;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.api.ClusterStanding;
+import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.NodeStatus;
@@ -66,8 +67,18 @@ final class LoopControlPlane extends AgentControlPlane {
     }
 
     @Override
-    View view() throws NoQuorumException {
-        return known().orElseThrow(LoopControlPlane::cannotTell);
+    public List<VipStatus> vips() throws NoQuorumException {
+        return known().orElseThrow(LoopControlPlane::cannotTell).vips();
+    }
+
+    @Override
+    Optional<FeatureLevelStatus> featureLevel() throws NoQuorumException {
+        Optional<FeatureLevelStatus> own = Views.waitFor(loop.ask(report::ownFeatureLevel), Optional::empty);
+        if (own.isPresent()) {
+            return own;
+        }
+        return Optional.ofNullable(
+                views.fromLeader().orElseThrow(LoopControlPlane::cannotTell).featureLevel());
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.quorumvip.agent.member.ClusterStatusReport;
 import dev.quorumvip.agent.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.version.AgentVersion;
 import dev.quorumvip.api.ClusterStanding;
+import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.LeaderStatus;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.MembershipState;
@@ -79,6 +80,11 @@ final class NodeStatusReport {
     /** The members of {@link #ownView}. */
     Optional<List<MemberStatus>> ownMembers() {
         return informed().map(c -> report.members(c, parts.loop().now()));
+    }
+
+    /** The feature level of {@link #ownView}. */
+    Optional<FeatureLevelStatus> ownFeatureLevel() {
+        return informed().map(ClusterMember::featureLevel);
     }
 
     /** The VIP of this name in {@link #ownView}; the outer one is empty if that is. */

@@ -76,7 +76,6 @@ class AgentControlPlaneTest {
     void nothingIsSaidOfWhatWasNeverHeard() {
         AgentControlPlane plane = planeThatSees(Optional.empty());
         assertThatExceptionOfType(NoQuorumException.class).isThrownBy(plane::members);
-        assertThatExceptionOfType(NoQuorumException.class).isThrownBy(plane::vips);
         assertThatExceptionOfType(NoQuorumException.class).isThrownBy(() -> plane.vip("web"));
         assertThatExceptionOfType(NoQuorumException.class).isThrownBy(plane::nodeAddresses);
         assertThatExceptionOfType(NoQuorumException.class)
@@ -211,9 +210,18 @@ class AgentControlPlaneTest {
                 throw new AssertionError("nobody asks for it here");
             }
 
-            @Override
-            View view() throws NoQuorumException {
+            private View view() throws NoQuorumException {
                 return view.orElseThrow(() -> new NoQuorumException("not told yet"));
+            }
+
+            @Override
+            public List<VipStatus> vips() {
+                throw new AssertionError("no change needs the status of all VIPs, which is expensive");
+            }
+
+            @Override
+            Optional<FeatureLevelStatus> featureLevel() throws NoQuorumException {
+                return Optional.ofNullable(view().featureLevel());
             }
 
             @Override
