@@ -91,9 +91,10 @@ public interface AddressTable {
      * <p>An IPv6 address is never chosen as a source while there is another; which is the first, the kernel decides.
      *
      * @param validLifetime what an address that had to be put anew gets
+     * @return whether it added any address anew
      * @throws IllegalArgumentException for a lifetime that is not positive or too long
      */
-    void keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) throws IOException;
+    boolean keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) throws IOException;
 
     /** Every address of every interface. */
     List<BoundAddress> list() throws IOException;

@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
  * use a VIP as their source and break when it moves. It does so after VIPs were bound, and after one of the machine's
  * own addresses was added or removed.
  *
- * <p>If this process was suspended in the meantime, it removes the VIPs, because one may have been added again too
- * late.
+ * <p>To correct the order, it adds VIPs again. If this process was suspended meanwhile, that may have been too late, so it
+ * removes the VIPs.
  */
 final class OwnFirst {
     private static final Logger LOG = LoggerFactory.getLogger(OwnFirst.class);
@@ -57,13 +57,18 @@ final class OwnFirst {
         behind = now;
         lookedAt = clock.nanos();
         List<Holding> all = holdings.all();
+        if (correct(all) && !binder.mayTouch(lease)) {
+            binder.letGo(all, "this process was paused while it corrected the order of addresses");
+        }
+    }
+
+    /** Returns whether an address may have been added again. */
+    private boolean correct(List<Holding> all) {
         try {
-            addresses.keepBehindOwn(Holding.addresses(all), plan.lifetime());
+            return addresses.keepBehindOwn(Holding.addresses(all), plan.lifetime());
         } catch (IOException e) {
             LOG.atWarn().setCause(e).log("connections of this machine may use a VIP as their source address");
-        }
-        if (!binder.mayTouch(lease)) {
-            binder.letGo(all, "this process was paused while it checked the order of addresses");
+            return true;
         }
     }
 }

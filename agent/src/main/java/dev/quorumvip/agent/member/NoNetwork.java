@@ -43,7 +43,9 @@ final class NoNetwork {
         }
 
         @Override
-        public void keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) {}
+        public boolean keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) {
+            return false;
+        }
 
         @Override
         public List<BoundAddress> list() {

@@ -115,10 +115,11 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
     }
 
     @Override
-    public void keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) throws IOException {
+    public boolean keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) throws IOException {
         Duration lifetime = AddressTable.wholeSeconds(validLifetime);
         List<RtnlChannel.Change> corrections = precedence.corrections(messages(), Set.copyOf(all), lifetime);
         throwAny(channel.changeAll(corrections, number -> "put a VIP behind the machine's own addresses"));
+        return !corrections.isEmpty();
     }
 
     @Override

@@ -113,14 +113,16 @@ public final class SimulatedAddressTable implements AddressTable {
     }
 
     @Override
-    public void keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) throws IOException {
-        for (AddressOnLink vip : beforeOwn(all)) {
+    public boolean keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) throws IOException {
+        List<AddressOnLink> misplaced = beforeOwn(all);
+        for (AddressOnLink vip : misplaced) {
             Key key = new Key(vip.interfaceIndex(), vip.ip(), vip.prefixLength());
             done.add("put " + key.cidr() + " behind");
             present.remove(key);
             present.put(key, new Lifetime(true, Optional.of(AddressTable.wholeSeconds(validLifetime)), clock.nanos()));
-            delay.run();
         }
+        delay.run();
+        return !misplaced.isEmpty();
     }
 
     /** Those that stand before an address of the machine's own. */

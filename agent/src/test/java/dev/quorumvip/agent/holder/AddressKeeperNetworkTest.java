@@ -67,6 +67,18 @@ class AddressKeeperNetworkTest {
     }
 
     @Test
+    void aPauseWhileTheOrderIsFoundRightTakesNothingOff() {
+        comesBack();
+        bench.clock.advance(LOOK);
+        bench.confirm();
+        bench.addresses.duringNext(() -> bench.clock.advance(WINDOW));
+        long before = bench.clock.nanos();
+        bench.keeper.observe(new NetworkEvent.Resync(), bench.lease());
+        assertThat(bench.clock.nanos() - before).as("it was paused").isEqualTo(WINDOW.toNanos());
+        assertThat(bench.keeper.held()).hasSize(2);
+    }
+
+    @Test
     void whatMayHaveBeenPutBehindTooLateIsTakenOff() {
         bench.addresses.duringNext(() -> bench.clock.advance(WINDOW));
         comesBack();

@@ -80,7 +80,7 @@ class RtnlAddressTableTest extends AddressTableContract {
         keepBehindOwn();
         assertThat(sourceTowards("203.0.113.9")).as("while there is no other").doesNotContain("192.0.2.");
         net.ipNear("address add 192.0.2.1/24 dev eth0");
-        keepBehindOwn();
+        assertThat(table.keepBehindOwn(all(), LIFETIME)).isTrue();
         assertThat(ipv4()).containsExactly("192.0.2.1", "192.0.2.10", "192.0.2.11");
         assertThat(sourceTowards("203.0.113.9")).contains("src 192.0.2.1 ");
         assertThat(net.ipNear("-4 address show dev eth0")).contains("192.0.2.10/32 scope global");
@@ -90,7 +90,7 @@ class RtnlAddressTableTest extends AddressTableContract {
     void changesNoVipInTheRightPlace() throws Exception {
         net.ipNear("address add 192.0.2.1/24 dev eth0");
         bindBoth();
-        table.keepBehindOwn(all(), LIFETIME.multipliedBy(10));
+        assertThat(table.keepBehindOwn(all(), LIFETIME.multipliedBy(10))).isFalse();
         assertThat(find(vip).orElseThrow().validLifetime())
                 .hasValueSatisfying(left -> assertThat(left).isLessThanOrEqualTo(LIFETIME));
     }

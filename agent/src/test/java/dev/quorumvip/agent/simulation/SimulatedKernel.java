@@ -140,9 +140,10 @@ final class SimulatedKernel implements AddressTable {
 
     /** Each is put anew, as after the machine's own address has come back. */
     @Override
-    public void keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) {
+    public boolean keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) {
         List<AddressOnLink> there = all.stream().filter(a -> has(a.ip())).toList();
         there.forEach(a -> bind(a.interfaceIndex(), a.ip(), a.prefixLength(), validLifetime));
+        return !there.isEmpty();
     }
 
     /** The process is held up just before the kernel does what it was asked for. */
