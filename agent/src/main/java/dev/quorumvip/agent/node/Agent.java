@@ -47,6 +47,7 @@ import dev.quorumvip.agent.netlink.ThreadPriority;
 import dev.quorumvip.agent.nftables.NftPortFilter;
 import dev.quorumvip.agent.nftables.NftSourceNat;
 import dev.quorumvip.agent.packet.PacketFormatException;
+import dev.quorumvip.agent.protocol.Message;
 import dev.quorumvip.agent.rest.RestServer;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.AgentStartException;
@@ -444,7 +445,11 @@ public final class Agent implements AutoCloseable {
             return;
         }
         ClusterAddress sender = new ClusterAddress(from.getAddress(), from.getPort());
-        if (!owner.offer(() -> home.received(opened.sender(), sender, opened.message()))) {
+        Message message = opened.message();
+        Runnable work = () -> home.received(opened.sender(), sender, message);
+        boolean keepsLease = (message instanceof Message.Renew || message instanceof Message.Ack)
+                && home.cluster().isPresent();
+        if (!(keepsLease ? owner.offerUrgent(work) : owner.offer(work))) {
             metrics.eventDropped();
         }
     }

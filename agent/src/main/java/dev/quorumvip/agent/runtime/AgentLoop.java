@@ -11,6 +11,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -27,15 +28,22 @@ import org.jspecify.annotations.Nullable;
  * <p>The length of its queue is limited. When it is full, {@link #offer} drops work, which is for datagrams that will
  * be repeated, and {@link #ask} fails immediately, which is for requests of users. A {@link Signal} and a {@link
  * #deliver}ed outcome are never lost.
+ *
+ * <p>{@linkplain #offerUrgent Urgent work} runs between any two other pieces of work. So it waits for one of them, however
+ * many there are.
  */
 public final class AgentLoop implements AutoCloseable {
     /** Enough for some seconds of a large cluster's datagrams. */
     private static final int QUEUE_CAPACITY = 8_192;
 
+    /** After this many urgent pieces another one runs, so that a flood of them cannot hold up a lease's deadline. */
+    static final int URGENT_IN_A_ROW = 64;
+
     /** How long the loop sleeps at most. */
     private static final Duration LONGEST_SLEEP = Duration.ofMillis(250);
 
     private final BlockingQueue<Runnable> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
+    private final Queue<Runnable> urgent = new LinkedBlockingQueue<>(QUEUE_CAPACITY);
     private final PriorityQueue<Timer> timers = new PriorityQueue<>(Timer.EARLIEST_FIRST);
     private final PriorityQueue<Timer> patient = new PriorityQueue<>(Timer.EARLIEST_FIRST);
     private final Queue<Runnable> completions = new ConcurrentLinkedQueue<>();
@@ -76,18 +84,35 @@ public final class AgentLoop implements AutoCloseable {
 
     /** Runs work that may be dropped. Returns false if it was. */
     public boolean offer(Runnable work) {
-        boolean taken = !closed && queue.offer(work);
+        return offerTo(queue, work);
+    }
+
+    /** The same for work that a lease depends on. It overtakes all other work. */
+    public boolean offerUrgent(Runnable work) {
+        boolean taken = offerTo(urgent, work);
+        if (taken) {
+            wakeUp();
+        }
+        return taken;
+    }
+
+    private boolean offerTo(Queue<Runnable> waiting, Runnable work) {
+        boolean taken = !closed && waiting.offer(work);
         if (!taken) {
             dropped.incrementAndGet();
         }
         return taken;
     }
 
+    /** If the queue is full, the loop is awake already. */
+    private void wakeUp() {
+        queue.offer(() -> {});
+    }
+
     /** Runs the outcome of something that the loop itself has started. It is never dropped, and runs before queued work. */
     public void deliver(Runnable outcome) {
         completions.add(outcome);
-        // This only wakes the loop. If the queue is full, the loop is awake already.
-        queue.offer(() -> {});
+        wakeUp();
     }
 
     /**
@@ -216,13 +241,13 @@ public final class AgentLoop implements AutoCloseable {
 
     /**
      * Runs the work that has queued up during a turn, before signals run again. With many VIPs a signal takes tens of
-     * milliseconds and is raised all the time. With one datagram after each, renewals would wait until leases expire.
+     * milliseconds and is raised all the time. With one piece after each, the queue would grow for seconds.
      *
      * <p>The last piece stays in the queue, so that the next turn follows at once.
      */
     private void catchUp() {
         for (int waiting = queue.size(); waiting > 1 && !closed; waiting--) {
-            runDue(timers, clock.nanos() - origin);
+            runWhatCannotWait();
             runWithOutcomes(queue.poll());
         }
     }
@@ -232,7 +257,8 @@ public final class AgentLoop implements AutoCloseable {
      * started.
      */
     public void turn(@Nullable Runnable work) {
-        // Timers come first, so that the deadline of a lease does not wait for a full queue.
+        runUrgent();
+        // Timers come next, so that the deadline of a lease does not wait for a full queue.
         long now = clock.nanos() - origin;
         runDue(timers, now);
         runDue(patient, now);
@@ -243,16 +269,29 @@ public final class AgentLoop implements AutoCloseable {
     private void runWithOutcomes(@Nullable Runnable work) {
         for (Runnable outcome = completions.poll(); outcome != null; outcome = completions.poll()) {
             outcome.run();
+            runWhatCannotWait();
         }
         if (work != null) {
             work.run();
         }
     }
 
-    private static void runDue(PriorityQueue<Timer> waiting, long now) {
+    private void runWhatCannotWait() {
+        runUrgent();
+        runDue(timers, clock.nanos() - origin);
+    }
+
+    private void runUrgent() {
+        for (int left = Math.min(urgent.size(), URGENT_IN_A_ROW); left > 0; left--) {
+            urgent.remove().run();
+        }
+    }
+
+    private void runDue(PriorityQueue<Timer> waiting, long now) {
         for (@Nullable Timer due = waiting.peek(); due != null && due.order <= now; due = waiting.peek()) {
             waiting.remove(due);
             due.work.run();
+            runUrgent();
         }
     }
 
@@ -290,14 +329,14 @@ public final class AgentLoop implements AutoCloseable {
          */
         public void raise() {
             if (raised.compareAndSet(false, true)) {
-                // This only wakes the loop. If the queue is full, the loop is awake already.
-                queue.offer(() -> {});
+                wakeUp();
             }
         }
 
         private void runIfRaised() {
             if (raised.getAndSet(false)) {
                 work.run();
+                runWhatCannotWait();
             }
         }
     }

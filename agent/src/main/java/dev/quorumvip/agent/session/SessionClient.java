@@ -325,17 +325,27 @@ public final class SessionClient {
 
     private void acknowledged(NodeId voter, Message.Ack ack) {
         lastAnswer.put(voter, loop.now());
+        // The ack counts first. Acting on its news may take longer than what was left of the lease.
+        boolean extended = extendsLease(voter, ack);
         learn(ack.known());
         ack.known().leader().filter(known -> !voter.equals(self)).ifPresent(known -> consensus.heard(voter, known));
-        SessionLease current = lease;
-        if (current == null || !current.session().equals(ack.session())) {
-            return;
-        }
-        long marginBefore = current.remainingAt(loop.now());
-        if (current.acknowledged(voter, ack.round(), ack.version()) == RoundResult.CONFIRMED) {
-            events.confirmed(Duration.ofNanos(current.sinceConfirmedSend(loop.now())), Duration.ofNanos(marginBefore));
+        if (extended && lease != null) {
             events.bringInLine();
         }
+    }
+
+    /** Counts the ack. Returns true if it completes a majority. */
+    private boolean extendsLease(NodeId voter, Message.Ack ack) {
+        SessionLease current = lease;
+        if (current == null || !current.session().equals(ack.session())) {
+            return false;
+        }
+        long marginBefore = current.remainingAt(loop.now());
+        if (current.acknowledged(voter, ack.round(), ack.version()) != RoundResult.CONFIRMED) {
+            return false;
+        }
+        events.confirmed(Duration.ofNanos(current.sinceConfirmedSend(loop.now())), Duration.ofNanos(marginBefore));
+        return true;
     }
 
     private void refused(NodeId voter, Message.Refusal refusal) {

@@ -18,6 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -56,6 +57,58 @@ class AgentLoopTest {
         loop.start();
         turn();
         assertThat(done).containsExactly("beginning", "datagram");
+    }
+
+    @Test
+    void urgentWorkOvertakesAFullQueue() throws Exception {
+        AtomicInteger done = new AtomicInteger();
+        fill(done::incrementAndGet);
+        CompletableFuture<Integer> doneBefore = new CompletableFuture<>();
+        assertThat(loop.offerUrgent(() -> doneBefore.complete(done.get()))).isTrue();
+        gate.countDown();
+        assertThat(doneBefore.get(10, TimeUnit.SECONDS)).isZero();
+    }
+
+    @Test
+    void urgentWorkWaitsForOnePieceOfAnyKind() {
+        List<String> done = new ArrayList<>();
+        Function<String, Runnable> piece = kind -> () -> {
+            done.add(kind);
+            loop.offerUrgent(() -> done.add("urgent"));
+        };
+        for (int i = 0; i < 2; i++) {
+            loop.after(Duration.ZERO, piece.apply("timer"));
+            loop.signal(piece.apply("signal")).raise();
+            loop.deliver(piece.apply("outcome"));
+        }
+        loop.turn(() -> done.add("work"));
+        assertThat(String.join(" ", done))
+                .isEqualTo("timer urgent timer urgent signal urgent signal urgent outcome urgent outcome urgent work");
+    }
+
+    @Test
+    void aTimerWaitsForOneOfManyOutcomes() {
+        List<String> done = new ArrayList<>();
+        loop.after(Duration.ofMillis(10), () -> done.add("timer"));
+        for (int i = 0; i < 3; i++) {
+            loop.deliver(() -> {
+                done.add("outcome");
+                clock.advance(Duration.ofMillis(10));
+            });
+        }
+        loop.turn(null);
+        assertThat(done).containsExactly("outcome", "timer", "outcome", "outcome");
+    }
+
+    @Test
+    void aFloodOfUrgentWorkDoesNotHoldUpATimer() {
+        List<String> done = new ArrayList<>();
+        loop.after(Duration.ZERO, () -> done.add("timer"));
+        for (int i = 0; i < 1_000; i++) {
+            loop.offerUrgent(() -> done.add("urgent"));
+        }
+        loop.turn(null);
+        assertThat(done.indexOf("timer")).isEqualTo(AgentLoop.URGENT_IN_A_ROW);
     }
 
     @Test

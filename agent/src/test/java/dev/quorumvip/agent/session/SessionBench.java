@@ -109,6 +109,11 @@ final class SessionBench implements SessionClient.Events, AutoCloseable {
                         CLUSTER, session(A, client.epoch()), round, version, known(OPENED_AT, client.epoch()))));
     }
 
+    void ack(NodeId voter, long round, Knowledge known) {
+        loop.run(() -> client.answered(
+                voter, new Message.Ack(CLUSTER, session(A, client.epoch()), round, VOTERS.version(), known)));
+    }
+
     void refuse(NodeId voter, RefusalReason reason, Knowledge known) {
         loop.run(() ->
                 client.answered(voter, new Message.Refusal(CLUSTER, session(A, client.epoch()), 1, reason, known)));

@@ -173,6 +173,27 @@ class SessionClientTest {
                 .isEqualTo(sentAt + SessionBench.LEASE.toNanos());
     }
 
+    /** Otherwise the node would take off all VIPs for a lease that the ack in its hands extends. */
+    @Test
+    void extendsTheLeaseBeforeItActsOnTheNewsInTheAck() {
+        bench.openAndConfirm();
+        bench.tick();
+        bench.told.clear();
+        bench.ack(B, 2, bench.known(50, 1, WEB));
+        assertThat(bench.told).startsWith("confirmed", "bring in line");
+        assertThat(bench.client().wanted()).containsExactly(WEB);
+    }
+
+    @Test
+    void bindsNothingForAnAckThatTellsOfTheSessionsEnd() {
+        bench.openAndConfirm();
+        bench.tick();
+        bench.told.clear();
+        bench.ack(B, 2, bench.known(51, 0));
+        assertThat(bench.told).endsWith("session changed").doesNotContain("bring in line");
+        assertThat(bench.valid()).isFalse();
+    }
+
     @Test
     void ignoresAnAckOfAnotherSession() {
         bench.open();
@@ -411,9 +432,10 @@ class SessionClientTest {
 
     @Test
     void catchesUpWithTheLogAsItWasAtTheFirstValidLease() {
-        bench.openAndConfirm();
+        bench.open();
+        bench.disk();
         long before = bench.log.applied().index();
-        bench.learn(bench.known(before + 1, 1));
+        bench.ack(B, 1, bench.known(before + 1, 1));
         assertThat(bench.client().catchesUp()).isTrue();
         bench.log.append(new Command.AddMember(D, "d", address(D)));
         bench.learn(bench.known(before + 9, 1));
