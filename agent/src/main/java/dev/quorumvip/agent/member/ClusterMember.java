@@ -518,6 +518,9 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     public void confirmed(Duration roundTrip, Duration marginLeft) {
         parts.metrics().renewalAcknowledged(roundTrip);
         parts.metrics().leaseExtended(marginLeft);
+        if (marginLeft.isZero()) {
+            observeLease(false); // the ack may have overtaken the deadline's timer
+        }
         watchDeadline();
     }
 
@@ -755,7 +758,10 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     }
 
     private void observeLease() {
-        boolean valid = mayHold();
+        observeLease(mayHold());
+    }
+
+    private void observeLease(boolean valid) {
         if (valid != leaseWasValid) {
             leaseWasValid = valid;
             parts.metrics().leaseValid(valid);

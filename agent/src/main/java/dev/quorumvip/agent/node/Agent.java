@@ -47,7 +47,6 @@ import dev.quorumvip.agent.netlink.ThreadPriority;
 import dev.quorumvip.agent.nftables.NftPortFilter;
 import dev.quorumvip.agent.nftables.NftSourceNat;
 import dev.quorumvip.agent.packet.PacketFormatException;
-import dev.quorumvip.agent.protocol.Message;
 import dev.quorumvip.agent.rest.RestServer;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.AgentStartException;
@@ -445,11 +444,10 @@ public final class Agent implements AutoCloseable {
             return;
         }
         ClusterAddress sender = new ClusterAddress(from.getAddress(), from.getPort());
-        Message message = opened.message();
-        Runnable work = () -> home.received(opened.sender(), sender, message);
-        boolean keepsLease = (message instanceof Message.Renew || message instanceof Message.Ack)
-                && home.cluster().isPresent();
-        if (!(keepsLease ? owner.offerUrgent(work) : owner.offer(work))) {
+        Runnable work = () -> home.received(opened.sender(), sender, opened.message());
+        // Nothing may overtake the beginning of the node's work, after which it finds its cluster.
+        boolean urgent = opened.message().keepsLease() && home.cluster().isPresent();
+        if (!(urgent ? owner.offerUrgent(work) : owner.offer(work))) {
             metrics.eventDropped();
         }
     }

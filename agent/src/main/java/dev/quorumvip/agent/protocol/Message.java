@@ -29,6 +29,10 @@ import java.util.UUID;
  * explains how to add one. Members learn the level from {@link AskLevel}.
  */
 public sealed interface Message {
+    /** Whether a lease expires if messages like this one wait too long. They overtake the agent's other work. */
+    default boolean keepsLease() {
+        return this instanceof Renew || this instanceof Ack;
+    }
 
     /** A message inside a formed cluster; agents of another cluster drop it. */
     sealed interface InCluster extends Message {

@@ -4,6 +4,9 @@ import static dev.quorumvip.agent.testkit.Sample.A;
 import static dev.quorumvip.agent.testkit.Sample.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.quorumvip.agent.address.BoundAddress;
 import dev.quorumvip.agent.address.NetworkEvent;
 import dev.quorumvip.agent.cluster.GrantNumber;
@@ -20,6 +23,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** A holds the VIPs web and db, of which db stays when no majority answers. */
 class KeptVipTest {
@@ -46,6 +50,21 @@ class KeptVipTest {
     @AfterEach
     void close() {
         bench.close();
+    }
+
+    @Test
+    void anExpiryIsLoggedAlsoWhenAnAckOvertakesItsTimer() {
+        Logger logger = (Logger) LoggerFactory.getLogger(ClusterMember.class);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        logger.addAppender(lines);
+        try {
+            bench.confirmAfter(MemberBench.TIMING.leaseDuration());
+        } finally {
+            logger.detachAppender(lines);
+        }
+        assertThat(lines.list).anyMatch(line -> line.getMessage().startsWith("the lease has expired"));
+        assertThat(bench.addresses.ours()).containsExactlyInAnyOrder("192.0.2.100/32", "192.0.2.101/32");
     }
 
     /** Kernels before 5.18 do not say whose an address is, and tell of each extension. */

@@ -124,6 +124,19 @@ final class MemberBench implements AutoCloseable {
     /** @param member what the voter's replica says of this node */
     void confirm(NodeId voter, MemberState member) {
         loop.run(cluster.session()::renew);
+        loop.run(() -> acknowledge(voter, member));
+    }
+
+    /** B acknowledges a renewal after a pause, before any timer has run. */
+    void confirmAfter(Duration pause) {
+        loop.run(() -> {
+            loop.clock.advance(pause);
+            cluster.session().renew();
+            acknowledge(B, MemberState.MEMBER);
+        });
+    }
+
+    private void acknowledge(NodeId voter, MemberState member) {
         Message.Renew newest = outbox.take(Message.Renew.class).getLast();
         Knowledge known = new Knowledge(
                 A,
@@ -133,10 +146,10 @@ final class MemberBench implements AutoCloseable {
                 member,
                 cluster.session().epoch(),
                 List.of());
-        loop.run(() -> cluster.received(
+        cluster.received(
                 voter,
                 address(voter),
-                new Message.Ack(CLUSTER, newest.session(), newest.round(), newest.version(), known)));
+                new Message.Ack(CLUSTER, newest.session(), newest.round(), newest.version(), known));
     }
 
     /** Lets time pass in which the lease is renewed in time. */

@@ -156,8 +156,16 @@ final class SimulatedLife implements ClusterMember.Owner {
         world.network.send(machine, self, to, inCluster);
     }
 
+    /** Work that overtakes timers that are due. */
+    interface Urgent extends Runnable {}
+
     void turn(Runnable work) {
-        loop.turn(work);
+        if (work instanceof Urgent) {
+            loop.offerUrgent(work);
+            loop.turn(null);
+        } else {
+            loop.turn(work);
+        }
         // What it has just asked for and had answered at once.
         loop.turn(null);
     }

@@ -227,7 +227,8 @@ final class SimulatedMachine {
     void arrived(NodeId sender, ClusterAddress from, Message.InCluster message) {
         SimulatedLife now = life;
         if (now != null) {
-            run(now, () -> now.received(sender, from, world.mail.told(this, message)));
+            Runnable work = () -> now.received(sender, from, world.mail.told(this, message));
+            run(now, message.keepsLease() ? (SimulatedLife.Urgent) work::run : work);
         }
     }
 
