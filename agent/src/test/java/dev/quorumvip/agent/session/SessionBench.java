@@ -103,15 +103,16 @@ final class SessionBench implements SessionClient.Events, AutoCloseable {
     }
 
     void ack(NodeId voter, long round, VoterSetVersion version) {
-        loop.run(() -> client.answered(
-                voter,
-                new Message.Ack(
-                        CLUSTER, session(A, client.epoch()), round, version, known(OPENED_AT, client.epoch()))));
+        ack(voter, round, version, known(OPENED_AT, client.epoch()));
     }
 
     void ack(NodeId voter, long round, Knowledge known) {
-        loop.run(() -> client.answered(
-                voter, new Message.Ack(CLUSTER, session(A, client.epoch()), round, VOTERS.version(), known)));
+        ack(voter, round, VOTERS.version(), known);
+    }
+
+    private void ack(NodeId voter, long round, VoterSetVersion version, Knowledge known) {
+        loop.run(() ->
+                client.answered(voter, new Message.Ack(CLUSTER, session(A, client.epoch()), round, version, known)));
     }
 
     void refuse(NodeId voter, RefusalReason reason, Knowledge known) {
