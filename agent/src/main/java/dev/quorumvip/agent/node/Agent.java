@@ -445,7 +445,7 @@ public final class Agent implements AutoCloseable {
         }
         ClusterAddress sender = new ClusterAddress(from.getAddress(), from.getPort());
         Runnable work = () -> home.received(opened.sender(), sender, opened.message());
-        // Nothing may overtake the beginning of the node's work, after which it finds its cluster.
+        // Until this node has its cluster, urgent work could run before NodeLifecycle.begin.
         boolean urgent = opened.message().keepsLease() && home.cluster().isPresent();
         if (!(urgent ? owner.offerUrgent(work) : owner.offer(work))) {
             metrics.eventDropped();

@@ -10,8 +10,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * Computes expensive answers one at a time. Threads that wait with the same question share one answer. It is computed after
  * all of them have asked, so it is never stale.
  *
- * <p>With many VIPs, a view of the cluster takes the agent's loop tens of milliseconds. A handover would wait behind all
- * views that were asked for, and each needs memory.
+ * <p>With many VIPs, a view of the cluster takes the agent's loop tens of milliseconds. Without turns, a handover would
+ * wait behind one view for each client.
  */
 public final class SharedAnswers<T> {
     private final Lock turn = new ReentrantLock(true);

@@ -85,7 +85,7 @@ public final class Fleet {
         }
     }
 
-    /** Again after 503, as long as patience lasts: the cluster may be busy, and setting a thing twice does no harm. */
+    /** Again after 503, as long as patience lasts: the cluster may be busy, and a repeated request does no harm. */
     private static HttpReply request(AgentRest door, String method, String path, String body) {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
         HttpReply reply = door.request(method, path, body);
