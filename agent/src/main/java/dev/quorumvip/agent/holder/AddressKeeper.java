@@ -262,7 +262,7 @@ public final class AddressKeeper {
     /** Definitions have changed, and with them perhaps when announcements are due. */
     public void rulesChanged() {
         announcer.lookAgain();
-        routes.lookAgain();
+        routes.rulesChanged();
     }
 
     private boolean isInLineWith(List<AssignedVip> wanted) {

@@ -49,6 +49,7 @@ final class RouteKeeper {
     private List<String> astray = List.of();
     private long lookedAt;
     private boolean changed;
+    private boolean rulesChanged;
 
     RouteKeeper(RouteTable table, AddressTable addresses, LinkTable links, MonotonicClock clock, HolderRules rules) {
         this.table = table;
@@ -58,9 +59,14 @@ final class RouteKeeper {
         this.rules = rules;
     }
 
-    /** Something that the routes depend on may have changed. */
+    /** An address or an interface has changed, and with it perhaps the kernel's routes. */
     void lookAgain() {
         changed = true;
+    }
+
+    /** Definitions have changed, and with them perhaps the gateways. */
+    void rulesChanged() {
+        rulesChanged = true;
     }
 
     /** Warnings about VIPs whose replies leave by another way in spite of the routes. */
@@ -71,13 +77,14 @@ final class RouteKeeper {
     /** @param now all VIPs that are held. Pass the same list object while they do not change */
     void keep(List<Held> now) {
         boolean due = !now.isEmpty() && clock.nanos() - lookedAt >= LOOK.toNanos();
-        if (now != held || changed) {
+        if (now != held || rulesChanged) {
             ways = WayBack.of(now, rules);
-        } else if (!due) {
+        } else if (!changed && !due) {
             return;
         }
         held = now;
         changed = false;
+        rulesChanged = false;
         lookedAt = clock.nanos();
         try {
             look();

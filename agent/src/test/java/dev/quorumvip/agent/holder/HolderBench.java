@@ -72,6 +72,9 @@ final class HolderBench implements HolderListener {
     /** The gateways that VIPs are defined with. */
     final Map<String, List<InetAddress>> gateways = new HashMap<>();
 
+    /** How often the gateways of a VIP were looked up. */
+    int gatewaysAsked;
+
     private int refusedByKernel;
 
     /** What was told, such as {@code cannot hold web: BIND_FAILED}. */
@@ -217,6 +220,7 @@ final class HolderBench implements HolderListener {
 
         @Override
         public List<InetAddress> gateways(String vip) {
+            gatewaysAsked++;
             return gateways.getOrDefault(vip, List.of());
         }
     }

@@ -113,6 +113,17 @@ class RouteKeeperTest {
         assertThat(bench.routes.ours()).isEmpty();
     }
 
+    /** To remove many VIPs causes an event for each. */
+    @Test
+    void anEventOfAnotherAddressCausesNoWorkForEachVip() {
+        keep(WEB, DB);
+        int asked = bench.gatewaysAsked;
+
+        observe(new NetworkEvent.AddressRemoved(ETH0, ip("192.0.2.12"), 32));
+
+        assertThat(bench.gatewaysAsked).isEqualTo(asked);
+    }
+
     @Test
     void aGatewayIsForItsOwnFamily() {
         bench.gateways.put("dual", List.of(ip("198.51.100.1"), ip("fe80::1")));
