@@ -171,6 +171,8 @@ class AwaitFoundingIT extends ClusterFixture {
         HttpReply ready = rest(node).get("/readyz");
         assertThat(ready.status()).isEqualTo(503);
         assertThat(ready.body()).contains("POST /v1/cluster");
+        HttpReply vips = rest(node).get("/v1/vips");
+        assertThat(vips.status()).as("it does not say that there are no VIPs").isEqualTo(503);
     }
 
     private HttpReply told(Node node, String body, int status, String reason) {
