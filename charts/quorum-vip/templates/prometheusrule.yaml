@@ -40,6 +40,13 @@ spec:
           annotations:
             summary: {{ `The agent {{ $labels.node }} reaches no majority, though others do` | quote }}
             description: This node is cut off from the others on the cluster port.
+        - alert: QuorumVipLeaseKeepsExpiring
+          expr: increase(quorumvip_lease_expiries_total[15m]) > 2
+          labels:
+            severity: warning
+          annotations:
+            summary: {{ `The lease of {{ $labels.node }} expires again and again` | quote }}
+            description: Its virtual IPs are interrupted each time. The node or the network stalls for longer than a lease. Choose a slower failover profile.
         - alert: QuorumVipWithoutHolder
           expr: max by (vip) (quorumvip_vip_holder) == 0
           for: 10s

@@ -770,6 +770,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
                         .addKeyValue("epoch", session.epoch())
                         .log("the lease is good: a majority of voters answers");
             } else if (!stopping) {
+                parts.metrics().leaseExpired();
                 LOG.atWarn()
                         .addKeyValue("epoch", session.epoch())
                         .log("the lease has expired: no majority of voters answered in time");

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,6 +53,7 @@ public final class AgentMetrics {
     private final Timer leaseMargin;
     private final Timer fsync;
     private final Counter eventsDropped;
+    private final Counter leaseExpiries;
     private final AtomicLong leaseValid;
     private final AtomicLong quorum;
     private final AtomicLong settling;
@@ -77,9 +79,10 @@ public final class AgentMetrics {
                 ROUND_TRIP);
         leaseMargin = meters.timer("quorumvip.lease.margin", "What was left of the lease when it was extended", MARGIN);
         fsync = meters.timer("quorumvip.disk.fsync", "Time to write a promise to disk", FSYNC);
-        eventsDropped = Counter.builder("quorumvip.events.dropped")
-                .description("Events dropped because the queue was full")
-                .register(registry);
+        // Counters to alert on begin at 0, because Prometheus sees no increase in the first sample of a series.
+        eventsDropped = meters.counter("quorumvip.events.dropped", "Events dropped because the queue was full");
+        leaseExpiries = meters.counter("quorumvip.lease.expiries", "Times that this node's lease has expired");
+        List.of("before_claim", "while_held", "seen_by_witness").forEach(this::conflicts);
         leaseValid = meters.gauge("quorumvip.lease.valid", "1 while this node's lease allows it to hold virtual IPs");
         quorum = meters.gauge("quorumvip.quorum", "1 while a majority of the voters answers this node");
         settling = meters.gauge("quorumvip.voters.settling", "1 until the last change of voters has taken full effect");
@@ -155,6 +158,10 @@ public final class AgentMetrics {
 
     public void leaseValid(boolean valid) {
         leaseValid.set(valid ? 1 : 0);
+    }
+
+    public void leaseExpired() {
+        leaseExpiries.increment();
     }
 
     /** Sets whether a majority of the voters answers this node. */
@@ -257,7 +264,11 @@ public final class AgentMetrics {
      * @param kind {@code before_claim}, {@code while_held} or {@code seen_by_witness}
      */
     public void conflict(String kind) {
-        meters.count("quorumvip.conflicts", "Address conflicts noticed by this node", "kind", kind);
+        conflicts(kind).increment();
+    }
+
+    private Counter conflicts(String kind) {
+        return meters.counter("quorumvip.conflicts", "Address conflicts noticed by this node", "kind", kind);
     }
 
     /** {@code kind} and {@code outcome} are from fixed sets. */

@@ -53,7 +53,17 @@ class KeptVipTest {
     }
 
     @Test
-    void anExpiryIsLoggedAlsoWhenAnAckOvertakesItsTimer() {
+    void anExpiryIsCountedOnceHoweverLongItLasts() {
+        assertThat(bench.metrics.scrape().lines()).contains("quorumvip_lease_expiries_total 0.0");
+
+        bench.loop.advance(LONG);
+        bench.confirm();
+
+        assertThat(bench.metrics.scrape().lines()).contains("quorumvip_lease_expiries_total 1.0");
+    }
+
+    @Test
+    void anExpiryIsLoggedAndCountedAlsoWhenAnAckOvertakesItsTimer() {
         Logger logger = (Logger) LoggerFactory.getLogger(ClusterMember.class);
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
@@ -64,6 +74,7 @@ class KeptVipTest {
             logger.detachAppender(lines);
         }
         assertThat(lines.list).anyMatch(line -> line.getMessage().startsWith("the lease has expired"));
+        assertThat(bench.metrics.scrape().lines()).contains("quorumvip_lease_expiries_total 1.0");
         assertThat(bench.addresses.ours()).containsExactlyInAnyOrder("192.0.2.100/32", "192.0.2.101/32");
     }
 

@@ -36,6 +36,7 @@ import dev.quorumvip.agent.testkit.Outgoing;
 import dev.quorumvip.agent.testkit.Sample;
 import dev.quorumvip.agent.testkit.ScriptedConsensus;
 import dev.quorumvip.agent.testkit.ScriptedJournal;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -60,6 +61,7 @@ final class MemberBench implements AutoCloseable {
 
     final SimulatedLinkTable links = new SimulatedLinkTable();
 
+    final PrometheusMeterRegistry metrics = AgentMetrics.newRegistry();
     /** What its surroundings were told. */
     final List<String> told = new ArrayList<>();
 
@@ -98,7 +100,7 @@ final class MemberBench implements AutoCloseable {
                 LevelWatch.DEFAULT_DOWNGRADE_WINDOW,
                 vips -> {},
                 HookWatch.none(),
-                new AgentMetrics(AgentMetrics.newRegistry(), "test"));
+                new AgentMetrics(metrics, "test"));
         cluster = new ClusterMember(CLUSTER, log.state().voters().orElseThrow(), parts, new Surroundings());
     }
 

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.state.ConflictKind;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,6 +30,15 @@ class AgentMetricsTest {
                         "quorumvip_term 0.0",
                         "quorumvip_events_dropped_total 0.0",
                         "quorumvip_build_info{version=\"1.2.3\"} 1");
+    }
+
+    @Test
+    void countersToAlertOnBeginAtZero() {
+        assertThat(registry.scrape().lines()).contains("quorumvip_lease_expiries_total 0.0");
+        for (ConflictKind kind : ConflictKind.values()) {
+            assertThat(registry.scrape().lines())
+                    .contains("quorumvip_conflicts_total{kind=\"" + kind.name().toLowerCase(Locale.ROOT) + "\"} 0.0");
+        }
     }
 
     @Test
