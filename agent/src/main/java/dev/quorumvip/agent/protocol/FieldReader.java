@@ -9,7 +9,6 @@ import dev.quorumvip.agent.cluster.SessionId;
 import dev.quorumvip.agent.cluster.VipAddress;
 import dev.quorumvip.agent.cluster.VoterSet;
 import dev.quorumvip.agent.cluster.VoterSetVersion;
-import dev.quorumvip.agent.definition.ConflictPolicy;
 import dev.quorumvip.agent.definition.InterfaceChoice;
 import dev.quorumvip.agent.packet.PacketFormatException;
 import dev.quorumvip.agent.protocol.Message.Abilities;
@@ -37,11 +36,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.function.Supplier;
 
 /**
  * Reads the fields of messages from bytes of unknown origin. It is the counterpart of {@link FieldWriter} and accepts
  * only bytes that the writer would make of the same value.
+ *
+ * <p>Values check themselves. One that is invalid throws {@link IllegalArgumentException}.
  */
 final class FieldReader {
     /** Reads one value and continues after it. */
@@ -51,6 +51,7 @@ final class FieldReader {
     }
 
     private final ByteBuffer in;
+    private int lastField;
 
     FieldReader(byte[] bytes) {
         this.in = ByteBuffer.wrap(bytes);
@@ -58,6 +59,11 @@ final class FieldReader {
 
     int offset() {
         return in.position();
+    }
+
+    /** Where the field that was read last begins. */
+    int lastField() {
+        return lastField;
     }
 
     /** Whether nothing follows. */
@@ -81,6 +87,7 @@ final class FieldReader {
         if (in.remaining() < bytes) {
             throw new PacketFormatException(prefix + what + " is cut off", offset());
         }
+        lastField = offset();
     }
 
     int u8(String what) throws PacketFormatException {
@@ -93,10 +100,9 @@ final class FieldReader {
     }
 
     int atLeastOne(String what) throws PacketFormatException {
-        int offset = offset();
         int value = u8(what);
         if (value == 0) {
-            throw new PacketFormatException(what + " is 0", offset);
+            throw new PacketFormatException(what + " is 0", lastField);
         }
         return value;
     }
@@ -112,17 +118,15 @@ final class FieldReader {
     }
 
     boolean flag(String what) throws PacketFormatException {
-        int offset = offset();
         int value = u8(what);
         if (value > 1) {
-            throw new PacketFormatException(what + " flag is " + value, offset);
+            throw new PacketFormatException(what + " flag is " + value, lastField);
         }
         return value == 1;
     }
 
     <E extends Enum<E>> E code(WireCodes<E> codes) throws PacketFormatException {
-        int offset = offset();
-        return codes.valueOf(u8(codes.what()), offset);
+        return codes.valueOf(u8(codes.what()), lastField);
     }
 
     UUID uuid(String what) throws PacketFormatException {
@@ -131,16 +135,11 @@ final class FieldReader {
     }
 
     NodeId node(String what) throws PacketFormatException {
-        int offset = offset();
-        long value = i64(what);
-        return valid(offset, () -> new NodeId(value));
+        return new NodeId(i64(what));
     }
 
     SessionId session() throws PacketFormatException {
-        NodeId node = node("session node");
-        int offset = offset();
-        long epoch = i64("session epoch");
-        return valid(offset, () -> new SessionId(node, epoch));
+        return new SessionId(node("session node"), i64("session epoch"));
     }
 
     FeatureLevel level() throws PacketFormatException {
@@ -148,16 +147,13 @@ final class FieldReader {
     }
 
     VoterSetVersion version() throws PacketFormatException {
-        int offset = offset();
-        long value = i64("voter set version");
-        return valid(offset, () -> new VoterSetVersion(value));
+        return new VoterSetVersion(i64("voter set version"));
     }
 
     Duration duration(String what) throws PacketFormatException {
-        int offset = offset();
         long nanos = i64(what);
         if (nanos < 0) {
-            throw new PacketFormatException(what + " is negative", offset);
+            throw new PacketFormatException(what + " is negative", lastField);
         }
         return Duration.ofNanos(nanos);
     }
@@ -167,23 +163,21 @@ final class FieldReader {
     }
 
     String text(int maxBytes, String what) throws PacketFormatException {
-        int offset = offset();
         int length = u16("length of ", what);
         if (length > maxBytes) {
-            throw new PacketFormatException(what + " has " + length + " bytes, more than " + maxBytes, offset);
+            throw new PacketFormatException(what + " has " + length + " bytes, more than " + maxBytes, lastField);
         }
         return utf8(length, what);
     }
 
     private String utf8(int length, String what) throws PacketFormatException {
         need(length, what);
-        int offset = offset();
         byte[] encoded = new byte[length];
         in.get(encoded);
         String text = new String(encoded, StandardCharsets.UTF_8);
         // Invalid bytes have become U+FFFD.
         if (!Arrays.equals(text.getBytes(StandardCharsets.UTF_8), encoded)) {
-            throw new PacketFormatException(what + " is not UTF-8", offset);
+            throw new PacketFormatException(what + " is not UTF-8", lastField);
         }
         return text;
     }
@@ -214,17 +208,11 @@ final class FieldReader {
     }
 
     ClusterAddress address(String what) throws PacketFormatException {
-        InetAddress ip = ip(what);
-        int offset = offset();
-        int port = u16("port of ", what);
-        return valid(offset, () -> new ClusterAddress(ip, port));
+        return new ClusterAddress(ip(what), u16("port of ", what));
     }
 
     VipAddress vipAddress() throws PacketFormatException {
-        InetAddress ip = ip("VIP address");
-        int offset = offset();
-        int prefixLength = u8("prefix length");
-        return valid(offset, () -> new VipAddress(ip, prefixLength));
+        return new VipAddress(ip("VIP address"), u8("prefix length"));
     }
 
     <T> Optional<T> optional(String what, Field<T> field) throws PacketFormatException {
@@ -243,26 +231,24 @@ final class FieldReader {
 
     VoterSet voters() throws PacketFormatException {
         VoterSetVersion version = version();
-        int offset = offset();
         SortedMap<NodeId, ClusterAddress> members = new TreeMap<>();
-        list("voters", () -> members.put(ascending(members), address("voter address")));
-        return valid(offset, () -> new VoterSet(version, members));
+        for (int left = u8("number of voters"); left > 0; left--) {
+            members.put(ascending(members), address("voter address"));
+        }
+        return new VoterSet(version, members);
     }
 
     /** Voters come in the order of their ids, each once. */
     private NodeId ascending(SortedMap<NodeId, ClusterAddress> before) throws PacketFormatException {
-        int offset = offset();
         NodeId voter = node("voter");
         if (!before.isEmpty() && voter.compareTo(before.lastKey()) <= 0) {
-            throw new PacketFormatException("voter " + voter + " is out of order", offset);
+            throw new PacketFormatException("voter " + voter + " is out of order", lastField);
         }
         return voter;
     }
 
     GrantNumber grant() throws PacketFormatException {
-        int offset = offset();
-        long value = i64("grant number");
-        return valid(offset, () -> new GrantNumber(value));
+        return new GrantNumber(i64("grant number"));
     }
 
     private long mac() throws PacketFormatException {
@@ -273,18 +259,11 @@ final class FieldReader {
     Holding holding() throws PacketFormatException {
         GrantNumber grant = grant();
         long mac = mac();
-        int offset = offset();
         int length = u8("length of interface name");
         if (length > Holding.LONGEST_INTERFACE_NAME) {
-            throw new PacketFormatException("interface name has " + length + " bytes", offset);
+            throw new PacketFormatException("interface name has " + length + " bytes", lastField);
         }
         return new Holding(grant, mac, utf8(length, "interface name"), i64("bound since"));
-    }
-
-    private InterfaceChoice interfaceChoice() throws PacketFormatException {
-        int offset = offset();
-        String text = name("interface choice");
-        return valid(offset, () -> InterfaceChoice.of(text));
     }
 
     GivenBack givenBack() throws PacketFormatException {
@@ -296,14 +275,13 @@ final class FieldReader {
     }
 
     AssignedVip assignedVip() throws PacketFormatException {
-        int offset = offset();
-        String name = name("VIP name");
-        GrantNumber grant = grant();
-        List<VipAddress> addresses = list("addresses", this::vipAddress);
-        InterfaceChoice choice = interfaceChoice();
-        boolean revoked = flag("revoked");
-        Optional<ConflictPolicy> probe = optional("probe", () -> code(WireCodes.CONFLICT_POLICY));
-        return valid(offset, () -> new AssignedVip(name, grant, addresses, choice, revoked, probe));
+        return new AssignedVip(
+                name("VIP name"),
+                grant(),
+                list("addresses", this::vipAddress),
+                InterfaceChoice.of(name("interface choice")),
+                flag("revoked"),
+                optional("probe", () -> code(WireCodes.CONFLICT_POLICY)));
     }
 
     Stray stray() throws PacketFormatException {
@@ -315,23 +293,20 @@ final class FieldReader {
     }
 
     private Inability inability() throws PacketFormatException {
-        int offset = offset();
-        long definition = i64("definition number");
+        DefinitionNumber definition = new DefinitionNumber(i64("definition number"));
         InabilityReason reason = code(WireCodes.INABILITY_REASON);
-        int loweredBy = reason == InabilityReason.LOWERED ? u16("", "lowered by") : 0;
-        return valid(offset, () -> new Inability(new DefinitionNumber(definition), reason, loweredBy));
+        return new Inability(definition, reason, reason == InabilityReason.LOWERED ? u16("", "lowered by") : 0);
     }
 
     Abilities abilities() throws PacketFormatException {
-        UUID clusterId = uuid("cluster id");
-        SessionId session = session();
-        long sequence = i64("sequence");
-        int offset = offset();
-        int page = u8("page");
-        int pages = u8("pages");
-        long upTo = i64("newest definition");
-        List<Inability> inabilities = list("inabilities", this::inability);
-        return valid(offset, () -> new Abilities(clusterId, session, sequence, page, pages, upTo, inabilities));
+        return new Abilities(
+                uuid("cluster id"),
+                session(),
+                i64("sequence"),
+                u8("page"),
+                u8("pages"),
+                i64("newest definition"),
+                list("inabilities", this::inability));
     }
 
     Knowledge knowledge() throws PacketFormatException {
@@ -355,14 +330,5 @@ final class FieldReader {
 
     AcceptedFounder accepted() throws PacketFormatException {
         return new AcceptedFounder(ballot(), founder());
-    }
-
-    /** Creates a value, which checks itself. If it is invalid, the bytes are wrong. */
-    private static <T> T valid(int offset, Supplier<T> value) throws PacketFormatException {
-        try {
-            return value.get();
-        } catch (IllegalArgumentException e) {
-            throw new PacketFormatException(String.valueOf(e.getMessage()), offset);
-        }
     }
 }

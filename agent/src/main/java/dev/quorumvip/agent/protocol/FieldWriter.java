@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -176,8 +177,11 @@ final class FieldWriter {
     }
 
     FieldWriter voters(VoterSet voters) {
-        return version(voters.version())
-                .list(voters.members().entrySet(), e -> node(e.getKey()).address(e.getValue()), "voters");
+        version(voters.version()).u8(voters.members().size(), "number of voters");
+        for (Map.Entry<NodeId, ClusterAddress> voter : voters.members().entrySet()) {
+            node(voter.getKey()).address(voter.getValue());
+        }
+        return this;
     }
 
     private FieldWriter mac(long mac) {

@@ -62,11 +62,14 @@ public final class MessageCodec {
         if (version != PROTOCOL_VERSION) {
             throw new PacketFormatException("unknown protocol version " + version, 0);
         }
-        int offset = in.offset();
-        MessageType type = MessageType.ofCode(in.u8("message type"), offset);
-        Message message = readFields(in, type);
-        in.end();
-        return message;
+        MessageType type = MessageType.ofCode(in.u8("message type"), in.lastField());
+        try {
+            Message message = readFields(in, type);
+            in.end();
+            return message;
+        } catch (IllegalArgumentException e) {
+            throw new PacketFormatException(String.valueOf(e.getMessage()), in.lastField());
+        }
     }
 
     private static void writeFields(FieldWriter out, Message message) {

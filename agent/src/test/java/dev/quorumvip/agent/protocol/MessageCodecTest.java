@@ -329,6 +329,14 @@ class MessageCodecTest {
     }
 
     @Test
+    void saysWhereAValueIsThatRefusesItself() {
+        byte[] bytes = MessageCodec.encode(new Message.Settle(CLUSTER, VoterSetVersion.FIRST));
+        bytes[bytes.length - 1] = 0;
+
+        assertThat(refusal(bytes)).hasMessage("voter set version 0 is below 1 (at byte 18)");
+    }
+
+    @Test
     void refusesANegativePromise() {
         byte[] bytes = MessageCodec.encode(new Message.Renew(
                 CLUSTER,
