@@ -24,6 +24,15 @@ spec:
           annotations:
             summary: {{ `The agent {{ $labels.node }} does not answer` | quote }}
             description: The node holds no virtual IP while its agent is down. If it votes, the quorum survives one loss fewer.
+        # The alerts on the agents' metrics end when the last agent stops answering.
+        - alert: QuorumVipAllAgentsDown
+          expr: absent(quorumvip_quorum)
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: No agent answers
+            description: Either all agents are down and no virtual IP is served, or Prometheus cannot scrape them.
         - alert: QuorumVipNoQuorum
           expr: max(quorumvip_quorum) == 0
           for: 10s

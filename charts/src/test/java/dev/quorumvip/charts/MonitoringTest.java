@@ -63,6 +63,15 @@ class MonitoringTest {
                 .containsExactly("QuorumVipAgentDown");
     }
 
+    /** Then the series are gone that all other critical alerts need. */
+    @Test
+    void itIsCriticalWhenNoAgentAnswers() {
+        assertThat(rules())
+                .filteredOn(rule -> "critical".equals(map(rule, "labels").get("severity")))
+                .extracting(rule -> rule.get("expr"))
+                .contains("absent(quorumvip_quorum)");
+    }
+
     private static Set<String> metrics(String text) {
         return new TreeSet<>(
                 METRIC.matcher(text).results().map(MatchResult::group).toList());
