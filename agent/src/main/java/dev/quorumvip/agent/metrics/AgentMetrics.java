@@ -83,6 +83,7 @@ public final class AgentMetrics {
         eventsDropped = meters.counter("quorumvip.events.dropped", "Events dropped because the queue was full");
         leaseExpiries = meters.counter("quorumvip.lease.expiries", "Times that this node's lease has expired");
         List.of("before_claim", "while_held", "seen_by_witness").forEach(this::conflicts);
+        dropped("bad_seal");
         leaseValid = meters.gauge("quorumvip.lease.valid", "1 while this node's lease allows it to hold virtual IPs");
         quorum = meters.gauge("quorumvip.quorum", "1 while a majority of the voters answers this node");
         settling = meters.gauge("quorumvip.voters.settling", "1 until the last change of voters has taken full effect");
@@ -119,20 +120,30 @@ public final class AgentMetrics {
 
     /** {@code type} is the message's type, such as {@code renewal}. */
     public void datagramSent(String type) {
-        sent.computeIfAbsent(type, t -> meters.counter("quorumvip.datagrams.sent", "Datagrams sent", "type", t))
-                .increment();
+        count(sent, "quorumvip.datagrams.sent", "Datagrams sent", type);
     }
 
     /** {@code type} is the message's type, such as {@code renewal}. */
     public void datagramReceived(String type) {
-        received.computeIfAbsent(
-                        type, t -> meters.counter("quorumvip.datagrams.received", "Datagrams accepted", "type", t))
-                .increment();
+        count(received, "quorumvip.datagrams.received", "Datagrams accepted", type);
+    }
+
+    private void count(Map<String, Counter> byType, String name, String help, String type) {
+        Counter counter = byType.get(type);
+        if (counter == null) {
+            counter = meters.counter(name, help, "type", type);
+            byType.put(type, counter);
+        }
+        counter.increment();
     }
 
     /** {@code reason} is one of a fixed set, such as {@code replayed}. */
     public void datagramDropped(String reason) {
-        meters.count("quorumvip.datagrams.dropped", "Datagrams dropped", "reason", reason);
+        dropped(reason).increment();
+    }
+
+    private Counter dropped(String reason) {
+        return meters.counter("quorumvip.datagrams.dropped", "Datagrams dropped", "reason", reason);
     }
 
     /** A majority of voters has acknowledged a renewal. */

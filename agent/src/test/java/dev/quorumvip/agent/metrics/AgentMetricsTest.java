@@ -34,7 +34,10 @@ class AgentMetricsTest {
 
     @Test
     void countersToAlertOnBeginAtZero() {
-        assertThat(registry.scrape().lines()).contains("quorumvip_lease_expiries_total 0.0");
+        assertThat(registry.scrape().lines())
+                .contains(
+                        "quorumvip_lease_expiries_total 0.0",
+                        "quorumvip_datagrams_dropped_total{reason=\"bad_seal\"} 0.0");
         for (ConflictKind kind : ConflictKind.values()) {
             assertThat(registry.scrape().lines())
                     .contains("quorumvip_conflicts_total{kind=\"" + kind.name().toLowerCase(Locale.ROOT) + "\"} 0.0");
