@@ -30,9 +30,8 @@ public record VoterSet(VoterSetVersion version, SortedMap<NodeId, ClusterAddress
     }
 
     /** Whether those of {@code nodes} that are voters of this set are a majority of it. */
-    @SuppressWarnings("JdkObsolete") // it takes the method reference for an implementation of SortedMap
     public boolean isMajority(Collection<NodeId> nodes) {
-        return nodes.stream().distinct().filter(members::containsKey).count() >= majority();
+        return among(nodes) >= majority();
     }
 
     /**
@@ -40,11 +39,16 @@ public record VoterSet(VoterSetVersion version, SortedMap<NodeId, ClusterAddress
      * even set, and a majority of an odd one.
      */
     public boolean needsOneOf(Collection<NodeId> nodes) {
-        if (nodes.isEmpty()) {
-            return false;
+        return !nodes.isEmpty() && members.size() - among(nodes) < majority();
+    }
+
+    /** How many voters of this set are among {@code nodes}. */
+    private int among(Collection<NodeId> nodes) {
+        int count = 0;
+        for (NodeId voter : members.keySet()) {
+            count += nodes.contains(voter) ? 1 : 0;
         }
-        long others = members.keySet().stream().filter(n -> !nodes.contains(n)).count();
-        return others < majority();
+        return count;
     }
 
     /** The set of the next version, with one more voter. */

@@ -131,7 +131,9 @@ public final class Opener {
             // While this node's Raft peer starts anew, its log has no members. They are still where they were.
             home = sender.home();
         }
-        home = home.filter(from::equals);
+        if (home.isPresent() && !home.get().equals(from)) {
+            home = Optional.empty();
+        }
         if (sender != null && sender.home().isPresent() != home.isPresent()) {
             if (sender.home().isPresent() && nowNanos - sender.heardNanos() < AT_HOME_FOR.toNanos()) {
                 return dropped(DropReason.COPIED_NODE, "node " + id + " is heard elsewhere");

@@ -206,7 +206,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
                 selector.select(ready -> {});
                 // Clears an interrupt: only close() ends the loop, and select() would not wait while one is pending.
                 Thread.interrupted();
-                receiveAll(channel);
+                receiveOne(channel);
             } catch (IOException | RuntimeException e) {
                 if (closed) {
                     return;
@@ -220,20 +220,19 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
         }
     }
 
-    private void receiveAll(DatagramChannel channel) throws IOException {
-        while (!closed) {
-            incoming.clear();
-            if (!(channel.receive(incoming) instanceof InetSocketAddress from)) {
-                return;
-            }
-            long receivedNanos = clock.nanos();
-            byte[] datagram = new byte[incoming.flip().remaining()];
-            incoming.get(datagram);
-            try {
-                handle(datagram, from, receivedNanos);
-            } catch (RuntimeException e) {
-                report(e);
-            }
+    /** Datagrams mostly come alone, so it does not ask for a second one. If one waits, select() returns at once. */
+    private void receiveOne(DatagramChannel channel) throws IOException {
+        incoming.clear();
+        if (closed || !(channel.receive(incoming) instanceof InetSocketAddress from)) {
+            return;
+        }
+        long receivedNanos = clock.nanos();
+        byte[] datagram = new byte[incoming.flip().remaining()];
+        incoming.get(datagram);
+        try {
+            handle(datagram, from, receivedNanos);
+        } catch (RuntimeException e) {
+            report(e);
         }
     }
 

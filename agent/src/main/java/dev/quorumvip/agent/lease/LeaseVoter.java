@@ -79,19 +79,15 @@ public final class LeaseVoter {
     /** Answers a renewal, now or once it is on disk. */
     public void renew(Message.Renew renew, Knowledge known, Consumer<Message> reply) {
         long now = clock.getAsLong();
-        renewals.merge(
-                renew.session().node(),
-                new Renewal(renew.session(), now, 0),
-                (last, next) ->
-                        last.session.equals(next.session) ? new Renewal(next.session, now, now - last.atNanos) : next);
+        Renewal last = renewals.get(renew.session().node());
+        long interval = last != null && last.session.equals(renew.session()) ? now - last.atNanos : 0;
+        renewals.put(renew.session().node(), new Renewal(renew.session(), now, interval));
         VoterTable.RenewAnswer answer = table.renew(renew.session(), renew.version(), renew.promise(), now);
-        Message message = answer.refusal()
-                .<Message>map(reason -> {
-                    refusals.accept(reason);
-                    return new Message.Refusal(renew.clusterId(), renew.session(), renew.round(), reason, known);
-                })
-                .orElseGet(() ->
-                        new Message.Ack(renew.clusterId(), renew.session(), renew.round(), renew.version(), known));
+        Optional<RefusalReason> refusal = answer.refusal();
+        refusal.ifPresent(refusals);
+        Message message = refusal.isPresent()
+                ? new Message.Refusal(renew.clusterId(), renew.session(), renew.round(), refusal.get(), known)
+                : new Message.Ack(renew.clusterId(), renew.session(), renew.round(), renew.version(), known);
         send(message, answer.persist(), reply);
     }
 

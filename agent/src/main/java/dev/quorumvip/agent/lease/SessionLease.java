@@ -4,6 +4,7 @@ import dev.quorumvip.agent.cluster.NodeId;
 import dev.quorumvip.agent.cluster.SessionId;
 import dev.quorumvip.agent.cluster.VoterSet;
 import dev.quorumvip.agent.cluster.VoterSetVersion;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedMap;
@@ -108,7 +109,7 @@ public final class SessionLease {
      * @return never while the lease is good, nor within L of its end
      */
     public boolean stuckAt(long now) {
-        boolean closed = voters.members().keySet().stream().anyMatch(closedBy::contains);
+        boolean closed = !Collections.disjoint(voters.members().keySet(), closedBy);
         long since = everAcknowledged ? deadline() : firstSend + leaseNanos;
         return closed && now - since >= leaseNanos;
     }

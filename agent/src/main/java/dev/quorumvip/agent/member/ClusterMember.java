@@ -2,6 +2,7 @@ package dev.quorumvip.agent.member;
 
 import dev.quorumvip.agent.address.BoundAddress;
 import dev.quorumvip.agent.address.NetworkEvent;
+import dev.quorumvip.agent.clock.ClockSlew;
 import dev.quorumvip.agent.cluster.ClusterAddress;
 import dev.quorumvip.agent.cluster.FeatureLevel;
 import dev.quorumvip.agent.cluster.GrantNumber;
@@ -259,7 +260,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
                     leader.tick();
                 }
                 leader.renewed(renew);
-                if (!leader.leading() && leads.filter(sender::equals).isPresent()) {
+                if (!leader.leading() && leads.equals(Optional.of(sender))) {
                     renewals.leaderRenewed();
                 }
             }
@@ -752,8 +753,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
         // A wait may end late. So the thread wakes up once before the deadline, and then waits for the rest.
         Duration next = remaining == 0
                 ? parts.timing().renewInterval()
-                : Duration.ofNanos(
-                        Math.max(SHORTEST_WAIT.toNanos(), parts.clock().timeoutWithin(remaining)));
+                : Duration.ofNanos(Math.max(SHORTEST_WAIT.toNanos(), ClockSlew.within(remaining)));
         deadline.after(next);
     }
 
@@ -782,10 +782,11 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     /** Looks for voters that answer again after a pause, as they do when a network partition has ended. */
     private void observeVoters() {
         Map<NodeId, Integer> gaps = answerGaps.look(session.voters().members().keySet(), session::lastAnswerFrom);
+        if (gaps.isEmpty()) {
+            return;
+        }
+        holdings.listAgain();
         gaps.forEach((voter, unanswered) -> {
-            if (unanswered > 0) {
-                holdings.listAgain();
-            }
             if (unanswered >= RECONNECT_AFTER) {
                 parts.consensus().reachableAgain(voter);
             }
@@ -890,8 +891,8 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
 
     /** Who leads, as this node knows it. If it leads no more, it does not say that it does. */
     private Optional<NodeId> knownLeader() {
-        return Optional.ofNullable(parts.consensus().leadership().leader())
-                .or(() -> session.leader().filter(leader -> !leader.equals(self)));
+        NodeId seen = parts.consensus().leadership().leader();
+        return seen != null ? Optional.of(seen) : session.leader().filter(leader -> !leader.equals(self));
     }
 
     private void send(ClusterAddress to, Message message) {

@@ -10,7 +10,7 @@ import java.util.Locale;
 record MetricCounters(AgentMetrics metrics) implements DatagramCounters {
     @Override
     public void sent(MessageType type) {
-        metrics.datagramSent(word(type));
+        metrics.datagramSent(type.label());
     }
 
     @Override
@@ -20,15 +20,11 @@ record MetricCounters(AgentMetrics metrics) implements DatagramCounters {
 
     @Override
     public void received(MessageType type) {
-        metrics.datagramReceived(word(type));
+        metrics.datagramReceived(type.label());
     }
 
     @Override
     public void dropped(DropReason reason) {
-        metrics.datagramDropped(word(reason));
-    }
-
-    private static String word(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
+        metrics.datagramDropped(reason.name().toLowerCase(Locale.ROOT));
     }
 }

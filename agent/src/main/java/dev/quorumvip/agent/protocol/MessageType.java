@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.protocol;
 
 import dev.quorumvip.agent.packet.PacketFormatException;
+import java.util.Locale;
 
 /** The kinds of {@link Message}, and the byte that names each in a datagram. A code never changes its meaning. */
 public enum MessageType {
@@ -33,6 +34,7 @@ public enum MessageType {
     private static final MessageType[] ALL = values();
 
     private final int code;
+    private final String label = name().toLowerCase(Locale.ROOT);
 
     MessageType(int code) {
         this.code = code;
@@ -81,5 +83,10 @@ public enum MessageType {
     /** The byte in the datagram, 1 to 255. */
     public int code() {
         return code;
+    }
+
+    /** Its name in metrics. */
+    public String label() {
+        return label;
     }
 }

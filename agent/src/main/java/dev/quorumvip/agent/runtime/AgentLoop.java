@@ -186,6 +186,11 @@ public final class AgentLoop implements AutoCloseable {
         return timer;
     }
 
+    /** In nanoseconds; negative if it is overdue. */
+    long until(Timer timer) {
+        return timer.order - (clock.nanos() - origin);
+    }
+
     void cancel(Timer timer) {
         timers.remove(timer);
     }
@@ -298,7 +303,7 @@ public final class AgentLoop implements AutoCloseable {
     private long untilNextTimer() {
         @Nullable Timer next = timers.peek();
         long longest = LONGEST_SLEEP.toNanos();
-        return next == null ? longest : Math.clamp(next.order - (clock.nanos() - origin), 0, longest);
+        return next == null ? longest : Math.clamp(until(next), 0, longest);
     }
 
     /** Work that waits for its time. Two are never equal. */

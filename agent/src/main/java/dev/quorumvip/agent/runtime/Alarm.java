@@ -6,18 +6,20 @@ import org.jspecify.annotations.Nullable;
 /** Runs the same work on the agent's loop whenever its time has come. Call it only on the loop's thread. */
 public final class Alarm {
     private final AgentLoop loop;
-    private final Runnable work;
+    private final Runnable ring;
     private AgentLoop.@Nullable Timer set;
-    private long due;
 
     public Alarm(AgentLoop loop, Runnable work) {
         this.loop = loop;
-        this.work = work;
+        this.ring = () -> {
+            set = null;
+            work.run();
+        };
     }
 
     /** Runs the work after {@code delay}, or earlier if that was requested before. It runs once for both requests. */
     public void within(Duration delay) {
-        if (set == null || loop.now() + delay.toNanos() - due < 0) {
+        if (set == null || delay.toNanos() < loop.until(set)) {
             after(delay);
         }
     }
@@ -27,12 +29,6 @@ public final class Alarm {
         if (set != null) {
             loop.cancel(set);
         }
-        due = loop.now() + delay.toNanos();
-        set = loop.startTimer(delay, this::ring);
-    }
-
-    private void ring() {
-        set = null;
-        work.run();
+        set = loop.startTimer(delay, ring);
     }
 }

@@ -22,7 +22,7 @@ public final class AnswerGaps {
      *
      * @param asked the current voters; others are forgotten
      * @param lastAnswer when a voter answered last, on any clock
-     * @return for each voter that answered since the last call: how many renewals it had not answered before
+     * @return for each voter that answers again after a gap: how many renewals it had not answered
      */
     public Map<NodeId, Integer> look(Collection<NodeId> asked, Function<NodeId, Optional<Long>> lastAnswer) {
         voters.keySet().retainAll(asked);
@@ -31,7 +31,7 @@ public final class AnswerGaps {
             Optional<Long> answer = lastAnswer.apply(voter);
             Voter before = voters.getOrDefault(voter, new Voter(Optional.empty(), 0));
             boolean answered = answer.isPresent() && !answer.equals(before.lastAnswer());
-            if (answered) {
+            if (answered && before.unanswered() > 0) {
                 gaps.put(voter, before.unanswered());
             }
             voters.put(voter, new Voter(answer, answered ? 0 : before.unanswered() + 1));

@@ -25,7 +25,9 @@ final class AssignmentIndex {
 
     /** The assignments of {@code session}. Only the difference to the state of the last call is processed. */
     List<AssignedVip> of(ClusterState state, SessionId session) {
-        VipChanges.between(indexed, state).forEach(this::update);
+        for (Changed vip : VipChanges.between(indexed, state)) {
+            update(vip);
+        }
         indexed = state;
         SortedMap<String, AssignedVip> vips = bySession.get(session);
         return vips == null ? List.of() : lists.computeIfAbsent(session, s -> List.copyOf(vips.values()));

@@ -324,27 +324,30 @@ public final class SessionClient {
     }
 
     private void acknowledged(NodeId voter, Message.Ack ack) {
-        lastAnswer.put(voter, loop.now());
+        long now = loop.now();
+        lastAnswer.put(voter, now);
         // The ack counts first. Acting on its news may take longer than what was left of the lease.
-        boolean extended = extendsLease(voter, ack);
+        boolean extended = extendsLease(voter, ack, now);
         learn(ack.known());
-        ack.known().leader().filter(known -> !voter.equals(self)).ifPresent(known -> consensus.heard(voter, known));
+        if (!voter.equals(self) && ack.known().leader().isPresent()) {
+            consensus.heard(voter, ack.known().leader().get());
+        }
         if (extended && lease != null) {
             events.bringInLine();
         }
     }
 
     /** Counts the ack. Returns true if it completes a majority. */
-    private boolean extendsLease(NodeId voter, Message.Ack ack) {
+    private boolean extendsLease(NodeId voter, Message.Ack ack, long now) {
         SessionLease current = lease;
         if (current == null || !current.session().equals(ack.session())) {
             return false;
         }
-        long marginBefore = current.remainingAt(loop.now());
+        long marginBefore = current.remainingAt(now);
         if (current.acknowledged(voter, ack.round(), ack.version()) != RoundResult.CONFIRMED) {
             return false;
         }
-        events.confirmed(Duration.ofNanos(current.sinceConfirmedSend(loop.now())), Duration.ofNanos(marginBefore));
+        events.confirmed(Duration.ofNanos(current.sinceConfirmedSend(now)), Duration.ofNanos(marginBefore));
         return true;
     }
 

@@ -35,15 +35,15 @@ public final class SessionViews {
         if (state.voters().isEmpty()) {
             return fallback.map(v -> new Knowledge(node, 0, leader, v, MemberState.UNKNOWN, 0, List.of()));
         }
-        Optional<SessionId> session = state.member(node).flatMap(Member::session);
+        SessionId session = state.member(node).flatMap(Member::session).orElse(null);
         return Optional.of(new Knowledge(
                 node,
                 applied.index(),
                 leader,
                 state.voters().get(),
                 memberState(state, node),
-                session.map(SessionId::epoch).orElse(0L),
-                session.map(s -> assignments.of(state, s)).orElse(List.of())));
+                session == null ? 0 : session.epoch(),
+                session == null ? List.of() : assignments.of(state, session)));
     }
 
     /**

@@ -90,7 +90,7 @@ public record ClusterState(
 
     /** Whether {@code node} votes in the current set. */
     public boolean isVoter(NodeId node) {
-        return voters.filter(v -> v.contains(node)).isPresent();
+        return voters.isPresent() && voters.get().contains(node);
     }
 
     /** Whether a VIP is assigned to {@code node}. */

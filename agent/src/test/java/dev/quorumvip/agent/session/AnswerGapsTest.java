@@ -24,10 +24,10 @@ class AnswerGapsTest {
     void countsWhatEachVoterLeftWithoutAnAnswer() {
         answers.put(ONE, 10L);
         answers.put(TWO, 10L);
-        assertThat(look(ONE, TWO)).isEqualTo(Map.of(ONE, 0, TWO, 0));
+        assertThat(look(ONE, TWO)).isEmpty();
 
         answers.put(ONE, 20L);
-        assertThat(look(ONE, TWO)).isEqualTo(Map.of(ONE, 0));
+        assertThat(look(ONE, TWO)).isEmpty();
         assertThat(look(ONE, TWO)).isEmpty();
         assertThat(look(ONE, TWO)).isEmpty();
 
@@ -35,7 +35,7 @@ class AnswerGapsTest {
         answers.put(TWO, 30L);
         assertThat(look(ONE, TWO)).isEqualTo(Map.of(ONE, 2, TWO, 3));
         answers.put(TWO, 40L);
-        assertThat(look(ONE, TWO)).isEqualTo(Map.of(TWO, 0));
+        assertThat(look(ONE, TWO)).isEmpty();
     }
 
     @Test
@@ -52,6 +52,6 @@ class AnswerGapsTest {
         look(ONE, TWO);
         look(ONE);
         answers.put(TWO, 10L);
-        assertThat(look(ONE, TWO)).isEqualTo(Map.of(TWO, 0));
+        assertThat(look(ONE, TWO)).isEmpty();
     }
 }
