@@ -32,6 +32,9 @@ public final class PeerView {
     /** After so many of its own intervals a node is silent, if its profile is slower than this node's. */
     private static final int RENEWALS_MISSED = 3;
 
+    /** The same on a follower, which may get only every third renewal. */
+    private static final int RENEWALS_MISSED_BY_FOLLOWER = 5;
+
     private final Map<NodeId, Heard> heard = new HashMap<>();
     private final Map<NodeId, Map<InetAddress, Told>> strays = new HashMap<>();
 
@@ -53,7 +56,11 @@ public final class PeerView {
             long epoch,
             NavigableMap<GrantNumber, Holding> holdings) {
         boolean isWithin(Duration span, long now) {
-            return now - atNanos <= Math.max(span.toNanos(), RENEWALS_MISSED * pace.toNanos());
+            return isWithin(span, RENEWALS_MISSED, now);
+        }
+
+        private boolean isWithin(Duration span, int renewals, long now) {
+            return now - atNanos <= Math.max(span.toNanos(), renewals * pace.toNanos());
         }
 
         /** What the node has on an interface under this grant, by its last report. */
@@ -135,7 +142,12 @@ public final class PeerView {
         return last == null ? Set.of() : last.holdings.keySet();
     }
 
-    public boolean heardWithin(NodeId node, Duration span, long now) {
+    /** The node's last report, if it is recent enough for the status of any voter. */
+    public Optional<Heard> recent(NodeId node, Duration span, long now) {
+        return of(node).filter(h -> h.isWithin(span, RENEWALS_MISSED_BY_FOLLOWER, now));
+    }
+
+    boolean heardWithin(NodeId node, Duration span, long now) {
         return of(node).filter(h -> h.isWithin(span, now)).isPresent();
     }
 

@@ -94,6 +94,9 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
      */
     private static final int ANNOUNCE_AFTER = 10;
 
+    /** Agents of the first release expect each renewal. */
+    private static final FeatureLevel MAJORITY_RENEWALS = new FeatureLevel(2);
+
     private static final Duration SHORTEST_WAIT = Duration.ofMillis(1);
 
     private static final Duration COUNT_LEVEL = Duration.ofSeconds(1);
@@ -269,7 +272,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
                 if (ack.known().member() == Message.MemberState.UNKNOWN) {
                     holdings.listAgain(); // a voter keeps only the reports of those that are members in its replica
                 }
-                if (session.allAnswered()) {
+                if (session.allAcknowledged()) {
                     renewals.answered(leader.leading());
                 }
             }
@@ -709,10 +712,12 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
                         leader -> Optional.ofNullable(session.voters().members().get(leader)));
     }
 
-    private void renew() {
-        session.tick();
+    private void renew(boolean calm) {
+        session.tick(calm && level().covers(MAJORITY_RENEWALS) ? knownLeader() : Optional.empty());
         observeLease();
-        observeVoters();
+        if (!session.leftVotersOut()) {
+            observeVoters();
+        }
         parts.hooks().look(abilities::isHeld, vip -> !usable || abilities.isUnable(vip), rules::of);
     }
 

@@ -270,10 +270,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
         if (node.equals(self)) {
             return cluster.held(assignment.grant()).map(ClusterStatusReport::holding);
         }
-        return cluster.peers()
-                .of(node)
-                .filter(h -> now - h.atNanos() <= heardSpan.toNanos())
-                .flatMap(h -> h.holding(assignment.grant()));
+        return cluster.peers().recent(node, heardSpan, now).flatMap(h -> h.holding(assignment.grant()));
     }
 
     public static Holding holding(Held held) {
@@ -304,7 +301,8 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
     private MemberStatus member(Member member, ClusterState state, ClusterMember cluster, boolean confirmed, long now) {
         boolean isSelf = member.id().equals(self);
         boolean voter = state.isVoter(member.id());
-        boolean live = isSelf || cluster.peers().heardWithin(member.id(), heardSpan, now);
+        boolean live =
+                isSelf || cluster.peers().recent(member.id(), heardSpan, now).isPresent();
         Role spare = live && !member.leaving() ? Role.STAND_BY : Role.SPARE;
         return new MemberStatus(
                 member.id().value(),

@@ -21,12 +21,19 @@ public final class RenewalPace {
     private final AgentLoop loop;
     private final long interval;
     private final long relaxed;
-    private final Runnable renewal;
+    private final Renewal renewal;
     private final Alarm next;
     private long last;
+    private boolean answeredAtOnce;
 
-    /** @param renewal sends the renewal */
-    public RenewalPace(AgentLoop loop, Duration interval, Runnable renewal) {
+    /** Sends a renewal. */
+    @FunctionalInterface
+    public interface Renewal {
+        /** @param calm whether the leader has just renewed, on time, and the last renewal was answered at once */
+        void send(boolean calm);
+    }
+
+    public RenewalPace(AgentLoop loop, Duration interval, Renewal renewal) {
         this.loop = loop;
         this.interval = interval.toNanos();
         this.relaxed = this.interval * 7 / 5;
@@ -36,13 +43,14 @@ public final class RenewalPace {
 
     /** Renews now, and from then on again and again. */
     public void renew() {
-        renewWithin(interval);
+        renewWithin(interval, false);
     }
 
     /** The leader has just renewed its lease. Its next renewal should come a little before this node's own time. */
     public void leaderRenewed() {
-        if (loop.now() - last >= interval / 2) {
-            renewWithin(withLeader(interval));
+        long passed = loop.now() - last;
+        if (passed >= interval / 2) {
+            renewWithin(withLeader(interval), answeredAtOnce && passed <= withLeader(relaxed));
         }
     }
 
@@ -50,14 +58,16 @@ public final class RenewalPace {
     public void answered(boolean leading) {
         long passed = loop.now() - last;
         if (passed * AT_ONCE < interval) {
+            answeredAtOnce = true;
             next.after(Duration.ofNanos((leading ? relaxed : withLeader(relaxed)) - passed));
         }
     }
 
-    private void renewWithin(long nanos) {
+    private void renewWithin(long nanos, boolean calm) {
+        answeredAtOnce = false;
         last = loop.now();
         next.after(Duration.ofNanos(nanos));
-        renewal.run();
+        renewal.send(calm);
     }
 
     /** Leaves the leader a tenth of the time more. */

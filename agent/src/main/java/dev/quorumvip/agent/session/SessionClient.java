@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.session;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
 import dev.quorumvip.agent.cluster.GrantNumber;
 import dev.quorumvip.agent.cluster.NodeId;
 import dev.quorumvip.agent.cluster.SessionId;
@@ -29,7 +28,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -84,7 +82,7 @@ public final class SessionClient {
         /** The node's labels and hardware addresses, which are proposed to the log with each new session. */
         Command.DescribeMember description();
 
-        /** A renewal is about to be sent to all voters, which may include this node. */
+        /** A renewal is about to be sent to the voters, which may include this node. */
         void renewing(Message.Renew renew);
 
         /** The old session, if there was one, is over. Its VIPs must not be bound any more. */
@@ -125,6 +123,7 @@ public final class SessionClient {
     private final Duration promise;
     private final Events events;
     private final Alarm retryAlarm;
+    private final RenewalRecipients recipients;
     private final AssignmentBook book = new AssignmentBook();
     private final SessionViews views = new SessionViews();
     private final Map<NodeId, Long> lastAnswer = new HashMap<>();
@@ -179,6 +178,7 @@ public final class SessionClient {
         this.leaseDuration = leaseDuration;
         this.promise = promise;
         this.events = events;
+        this.recipients = new RenewalRecipients(self);
         this.retryAlarm = new Alarm(loop, this::retryOpening);
     }
 
@@ -226,15 +226,14 @@ public final class SessionClient {
         return Optional.ofNullable(lastAnswer.get(voter));
     }
 
-    /** Whether each voter has answered since the last renewal was sent. */
-    public boolean allAnswered() {
-        for (NodeId voter : voters.members().keySet()) {
-            Long answer = lastAnswer.get(voter);
-            if (answer == null || answer - renewedAt < 0) {
-                return false;
-            }
-        }
-        return true;
+    /** Whether each voter that got the last renewal has acknowledged it. */
+    public boolean allAcknowledged() {
+        return recipients.allAcknowledged();
+    }
+
+    /** Whether the last renewal of the current session went only to a majority. */
+    public boolean leftVotersOut() {
+        return lease != null && !recipients.askedAll();
     }
 
     /** The highest log index that a voter has reported as applied. */
@@ -261,8 +260,12 @@ public final class SessionClient {
         stopping = true;
     }
 
-    /** Renews the lease, or opens a session if there is none. Call it at each renewal interval. */
-    public void tick() {
+    /**
+     * Renews the lease, or opens a session if there is none. Call it at each renewal interval.
+     *
+     * @param liveLeader the leader, if it was heard this moment and all is well. Then a majority with it may be enough
+     */
+    public void tick(Optional<NodeId> liveLeader) {
         if (removed) {
             return;
         }
@@ -275,11 +278,16 @@ public final class SessionClient {
         } else if (lease.stuckAt(loop.now())) {
             end("a voter closed this session, and no majority of the others answers: opening a new one");
         } else {
-            renew();
+            renew(liveLeader);
         }
     }
 
+    /** Sends a renewal to all voters. */
     public void renew() {
+        renew(Optional.empty());
+    }
+
+    private void renew(Optional<NodeId> liveLeader) {
         SessionLease current = lease;
         if (current == null || removed) {
             return;
@@ -298,12 +306,11 @@ public final class SessionClient {
                 report.holding().pages(),
                 report.holding().entries());
         events.renewing(message);
-        // Answers count only from the voter set of the lease. Newer voters are asked, too, because they report whether
-        // the session is open in the new set.
-        Map<NodeId, ClusterAddress> recipients = new TreeMap<>(current.voters().members());
-        recipients.putAll(voters.members());
-        recipients.remove(self);
-        outbox.sendToAll(recipients.values(), message);
+        outbox.sendToAll(
+                liveLeader.isPresent()
+                        ? recipients.majority(message, current.voters(), voters, liveLeader.get())
+                        : recipients.all(message, current.voters(), voters),
+                message);
         views.partAbout(current.session(), book.grants(), consensus.applied(), leader, Optional.of(voters))
                 .ifPresent(known -> ownVoter.renew(message, known, reply -> answered(self, reply)));
     }
@@ -326,6 +333,7 @@ public final class SessionClient {
     private void acknowledged(NodeId voter, Message.Ack ack) {
         long now = loop.now();
         lastAnswer.put(voter, now);
+        recipients.acknowledged(voter, ack.round());
         // The ack counts first. Acting on its news may take longer than what was left of the lease.
         boolean extended = extendsLease(voter, ack, now);
         learn(ack.known());

@@ -68,6 +68,16 @@ class PeerViewTest {
         assertThat(peers.live(SPAN, last + 3 * each + 1)).isEmpty();
     }
 
+    @Test
+    void showsASlowNodeBetweenTheRenewalsThatAFollowerGets() {
+        long each = 400;
+        for (int round = 3; round <= 30; round += 3) {
+            peers.heard(inRound(round), address(A), round * each);
+        }
+        assertThat(peers.recent(A, SPAN, 35 * each)).isPresent();
+        assertThat(peers.recent(A, SPAN, 35 * each + 1)).isEmpty();
+    }
+
     private static Renew inRound(long round) {
         return new Renew(CLUSTER, session(A, 1), round, VoterSetVersion.FIRST, PROMISE, true, 1, 1, List.of());
     }

@@ -13,8 +13,11 @@ class RenewalPaceTest {
     private final LoopBench bench = new LoopBench();
     private final long start = bench.clock.nanos();
     private final List<Long> sent = new ArrayList<>();
-    private final RenewalPace pace = new RenewalPace(
-            bench.loop, Duration.ofMillis(100), () -> sent.add((bench.clock.nanos() - start) / 1_000_000));
+    private final List<Boolean> calms = new ArrayList<>();
+    private final RenewalPace pace = new RenewalPace(bench.loop, Duration.ofMillis(100), calm -> {
+        sent.add((bench.clock.nanos() - start) / 1_000_000);
+        calms.add(calm);
+    });
 
     @AfterEach
     void close() {
@@ -68,5 +71,31 @@ class RenewalPaceTest {
         assertThat(sent).hasSize(3);
         pass(5);
         assertThat(sent).containsExactly(0L, 60L, 170L, 325L);
+    }
+
+    @Test
+    void isCalmOnlyWithTheLeaderAndAfterAnswersAtOnce() {
+        bench.run(pace::renew);
+        bench.run(() -> pace.answered(false));
+        pass(140);
+        bench.run(pace::leaderRenewed);
+        assertThat(calms).containsExactly(false, true);
+        pass(100);
+        bench.run(pace::leaderRenewed);
+        assertThat(calms).as("no answer").containsExactly(false, true, false);
+        bench.run(() -> pace.answered(false));
+        pass(160);
+        assertThat(calms).as("no leader").containsExactly(false, true, false, false);
+    }
+
+    @Test
+    void isNotCalmAfterTheAgentWasPaused() {
+        bench.run(pace::renew);
+        bench.run(() -> pace.answered(false));
+        bench.run(() -> {
+            bench.clock.advance(Duration.ofMillis(300));
+            pace.leaderRenewed();
+        });
+        assertThat(calms).containsExactly(false, false);
     }
 }

@@ -69,7 +69,7 @@ final class SessionBench implements SessionClient.Events, AutoCloseable {
     }
 
     void tick() {
-        loop.run(client::tick);
+        loop.run(() -> client.tick(Optional.empty()));
     }
 
     /** Completes all writes to disk. */

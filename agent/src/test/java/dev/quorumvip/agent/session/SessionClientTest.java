@@ -55,6 +55,31 @@ class SessionClientTest {
     }
 
     @Test
+    void renewsItsLeaseWithTheLeaderAloneAfterAllHaveAcknowledged() {
+        bench.openAndConfirm();
+        bench.ack(C, 1);
+        bench.outbox.take();
+        bench.loop.advance(SessionBench.LEASE);
+        assertThat(bench.valid()).isFalse();
+
+        bench.loop.run(() -> bench.client().tick(Optional.of(C)));
+        assertThat(bench.outbox.takeAddressees(Message.Renew.class)).containsExactly(address(C));
+        assertThat(bench.client().leftVotersOut()).isTrue();
+        bench.ack(C, 2);
+        assertThat(bench.valid()).isTrue();
+    }
+
+    @Test
+    void asksAllVotersAfterTheLeaderHasRefused() {
+        bench.openAndConfirm();
+        bench.refuse(C, RefusalReason.SESSION_CLOSED, bench.known(SessionBench.OPENED_AT, 1));
+        bench.outbox.take();
+
+        bench.loop.run(() -> bench.client().tick(Optional.of(C)));
+        assertThat(bench.outbox.takeAddressees(Message.Renew.class)).containsExactly(address(B), address(C));
+    }
+
+    @Test
     void proposesTheSameEpochAgainAfterAFailure() {
         bench.tick();
         bench.disk();

@@ -11,6 +11,8 @@ enum Happening {
     MESSAGE_DOUBLED,
     /** By up to twelve seconds, so that it is overtaken by thousands of others. */
     MESSAGE_LATE,
+    /** A renewal went to a majority only. */
+    VOTER_LEFT_OUT,
     ONE_WAY_CUT,
     /** The machines fall into two groups, of which one hears nothing of the other, or neither does. */
     PARTITION,

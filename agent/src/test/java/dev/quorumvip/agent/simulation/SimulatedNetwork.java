@@ -8,10 +8,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Datagrams between the machines: lost, doubled, late, and cut off one way or both. */
 final class SimulatedNetwork {
     private final Map<ClusterAddress, SimulatedMachine> machines = new HashMap<>();
+    private final Map<List<ClusterAddress>, Message.Renew> lastRenewals = new HashMap<>();
     private final List<SimulatedMachine> all;
     private final int[][] cuts;
     private final VirtualTime time;
@@ -32,6 +34,9 @@ final class SimulatedNetwork {
 
     void send(SimulatedMachine from, NodeId sender, ClusterAddress to, Message.InCluster message) {
         mail.sent(sender, message);
+        if (message instanceof Message.Renew renew) {
+            countLeftOut(lastRenewals.put(List.of(from.address, to), renew), renew);
+        }
         SimulatedMachine addressee = machines.get(to);
         if (addressee == null || chance.strikes(wire.lost(), Happening.MESSAGE_LOST)) {
             return;
@@ -39,6 +44,15 @@ final class SimulatedNetwork {
         deliver(from, sender, addressee, message);
         if (chance.strikes(wire.doubled(), Happening.MESSAGE_DOUBLED)) {
             deliver(from, sender, addressee, message);
+        }
+    }
+
+    private void countLeftOut(Message.@Nullable Renew before, Message.Renew now) {
+        if (before != null
+                && before.session().equals(now.session())
+                && before.version().equals(now.version())
+                && before.round() + 1 < now.round()) {
+            chance.happened(Happening.VOTER_LEFT_OUT);
         }
     }
 
