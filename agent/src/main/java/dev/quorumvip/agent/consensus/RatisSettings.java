@@ -31,12 +31,27 @@ final class RatisSettings {
 
     private static final int PENDING_WRITES_MAX = 1_024;
 
+    /** Keeps the path as it is. Ratis would split a setting at its commas, and replace {@code ${name}} in it. */
+    private static final class WithStorage extends RaftProperties {
+        private final File storage;
+
+        WithStorage(File storage) {
+            this.storage = storage;
+        }
+
+        @Override
+        public List<File> getFiles(String name, List<File> otherwise) {
+            return name.equals(RaftServerConfigKeys.STORAGE_DIR_KEY)
+                    ? List.of(storage)
+                    : super.getFiles(name, otherwise);
+        }
+    }
+
     private RatisSettings() {}
 
     static RaftProperties properties(RatisConfig config, File storage) {
-        RaftProperties p = new RaftProperties();
+        RaftProperties p = new WithStorage(storage.getAbsoluteFile());
         RaftConfigKeys.Rpc.setType(p, new RaftTransport());
-        RaftServerConfigKeys.setStorageDir(p, List.of(storage));
         RaftServerConfigKeys.setRemovedGroupsDir(p, new File(storage, "removed"));
         elections(p, config.timing());
         log(p);

@@ -40,6 +40,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(300)
 class RatisStorageTest {
@@ -413,6 +415,21 @@ class RatisStorageTest {
         TestPeer.eventually("it has the state", () -> back.hasVip("v1"));
         TestPeer.eventually(
                 "it knows the members", () -> back.consensus.raftMembers().equals(TestPeer.members(one, back)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rack 1, left", "${user.name}"})
+    void theLogIsInItsDirectoryWhateverThatIsCalled(String name) throws Exception {
+        Path odd = directory.resolve(name);
+        TestPeer one = withSnapshot(odd.resolve("one"));
+        TestPeer two = opened(joiner(2, odd.resolve("two"), one));
+        grow(one, two);
+        TestPeer.eventually("it has the state", () -> two.hasVip("v1"));
+        two.close();
+
+        TestPeer back = opened(again(two, odd.resolve("two")));
+        TestPeer.eventually("it has the state again", () -> back.hasVip("v1"));
+        assertThat(files(directory)).containsExactly(odd);
     }
 
     /** The first release does not start with a snapshot that has no configuration, and users may go back to it. */
