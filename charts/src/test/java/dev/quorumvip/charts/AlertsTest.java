@@ -165,10 +165,7 @@ class AlertsTest {
     private static String rules(String... values) {
         String[] enabled = Stream.concat(Stream.of("metrics.prometheusRule.enabled=true"), Stream.of(values))
                 .toArray(String[]::new);
-        GenericKubernetesResource rule = Chart.render(enabled).all(GenericKubernetesResource.class).stream()
-                .filter(object -> object.getKind().equals("PrometheusRule"))
-                .findFirst()
-                .orElseThrow();
+        GenericKubernetesResource rule = Chart.render(enabled).custom("PrometheusRule", "quorum-vip");
         return YAML.asYaml(Objects.requireNonNull(rule.<Object>get("spec")));
     }
 }

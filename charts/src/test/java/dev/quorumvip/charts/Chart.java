@@ -2,6 +2,7 @@ package dev.quorumvip.charts;
 
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.TemplateCommand;
+import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.io.IOException;
@@ -128,6 +129,15 @@ final class Chart {
                     .filter(object -> object.getMetadata().getName().equals(name))
                     .findFirst()
                     .orElseThrow(() -> new AssertionError("no " + type.getSimpleName() + " " + name + " in\n" + yaml));
+        }
+
+        /** The custom resource of that kind and name. */
+        GenericKubernetesResource custom(String kind, String name) {
+            return all(GenericKubernetesResource.class).stream()
+                    .filter(object -> object.getKind().equals(kind)
+                            && object.getMetadata().getName().equals(name))
+                    .findFirst()
+                    .orElseThrow();
         }
 
         /** Of any object that has labels: what all of this release have. */

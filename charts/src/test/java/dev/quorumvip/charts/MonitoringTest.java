@@ -48,7 +48,8 @@ class MonitoringTest {
     /** Without them a control plane's own virtual IP would seem to have no holder. */
     @Test
     void staticPodsOfAControlPlaneAreScrapedToo() {
-        GenericKubernetesResource agents = custom("PodMonitor", "quorum-vip-agent", "metrics.podMonitor.enabled=true");
+        GenericKubernetesResource agents =
+                Chart.render("metrics.podMonitor.enabled=true").custom("PodMonitor", "quorum-vip-agent");
         assertThat(agents.<List<String>>get("spec", "namespaceSelector", "matchNames"))
                 .containsExactly(Chart.NAMESPACE, "kube-system");
         assertThat(agents.<Map<String, String>>get("spec", "selector", "matchLabels"))
@@ -79,19 +80,11 @@ class MonitoringTest {
 
     @SuppressWarnings("unchecked")
     private static List<Map<String, Object>> rules() {
-        GenericKubernetesResource rule = custom("PrometheusRule", "quorum-vip", "metrics.prometheusRule.enabled=true");
+        GenericKubernetesResource rule =
+                Chart.render("metrics.prometheusRule.enabled=true").custom("PrometheusRule", "quorum-vip");
         List<Map<String, Object>> groups = Objects.requireNonNull(rule.get("spec", "groups"));
         return (List<Map<String, Object>>)
                 Objects.requireNonNull(groups.getFirst().get("rules"));
-    }
-
-    private static GenericKubernetesResource custom(String kind, String name, String value) {
-        return Chart.render(value).objects().stream()
-                .filter(object -> object.getKind().equals(kind)
-                        && object.getMetadata().getName().equals(name))
-                .map(GenericKubernetesResource.class::cast)
-                .findFirst()
-                .orElseThrow();
     }
 
     @SuppressWarnings("unchecked")
