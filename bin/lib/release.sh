@@ -44,7 +44,7 @@ ready_for_tests() {
 build_release() {
     local commit cache made_by
     commit=$(git -C "$ROOT" rev-parse --verify --quiet "$1^{commit}") || die "$1 is no commit of $ROOT"
-    former=${XDG_CACHE_HOME:-$HOME/.cache}/quorum-vip/releases/$commit
+    former=$CACHE_DIR/releases/$commit
     mkdir -p "${former%/*}"
     exec 3> "$former.lock"
     flock 3

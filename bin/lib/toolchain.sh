@@ -4,6 +4,8 @@
 
 JDK_FEATURE=25
 ROOT=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/../.." && pwd -P)
+# What is fetched or built once on a machine.
+CACHE_DIR=${XDG_CACHE_HOME:-~/.cache}/quorum-vip
 
 say() {
     printf '== %s\n' "$*" >&2
@@ -128,7 +130,7 @@ install_jdk() {
 
 # Under /usr/lib/jvm, where the launchers look and every user may read.
 install_conda_jdk() {
-    local fetched=${XDG_CACHE_HOME:-$HOME/.cache}/quorum-vip/jdk jdk=/usr/lib/jvm/conda-forge-$JDK_FEATURE-jdk
+    local fetched=$CACHE_DIR/jdk jdk=/usr/lib/jvm/conda-forge-$JDK_FEATURE-jdk
     local trusted=/etc/ssl/certs/java/cacerts
     say "installing conda-forge's JDK in $jdk"
     conda_install "$fetched" "openjdk=$JDK_FEATURE" ../lib/jvm

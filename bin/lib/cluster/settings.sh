@@ -8,7 +8,7 @@ HUB=$PREFIX-hub
 CLIENT=$PREFIX-client
 SUBNET=10.201.0
 CLIENT_IP=$SUBNET.100
-CLUSTER_CACHE=${XDG_CACHE_HOME:-${HOME:-/root}/.cache}/quorum-vip/test-cluster
+CLUSTER_CACHE=$CACHE_DIR/test-cluster
 ROOTFS=$CLUSTER_CACHE/rootfs
 # What one cluster leaves on disk: gone with 'down'.
 RUN=$CLUSTER_CACHE/run

@@ -14,7 +14,7 @@ JDK_PACKAGES=("openjdk-$JDK_FEATURE-jdk-headless" "openjdk-$JDK_FEATURE-jre-head
 # fetch_packages ARCH DIR PACKAGE...: the newest of the release, security updates included, verified by apt.
 fetch_packages() {
     local arch=$1 directory=$2 keyring=/usr/share/keyrings/debian-archive-keyring.gpg
-    local state=${XDG_CACHE_HOME:-$HOME/.cache}/quorum-vip/image-apt-$DEBIAN_SUITE-$arch
+    local state=$CACHE_DIR/image-apt-$DEBIAN_SUITE-$arch
     [[ -r $keyring ]] || apt_install debian-archive-keyring
     shift 2
     mkdir -p "$state/lists/partial" "$state/archives/partial" "$directory"
