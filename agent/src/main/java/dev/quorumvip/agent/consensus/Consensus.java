@@ -75,6 +75,15 @@ public interface Consensus extends AutoCloseable {
     }
 
     /**
+     * Has a leader send the heartbeats that are due. After the first call, a peer leads only while the calls go on.
+     *
+     * @return when to call this again at the latest
+     */
+    default Duration paceHeartbeats() {
+        return Duration.ofSeconds(1);
+    }
+
+    /**
      * Tells the client side where the voters are now, for proposals from a node that runs no peer, or an outdated one.
      */
     void useVoters(SortedMap<NodeId, RaftMember> voters);

@@ -63,6 +63,7 @@ final class RaftRpc implements RaftServerRpc {
     private final DurableVote ownVote;
     private final RaftService service;
     private final GrpcServer server;
+    private final HeartbeatPace pace = new HeartbeatPace();
     private final Map<RaftPeerId, Link> links = new ConcurrentHashMap<>();
 
     /** The way to another peer. */
@@ -83,6 +84,10 @@ final class RaftRpc implements RaftServerRpc {
         this.ownVote = new DurableVote(raft, group);
         this.service = new RaftService(raft, ownVote);
         this.server = new GrpcServer(this.address, tls, service.answers());
+    }
+
+    HeartbeatPace pace() {
+        return pace;
     }
 
     RaftService service() {

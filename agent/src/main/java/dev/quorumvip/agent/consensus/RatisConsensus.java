@@ -203,6 +203,11 @@ public final class RatisConsensus implements Consensus {
     }
 
     @Override
+    public Duration paceHeartbeats() {
+        return running().peer().rpc().pace().look();
+    }
+
+    @Override
     public void useVoters(SortedMap<NodeId, RaftMember> voters) {
         running().calls().useVoters(voters);
     }

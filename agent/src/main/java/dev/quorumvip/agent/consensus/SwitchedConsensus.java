@@ -105,6 +105,12 @@ public final class SwitchedConsensus implements Consensus {
     }
 
     @Override
+    public Duration paceHeartbeats() {
+        Consensus consensus = current;
+        return consensus == null ? Consensus.super.paceHeartbeats() : consensus.paceHeartbeats();
+    }
+
+    @Override
     public void useVoters(SortedMap<NodeId, RaftMember> voters) {
         Consensus consensus = current;
         if (consensus != null) {

@@ -406,6 +406,24 @@ public final class LeaderController {
         }
     }
 
+    /**
+     * No majority answers this node's datagrams. If it still leads, only Raft's connections work. It cannot end any
+     * session then, not even its own, so it steps down if the other voters are a majority without it.
+     */
+    public void cutOff() {
+        if (!leading || loop.now() - leadingSince < liveSpan.toNanos()) {
+            return;
+        }
+        VoterSet voters = consensus.applied().state().voters().orElse(null);
+        // While the two groups differ, voters may be dead although Raft has a majority. Only a leader can mend that.
+        if (voters != null
+                && voters.members().size() > voters.majority()
+                && voters.members().keySet().equals(consensus.raftMembers().keySet())) {
+            consensus.stepDown();
+            LOG.warn("stepping down as Raft leader: no majority of voters answers by UDP");
+        }
+    }
+
     private Optional<NodeId> heir() {
         ClusterState state = consensus.applied().state();
         return heirs(state, loop.now())

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  *     the lease is good until s + L.
  * After a newer voter set is learned: further rounds are counted under it; rounds under way keep theirs.
  * After the deadline: nothing may be held, until a later round succeeds.
+ * After a probe, which asks for no promise: the deadline stays, whoever acknowledges it.
  * </pre>
  *
  * The deadline counts from the <em>send</em> time, because a voter's promise begins no earlier than that
@@ -60,20 +61,29 @@ public final class SessionLease {
      * @return the round's number
      */
     public long beginRound(long now) {
+        return begin(now, false);
+    }
+
+    /** Begins a round that only asks whether a majority answers, and returns its number. */
+    public long beginProbe(long now) {
+        return begin(now, true);
+    }
+
+    private long begin(long now, boolean probe) {
         // A round older than L could not move the deadline past now.
         underWay.values().removeIf(round -> now - round.sentAt >= leaseNanos);
         if (lastRound == 0) {
             firstSend = now;
         }
         lastRound++;
-        underWay.put(lastRound, new Round(now, voters, new HashSet<>()));
+        underWay.put(lastRound, new Round(now, voters, probe, new HashSet<>()));
         return lastRound;
     }
 
     /**
      * A voter acknowledged a round.
      *
-     * @return the round's outcome, {@link RoundResult#CONFIRMED} exactly once for each round
+     * @return the round's outcome, {@link RoundResult#CONFIRMED} at most once for each round
      */
     public RoundResult acknowledged(NodeId from, long roundNumber, VoterSetVersion version) {
         Round round = underWay.get(roundNumber);
@@ -84,11 +94,14 @@ public final class SessionLease {
         if (!round.voters.isMajority(round.acks)) {
             return RoundResult.COUNTED;
         }
+        underWay.headMap(roundNumber + 1).clear();
+        if (round.probe) {
+            return RoundResult.PROBE_ANSWERED;
+        }
         if (!everAcknowledged || round.sentAt - confirmedSend > 0) {
             confirmedSend = round.sentAt;
             everAcknowledged = true;
         }
-        underWay.headMap(roundNumber + 1).clear();
         return RoundResult.CONFIRMED;
     }
 
@@ -154,8 +167,10 @@ public final class SessionLease {
         /** It counts, but there is no majority yet. */
         COUNTED,
         /** It completes the majority. */
-        CONFIRMED
+        CONFIRMED,
+        /** It completes the majority of a probe. */
+        PROBE_ANSWERED
     }
 
-    private record Round(long sentAt, VoterSet voters, Set<NodeId> acks) {}
+    private record Round(long sentAt, VoterSet voters, boolean probe, Set<NodeId> acks) {}
 }

@@ -144,6 +144,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     private final HeldGauges heldGauges;
     private final RenewalPace renewals;
     private final Alarm deadline;
+    private final Alarm heartbeats;
     private final Alarm announcements;
     private final Alarm interfaces;
     private final PeerView peers = new PeerView();
@@ -198,6 +199,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
                 this);
         this.renewals = new RenewalPace(parts.loop(), parts.timing().renewInterval(), this::renew);
         this.deadline = new Alarm(parts.loop(), this::watchDeadline);
+        this.heartbeats = new Alarm(parts.loop(), this::paceHeartbeats);
         // As a signal: a timer that is always due again would keep renewals waiting.
         this.announcements = new Alarm(parts.loop(), parts.loop().signal(this::announce)::raise);
         this.interfaces = new Alarm(parts.loop(), this::interfacesChanged);
@@ -240,6 +242,11 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
         definitions.start();
         leader.tick();
         watchDeadline();
+        paceHeartbeats();
+    }
+
+    private void paceHeartbeats() {
+        heartbeats.after(parts.consensus().paceHeartbeats());
     }
 
     /** A datagram of this cluster has arrived. */
@@ -274,6 +281,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
                 }
                 if (session.allAcknowledged()) {
                     renewals.answered(leader.leading());
+                    paceHeartbeats();
                 }
             }
             case Message.Refusal refusal -> session.answered(sender, refusal);
@@ -715,6 +723,9 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     private void renew(boolean calm) {
         session.tick(calm && level().covers(MAJORITY_RENEWALS) ? knownLeader() : Optional.empty());
         observeLease();
+        if (session.cutOff()) {
+            leader.cutOff();
+        }
         if (!session.leftVotersOut()) {
             observeVoters();
         }

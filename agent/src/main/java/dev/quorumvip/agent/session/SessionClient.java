@@ -39,6 +39,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * After the node became a member: write the next epoch to disk, and propose to open a session with it.
  * After the session was opened: renew its lease at each renewal interval.
+ * After the lease has expired unanswered: send probes instead, until a majority answers one.
  * After the session was lost: open the next one. It is lost when
  *     - a voter reports that the log expired it, or
  *     - so many voters closed it that no majority can renew it, or
@@ -70,6 +71,12 @@ public final class SessionClient {
      * not help a slow machine.
      */
     private static final Duration MIN_BETWEEN_ROUNDS = Duration.ofMillis(20);
+
+    /**
+     * After this many rounds without a majority, a node whose lease has expired asks for no more promises. Perhaps the
+     * voters hear it and it does not hear them. Its renewals would then keep its VIPs from moving for ever.
+     */
+    private static final int PROBE_AFTER = 5;
 
     /** A replica learns of a commit with the next heartbeat, so a shorter lag is normal. */
     private static final Duration LAG_ALLOWED = Duration.ofSeconds(1);
@@ -151,6 +158,10 @@ public final class SessionClient {
     private @Nullable Runnable retry;
 
     private int refusals;
+
+    /** The rounds since a majority answered one, of this and earlier sessions. */
+    private long unanswered;
+
     private boolean stopping;
     private boolean removed;
 
@@ -236,6 +247,11 @@ public final class SessionClient {
         return lease != null && !recipients.askedAll();
     }
 
+    /** Whether the lease has expired, and no majority has answered for twice the rounds that lead to probes. */
+    public boolean cutOff() {
+        return unanswered > 2 * PROBE_AFTER && (lease == null || !lease.validAt(loop.now()));
+    }
+
     /** The highest log index that a voter has reported as applied. */
     public long newestIndexHeard() {
         return newestIndexHeard;
@@ -293,15 +309,16 @@ public final class SessionClient {
             return;
         }
         renewedAt = loop.now();
-        long round = current.beginRound(renewedAt);
+        boolean probe = ++unanswered > PROBE_AFTER && !current.validAt(renewedAt);
+        long round = probe ? current.beginProbe(renewedAt) : current.beginRound(renewedAt);
         NodeReport report = events.report(round);
         Message.Renew message = new Message.Renew(
                 clusterId,
                 current.session(),
                 round,
                 current.voters().version(),
-                promise,
-                report.eligible(),
+                probe ? Duration.ZERO : promise,
+                report.eligible() && !probe,
                 report.raftIncarnation(),
                 report.holding().pages(),
                 report.holding().entries());
@@ -335,28 +352,32 @@ public final class SessionClient {
         lastAnswer.put(voter, now);
         recipients.acknowledged(voter, ack.round());
         // The ack counts first. Acting on its news may take longer than what was left of the lease.
-        boolean extended = extendsLease(voter, ack, now);
+        RoundResult result = count(voter, ack, now);
         learn(ack.known());
         if (!voter.equals(self) && ack.known().leader().isPresent()) {
             consensus.heard(voter, ack.known().leader().get());
         }
-        if (extended && lease != null) {
+        if (result == RoundResult.CONFIRMED && lease != null) {
             events.bringInLine();
+        } else if (result == RoundResult.PROBE_ANSWERED) {
+            renew();
         }
     }
 
-    /** Counts the ack. Returns true if it completes a majority. */
-    private boolean extendsLease(NodeId voter, Message.Ack ack, long now) {
+    private RoundResult count(NodeId voter, Message.Ack ack, long now) {
         SessionLease current = lease;
         if (current == null || !current.session().equals(ack.session())) {
-            return false;
+            return RoundResult.IRRELEVANT;
         }
         long marginBefore = current.remainingAt(now);
-        if (current.acknowledged(voter, ack.round(), ack.version()) != RoundResult.CONFIRMED) {
-            return false;
+        RoundResult result = current.acknowledged(voter, ack.round(), ack.version());
+        if (result == RoundResult.CONFIRMED || result == RoundResult.PROBE_ANSWERED) {
+            unanswered = 0;
         }
-        events.confirmed(Duration.ofNanos(current.sinceConfirmedSend(now)), Duration.ofNanos(marginBefore));
-        return true;
+        if (result == RoundResult.CONFIRMED) {
+            events.confirmed(Duration.ofNanos(current.sinceConfirmedSend(now)), Duration.ofNanos(marginBefore));
+        }
+        return result;
     }
 
     private void refused(NodeId voter, Message.Refusal refusal) {

@@ -86,6 +86,23 @@ class RaftTimeoutsTest {
     }
 
     @Test
+    void aLeaderWhoseLoopHangsStopsLeading() {
+        leader.consensus.paceHeartbeats();
+        eventually("the follower gives it up", () -> !follows());
+    }
+
+    @Test
+    void theLoopWakesTheSendersOfAnIdleLeader() {
+        long term = leader.consensus.leadership().term();
+        long end = System.nanoTime() + EntrySender.IDLE_AFTER.plus(A_WHILE).toNanos();
+        while (System.nanoTime() < end) {
+            pause(leader.consensus.paceHeartbeats());
+        }
+        assertThat(leader.leads()).isTrue();
+        assertThat(leader.consensus.leadership().term()).isEqualTo(term);
+    }
+
+    @Test
     void renewalsDoNotHideThatRaftsConnectionIsDead() {
         relay.cut();
         eventually("both notice it", () -> {

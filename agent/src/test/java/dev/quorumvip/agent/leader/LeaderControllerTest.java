@@ -125,6 +125,27 @@ class LeaderControllerTest {
     }
 
     @Test
+    void aLeaderThatIsCutOffStepsDownButNotAtOnce() {
+        tick();
+        bench.run(controller::cutOff);
+        assertThat(log.stepsDown()).as("it has just been elected").isZero();
+        keepAliveFor(LIVE, A);
+        bench.run(controller::cutOff);
+        assertThat(log.stepsDown()).isOne();
+    }
+
+    @Test
+    void aLeaderThatIsCutOffStaysWhileItChangesTheVoters() {
+        tick();
+        keepAliveFor(LIVE, A);
+        TreeMap<NodeId, RaftMember> raft = new TreeMap<>(log.raftMembers());
+        raft.put(D, new RaftMember(address(D), 1));
+        log.raftMembers(raft);
+        bench.run(controller::cutOff);
+        assertThat(log.stepsDown()).isZero();
+    }
+
+    @Test
     void inACalmClusterASilentNodeIsNoticedAsSoon() {
         untilCalm();
         renewFor(PROMISE.plusMillis(25), A, B);

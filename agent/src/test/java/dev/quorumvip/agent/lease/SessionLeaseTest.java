@@ -41,6 +41,15 @@ class SessionLeaseTest {
     }
 
     @Test
+    void aProbeGivesNoLease() {
+        long probe = lease.beginProbe(1_000);
+        lease.acknowledged(A, probe, V1);
+        assertThat(lease.acknowledged(B, probe, V1)).isEqualTo(RoundResult.PROBE_ANSWERED);
+        assertThat(lease.acknowledged(C, probe, V1)).isEqualTo(RoundResult.IRRELEVANT);
+        assertThat(lease.validAt(1_001)).isFalse();
+    }
+
+    @Test
     void confirmsARoundOnce() {
         long round = lease.beginRound(1_000);
         lease.acknowledged(A, round, V1);

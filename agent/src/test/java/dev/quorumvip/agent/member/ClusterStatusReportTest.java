@@ -96,6 +96,20 @@ class ClusterStatusReportTest {
         assertThat(web().state()).isEqualTo(VipState.ASSIGNED);
     }
 
+    /** A follower gets only every third renewal of another one. */
+    @Test
+    void saysHeldBetweenTheRenewalsOfASlowerHolder() {
+        Duration slow = HEARD_SPAN.dividedBy(2);
+        bench.hear(B, 1, HOLDING);
+        bench.confirmedFor(slow);
+        bench.hear(B, 2, HOLDING);
+        bench.confirmedFor(slow.multipliedBy(4));
+        assertThat(web().state()).isEqualTo(VipState.HELD);
+        assertThat(member(B).live()).isTrue();
+        bench.confirmedFor(slow.multipliedBy(2));
+        assertThat(web().state()).isEqualTo(VipState.ASSIGNED);
+    }
+
     @Test
     void saysHeldHereWhenItHasTheAddressItself() {
         bench.log.append(new Command.SetVip("db", VipDefinition.of(VipAddress.parse("192.0.2.101/24"))));

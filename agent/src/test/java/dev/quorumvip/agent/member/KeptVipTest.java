@@ -110,6 +110,7 @@ class KeptVipTest {
     @Test
     void holdsBothUnderItsLeaseWhenAMajorityAnswersAgain() {
         bench.loop.advance(LONG);
+        bench.confirm(); // a probe
         bench.confirm();
         assertThat(bench.addresses.ours()).containsExactlyInAnyOrder("192.0.2.100/32", "192.0.2.101/32");
         assertThat(bench.cluster().kept()).isEmpty();

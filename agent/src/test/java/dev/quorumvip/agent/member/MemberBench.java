@@ -4,7 +4,7 @@ import static dev.quorumvip.agent.testkit.Sample.A;
 import static dev.quorumvip.agent.testkit.Sample.B;
 import static dev.quorumvip.agent.testkit.Sample.CLUSTER;
 import static dev.quorumvip.agent.testkit.Sample.address;
-import static dev.quorumvip.agent.testkit.Sample.renewal;
+import static dev.quorumvip.agent.testkit.Sample.session;
 
 import dev.quorumvip.agent.address.DefaultInterface;
 import dev.quorumvip.agent.address.SimulatedAddressTable;
@@ -15,6 +15,7 @@ import dev.quorumvip.agent.announcement.RouterRole;
 import dev.quorumvip.agent.announcement.SimulatedFramePorts;
 import dev.quorumvip.agent.cluster.NodeId;
 import dev.quorumvip.agent.cluster.VoterSet;
+import dev.quorumvip.agent.cluster.VoterSetVersion;
 import dev.quorumvip.agent.fence.PortFilter;
 import dev.quorumvip.agent.fence.SourceNat;
 import dev.quorumvip.agent.holder.Announcer;
@@ -139,7 +140,15 @@ final class MemberBench implements AutoCloseable {
     }
 
     private void acknowledge(NodeId voter, MemberState member) {
-        Message.Renew newest = outbox.take(Message.Renew.class).getLast();
+        acknowledge(voter, member, outbox.take(Message.Renew.class).getLast());
+    }
+
+    /** These voters acknowledge a renewal. */
+    void acknowledge(Message.Renew renew, NodeId... voters) {
+        loop.run(() -> List.of(voters).forEach(voter -> acknowledge(voter, MemberState.MEMBER, renew)));
+    }
+
+    private void acknowledge(NodeId voter, MemberState member, Message.Renew renew) {
         Knowledge known = new Knowledge(
                 A,
                 Math.max(toldIndex, log.applied().index()),
@@ -151,7 +160,7 @@ final class MemberBench implements AutoCloseable {
         cluster.received(
                 voter,
                 address(voter),
-                new Message.Ack(CLUSTER, newest.session(), newest.round(), newest.version(), known));
+                new Message.Ack(CLUSTER, renew.session(), renew.round(), renew.version(), known));
     }
 
     /** Lets time pass in which the lease is renewed in time. */
@@ -178,7 +187,13 @@ final class MemberBench implements AutoCloseable {
 
     /** A node's renewal arrives. */
     void hear(NodeId node, Holding... holding) {
-        loop.run(() -> cluster.received(node, address(node), renewal(node, 1, true, holding)));
+        hear(node, 1, holding);
+    }
+
+    void hear(NodeId node, long round, Holding... holding) {
+        Message.Renew renew = new Message.Renew(
+                CLUSTER, session(node, 1), round, VoterSetVersion.FIRST, Sample.PROMISE, true, 1, 1, List.of(holding));
+        loop.run(() -> cluster.received(node, address(node), renew));
     }
 
     @Override

@@ -340,6 +340,7 @@ final class TranscribedCluster {
                                 case "applied" -> appliedWhenCut;
                                 case "leadership" -> new Consensus.Leadership(false, null, 0);
                                 case "raftMembers" -> new TreeMap<>();
+                                case "paceHeartbeats" -> shared.paceHeartbeats();
                                 case "useVoters", "reachableAgain", "stepDown", "close" -> null;
                                 default -> CompletableFuture.failedFuture(new NoQuorumException("cut off"));
                             };

@@ -13,6 +13,8 @@ enum Happening {
     MESSAGE_LATE,
     /** A renewal went to a majority only. */
     VOTER_LEFT_OUT,
+    /** A renewal that asks for no promise. */
+    PROBE,
     ONE_WAY_CUT,
     /** The machines fall into two groups, of which one hears nothing of the other, or neither does. */
     PARTITION,

@@ -36,6 +36,9 @@ final class SimulatedNetwork {
         mail.sent(sender, message);
         if (message instanceof Message.Renew renew) {
             countLeftOut(lastRenewals.put(List.of(from.address, to), renew), renew);
+            if (renew.promise().isZero()) {
+                chance.happened(Happening.PROBE);
+            }
         }
         SimulatedMachine addressee = machines.get(to);
         if (addressee == null || chance.strikes(wire.lost(), Happening.MESSAGE_LOST)) {

@@ -31,6 +31,8 @@ public final class ScriptedConsensus implements Consensus {
     private final List<Duration> turns = Collections.synchronizedList(new ArrayList<>());
     private final List<NodeId> heirs = Collections.synchronizedList(new ArrayList<>());
     private final AtomicInteger queries = new AtomicInteger();
+    private final AtomicInteger stepsDown = new AtomicInteger();
+    private final AtomicInteger paced = new AtomicInteger();
     private volatile Applied applied = new Applied(0, ClusterState.unfounded());
     private volatile Leadership leadership = new Leadership(false, null, 0);
     private volatile SortedMap<NodeId, RaftMember> raftMembers = new TreeMap<>();
@@ -135,6 +137,16 @@ public final class ScriptedConsensus implements Consensus {
         return List.copyOf(heirs);
     }
 
+    /** How often it was asked to step down; it does not. */
+    public int stepsDown() {
+        return stepsDown.get();
+    }
+
+    /** How often it was asked to send the heartbeats that are due. */
+    public int paced() {
+        return paced.get();
+    }
+
     public void lead(boolean leading, @Nullable NodeId leader) {
         leadership = new Leadership(leading, leader, leadership.term() + 1);
     }
@@ -212,7 +224,15 @@ public final class ScriptedConsensus implements Consensus {
     }
 
     @Override
-    public void stepDown() {}
+    public void stepDown() {
+        stepsDown.incrementAndGet();
+    }
+
+    @Override
+    public Duration paceHeartbeats() {
+        paced.incrementAndGet();
+        return Consensus.super.paceHeartbeats();
+    }
 
     @Override
     public void useVoters(SortedMap<NodeId, RaftMember> voters) {}

@@ -1,0 +1,77 @@
+package dev.quorumvip.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorumvip.e2e.agent.AgentOptions;
+import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Node;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The holder's firewall drops a part of the cluster's traffic. The VIP moves, although the node is still heard. */
+class FirewallIT extends SharedClusterFixture {
+    /** An election may be needed, and the blocked node may win it once. */
+    private static final Duration MOVED = Duration.ofSeconds(10);
+
+    /** Longer than a blocked node takes to open its next session. */
+    private static final Duration STAYS = Duration.ofSeconds(3);
+
+    @ParameterizedTest(name = "{0}: {1} of {2}")
+    @CsvSource({"follower, input, udp", "follower, input, 'udp, tcp'", "leader, input, udp", "leader, output, udp"})
+    void theVipMovesAndStaysAway(String role, String hook, String protocols) throws Exception {
+        Node blocked = holderAs(role);
+        Node successor;
+        drop(blocked, hook, protocols);
+        try {
+            successor = awaitMovedFrom(blocked, MOVED);
+            Instant moved = Instant.now();
+            Thread.sleep(STAYS);
+            assertThat(outageSince(moved).duration()).isLessThan(unlessBusy(Duration.ofMillis(500)));
+        } finally {
+            nft(blocked, "delete table inet firewall");
+        }
+        awaitAllReady();
+        assertThat(holder()).isEqualTo(successor);
+    }
+
+    /** Moves the VIP to a node with this role. */
+    private Node holderAs(String role) {
+        // With a VIP on each node, the leader has no reason to hand over its leadership.
+        for (int number = 1; number <= nodeCount(); number++) {
+            String address = "10.77.0.6" + number;
+            rest(node(1)).request("PUT", "/v1/vips/own" + number, "{\"address\":\"" + address + "/24\"}");
+            bring("own" + number, address, node(number));
+        }
+        awaitTrue("a leader", READY, () -> leaderSeenBy(node(1)).isPresent());
+        Node leader = leaderSeenBy(node(1)).orElseThrow();
+        Node node = role.equals("leader") ? leader : allBut(leader).getFirst();
+        bring("default", VIP, node);
+        awaitTrue(node + " answers", READY, probe.answersFromNowOn(node.mac()::equals));
+        return node;
+    }
+
+    private void bring(String vip, String address, Node to) {
+        awaitTrue(vip + " is on " + to, READY, () -> {
+            boolean there = hasAddress(to, address);
+            if (!there) {
+                rest(to).request("POST", "/v1/vips/" + vip + "/move", "{\"to\":\"" + to + "\"}");
+            }
+            return there;
+        });
+    }
+
+    private static void drop(Node node, String hook, String protocols) {
+        Command.Outcome outcome = nft(node, """
+                table inet firewall {
+                    chain cluster {
+                        type filter hook %1$s priority 0
+                        meta l4proto { %2$s } th dport %3$d drop
+                        meta l4proto { %2$s } th sport %3$d drop
+                    }
+                }
+                """.formatted(hook, protocols, AgentOptions.CLUSTER_PORT));
+        assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
+    }
+}
