@@ -19,7 +19,6 @@ import dev.quorumvip.agent.cluster.ReconfigurationEpoch;
 import dev.quorumvip.agent.cluster.SessionId;
 import dev.quorumvip.agent.cluster.VipAddress;
 import dev.quorumvip.agent.cluster.VoterSetVersion;
-import dev.quorumvip.agent.consensus.Consensus.RaftMember;
 import dev.quorumvip.agent.definition.InterfaceChoice;
 import dev.quorumvip.agent.definition.VipDefinition;
 import dev.quorumvip.agent.eligibility.PeerEligibility;
@@ -99,9 +98,7 @@ class LeaderControllerTest {
         log.append(new Command.SetVip("web", VipDefinition.of(VipAddress.parse("192.0.2.100/24"))));
         log.append(new Command.Assign("web", DEAD, TransitionReason.FIRST_ASSIGNMENT, 0));
         log.lead(true, A);
-        TreeMap<NodeId, RaftMember> raft = new TreeMap<>();
-        List.of(A, B, C).forEach(n -> raft.put(n, new RaftMember(address(n), 1)));
-        log.raftMembers(raft);
+        log.raftGroup(A, B, C);
         bench.run(() -> {
             journal.writeAtOnce();
             controller.observe(log.state());
@@ -138,9 +135,7 @@ class LeaderControllerTest {
     void aLeaderThatIsCutOffStaysWhileItChangesTheVoters() {
         tick();
         keepAliveFor(LIVE, A);
-        TreeMap<NodeId, RaftMember> raft = new TreeMap<>(log.raftMembers());
-        raft.put(D, new RaftMember(address(D), 1));
-        log.raftMembers(raft);
+        log.raftGroup(A, B, C, D);
         bench.run(controller::cutOff);
         assertThat(log.stepsDown()).isZero();
     }
@@ -643,9 +638,7 @@ class LeaderControllerTest {
         TreeMap<NodeId, ClusterAddress> four =
                 new TreeMap<>(voters(4, A, B, C, D).members());
         log.append(new Command.ChangeVoters(ReconfigurationEpoch.NONE, V3, four));
-        TreeMap<NodeId, RaftMember> raft = new TreeMap<>();
-        List.of(A, B, C, D).forEach(n -> raft.put(n, new RaftMember(address(n), 1)));
-        log.raftMembers(raft);
+        log.raftGroup(A, B, C, D);
         bench.run(() -> controller.observe(log.state()));
     }
 

@@ -8,13 +8,9 @@ import static dev.quorumvip.agent.testkit.Sample.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.cluster.FeatureLevel;
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.consensus.Consensus.RaftMember;
 import dev.quorumvip.agent.protocol.Message;
 import dev.quorumvip.agent.state.Command;
 import java.time.Duration;
-import java.util.List;
-import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -98,9 +94,7 @@ class RenewalsTest {
 
     @Test
     void asLeaderItStepsDownWhenNobodyAnswers() {
-        TreeMap<NodeId, RaftMember> raft = new TreeMap<>();
-        List.of(A, B, C).forEach(node -> raft.put(node, new RaftMember(address(node), 1)));
-        bench.log.raftMembers(raft);
+        bench.log.raftGroup(A, B, C);
         bench.log.lead(true, A);
         bench.moved();
         bench.confirmedFor(INTERVAL.multipliedBy(20));

@@ -151,6 +151,13 @@ public final class ScriptedConsensus implements Consensus {
         leadership = new Leadership(leading, leader, leadership.term() + 1);
     }
 
+    /** From now on the Raft group has the first peers of these nodes. */
+    public void raftGroup(NodeId... nodes) {
+        SortedMap<NodeId, RaftMember> members = new TreeMap<>();
+        List.of(nodes).forEach(node -> members.put(node, new RaftMember(Sample.address(node), 1)));
+        raftMembers(members);
+    }
+
     public void raftMembers(SortedMap<NodeId, RaftMember> members) {
         raftMembers = members;
     }
