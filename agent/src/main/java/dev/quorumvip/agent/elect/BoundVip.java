@@ -26,7 +26,6 @@ import dev.quorumvip.agent.netlink.RtnlRouteTable;
 import dev.quorumvip.agent.nftables.NftFence;
 import dev.quorumvip.api.IpText;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -100,9 +99,8 @@ final class BoundVip implements AutoCloseable {
         return hold;
     }
 
-    /** How long this node may hold the VIP after it requested a proof of the lock. */
-    Duration lease() {
-        return timing.lease().leaseDuration();
+    HoldTiming timing() {
+        return timing;
     }
 
     /** Begins to watch interfaces and addresses. {@code electorsLoop} runs work on the elector's thread. */

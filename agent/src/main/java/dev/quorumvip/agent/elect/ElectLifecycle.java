@@ -101,7 +101,12 @@ public final class ElectLifecycle {
         if (config.bind().isPresent()) {
             vip = resources.add(new BoundVip(config, config.bind().get(), clock, new VipListener(metrics)));
             boundVip.set(vip);
-            rules = ElectionRules.holdingVip(config.hostname(), config.ttl(), vip.lease(), config.lockDelay());
+            rules = ElectionRules.holdingVip(
+                    config.hostname(),
+                    config.ttl(),
+                    vip.timing().lease().leaseDuration(),
+                    vip.timing().plan().bindWindow(),
+                    config.lockDelay());
         }
         Optional<VipHold> hold = Optional.ofNullable(vip).map(BoundVip::hold);
         Elector elector =

@@ -88,6 +88,12 @@ final class ElectionLog {
                 + "), not a lock key (expected Flags=" + ConsulClient.LOCK_FLAGS + ")";
     }
 
+    void tooSlow() {
+        LOG.atWarn()
+                .addKeyValue("key", config.key())
+                .log("Consul confirms the lock too late to bind the VIP: releasing the lock");
+    }
+
     void holder(String holder) {
         if (holder.isEmpty()) {
             LOG.atInfo().addKeyValue("key", config.key()).log("nobody has the lock");

@@ -163,6 +163,7 @@ final class Elector implements Probes, AutoCloseable {
                 log.trouble(what, why);
             }
             case ElectionAction.TellConflict(long flags) -> log.conflict(flags);
+            case ElectionAction.TellTooSlow slow -> log.tooSlow();
             case ElectionAction.TellHolder(String holder) -> log.holder(holder);
             case ElectionAction.WakeAt(long nanos) -> wakeAt(nanos);
         }

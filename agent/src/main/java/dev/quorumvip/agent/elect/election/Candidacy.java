@@ -46,6 +46,9 @@ final class Candidacy {
 
     private OptionalLong limitsToldAt = OptionalLong.empty();
 
+    /** The first renewal at which this node could have held the VIP, if no proof has come in time since. */
+    private OptionalLong unprovenSince = OptionalLong.empty();
+
     /**
      * @param sentAt when the session was requested
      * @param able whether this node is able to hold the VIP
@@ -92,6 +95,12 @@ final class Candidacy {
         return lock.isOurs() && lease.isPreviousOver(now);
     }
 
+    /** Whether this session has kept the lock from one renewal to the next, without a proof in time to bind the VIP. */
+    boolean blocksOthers(long now) {
+        return unprovenSince.isPresent()
+                && now - unprovenSince.getAsLong() >= rules.ttl().toNanos() / 4;
+    }
+
     void able(boolean is) {
         able = is;
         watchAgain();
@@ -102,6 +111,8 @@ final class Candidacy {
             case ElectionEvent.SessionGone gone -> resign("the session is gone");
             case ElectionEvent.Renewed(String id, long sentAt) -> renewed(sentAt, now);
             case ElectionEvent.RenewFailed(String id, ConsulException why) -> {
+                // Consul may be down for all nodes. Then another one would do no better.
+                unprovenSince = OptionalLong.empty();
                 renewalFails |= why.trouble() != ConsulTrouble.LIMITED;
                 renewals.endedNextAt(now + rules.ttl().toNanos() / RENEWAL_ATTEMPTS);
                 noAnswer("the session could not be renewed", why, now);
@@ -155,6 +166,11 @@ final class Candidacy {
         }
         if (lease.isHeld() && !rules.holdsVip()) {
             proven(sentAt, now);
+        }
+        if (!rules.holdsVip() || !isPreviousOver(now)) {
+            unprovenSince = OptionalLong.empty();
+        } else if (unprovenSince.isEmpty()) {
+            unprovenSince = OptionalLong.of(now);
         }
     }
 
@@ -222,6 +238,9 @@ final class Candidacy {
         troubled = false;
         if (!lease.isHeld()) {
             toldOfLock = null;
+        }
+        if (now - sentAt < rules.bindWindow().toNanos()) {
+            unprovenSince = OptionalLong.empty();
         }
         lease.proven(session, sentAt).ifPresent(actions::add);
     }

@@ -54,6 +54,9 @@ public sealed interface ElectionAction {
     /** Log that the key is not a lock, so that nobody can lead while it exists. */
     record TellConflict(long flags) implements ElectionAction {}
 
+    /** Log that this node releases the lock because its proofs come too late. */
+    record TellTooSlow() implements ElectionAction {}
+
     /** Log that another node has the lock, or nobody if {@code holder} is empty. */
     record TellHolder(String holder) implements ElectionAction {}
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *       gone. If it does not hold the VIP itself, it also stops when Consul does not answer. It leads again after the next
  *       proof that the session still has the lock.
  *   <li>If it cannot hold the VIP, it releases the lock, ends the session, and stays out for some seconds, so that another
- *       node takes over.
+ *       node takes over. It does the same if it renews the session, but gets no proof in time to bind the VIP.
  *   <li>After {@link ElectionEvent.Stop} it releases the lock and ends the session.
  * </ul>
  */
@@ -110,6 +110,10 @@ public final class ElectionMachine {
         } else if (event instanceof ElectionEvent.Renewed) {
             // The session has lasted for a while, so the next one may follow soon after it.
             untilSession.reset();
+            if (current.blocksOthers(now)) {
+                actions.add(new ElectionAction.TellTooSlow());
+                giveUp("Consul confirms the lock too late", now);
+            }
         } else if (!able) {
             // The lock may have been requested before this node became unable.
             giveUp("this node cannot hold the VIP", now);

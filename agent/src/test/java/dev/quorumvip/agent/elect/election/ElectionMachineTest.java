@@ -53,8 +53,8 @@ class ElectionMachineTest {
     private final ConsulException silence = new ConsulException(ConsulTrouble.UNREACHABLE, "no answer");
     private final ConsulException limited = new ConsulException(ConsulTrouble.LIMITED, "too many");
     private static final ElectionRules KEY_ONLY = ElectionRules.keyOnly("me", Duration.ofSeconds(10));
-    private static final ElectionRules HOLDING_VIP =
-            ElectionRules.holdingVip("me", Duration.ofSeconds(10), Duration.ofMillis(999), Duration.ofSeconds(1));
+    private static final ElectionRules HOLDING_VIP = ElectionRules.holdingVip(
+            "me", Duration.ofSeconds(10), Duration.ofMillis(999), Duration.ofMillis(499), Duration.ofSeconds(1));
 
     /** Close to the highest number, so that the clock overflows in most tests. */
     private final long origin = Long.MAX_VALUE - millis(3_000);
@@ -335,6 +335,38 @@ class ElectionMachineTest {
         assertThat(at(200, new CannotHold("refused"))).startsWith(new Resign("refused"), new Release(MINE, true));
         assertThat(at(5_199, new Tick())).doesNotContain(new Open());
         assertThat(at(5_200, new Tick())).contains(new Open());
+    }
+
+    @Test
+    void releasesTheLockIfItsProofsComeTooLateToBindTheVip() {
+        holdTheVip();
+        leading(100);
+        at(5_600, new Renewed(MINE, at(5_000)));
+        at(8_600, new Proven(MINE, at(8_000), held(9, MINE, "me")));
+
+        assertThat(at(10_600, new Renewed(MINE, at(10_000))))
+                .contains(new ElectionAction.TellTooSlow(), new Release(MINE, true));
+        assertThat(leads).isFalse();
+    }
+
+    @Test
+    void keepsTheLockIfOneProofComesInTime() {
+        holdTheVip();
+        leading(100);
+        at(5_600, new Renewed(MINE, at(5_000)));
+        at(8_400, new Proven(MINE, at(8_000), held(9, MINE, "me")));
+
+        assertThat(at(10_600, new Renewed(MINE, at(10_000)))).noneMatch(Release.class::isInstance);
+    }
+
+    @Test
+    void keepsTheLockThroughAnOutageOfConsul() {
+        holdTheVip();
+        leading(100);
+        at(5_010, new Renewed(MINE, at(5_000)));
+        at(12_500, new RenewFailed(MINE, silence));
+
+        assertThat(at(13_010, new Renewed(MINE, at(13_000)))).noneMatch(Release.class::isInstance);
     }
 
     /** The release of that session may still be on its way. */

@@ -98,8 +98,9 @@ class ElectionUnderLimitsTest {
             this.ofWrites = ofWrites;
             this.travel = travel;
             this.random = new Random(seed);
-            this.rules =
-                    holds ? ElectionRules.holdingVip("me", TTL, LEASE, LOCK_DELAY) : ElectionRules.keyOnly("me", TTL);
+            this.rules = holds
+                    ? ElectionRules.holdingVip("me", TTL, LEASE, LEASE.dividedBy(2), LOCK_DELAY)
+                    : ElectionRules.keyOnly("me", TTL);
             this.machine = new ElectionMachine(rules, random, now);
         }
 
