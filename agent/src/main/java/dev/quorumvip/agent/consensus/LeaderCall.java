@@ -27,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A leader that is cut off simply does not answer. So an attempt also ends when the local peer follows another
  * leader.
  *
+ * <p>If a peer names a leader that has just not answered, only the link from here may be cut. The next attempt then
+ * goes through that peer.
+ *
  * <p>All attempts have the same call id. By it Ratis recognises a repeated request, and does not apply it twice.
  */
 final class LeaderCall {
@@ -40,6 +43,13 @@ final class LeaderCall {
 
     private final Map<RaftPeerId, RaftPeer> learned = new LinkedHashMap<>();
     private @Nullable RaftPeer suggested;
+
+    /** The last peer that did not answer. */
+    private @Nullable RaftPeerId silent;
+
+    /** The peer through which the next attempt goes. */
+    private @Nullable RaftPeer relay;
+
     private boolean followed;
     private int turn;
     private Exception problem = new IOException("no voter is known");
@@ -98,14 +108,19 @@ final class LeaderCall {
         if (known.size() > 1) {
             known.remove(calls.local.id());
         }
+        if (known.size() > 1) {
+            known.remove(silent);
+        }
         List<RaftPeer> all = List.copyOf(known.values());
         return all.isEmpty() ? null : all.get(turn / 2 % all.size());
     }
 
     /** Returns the answer, or null if there was none and another attempt should follow. */
     private @Nullable RaftClientReply attempt(RaftPeer target) throws LeaderRefusedException, InterruptedException {
+        RaftPeer through = relay == null ? target : relay;
+        relay = null;
         try {
-            RaftClientReply reply = target.getId().equals(calls.local.id()) ? here(target) : there(target);
+            RaftClientReply reply = target.getId().equals(calls.local.id()) ? here(target) : there(target, through);
             if (reply.isSuccess()) {
                 return reply;
             }
@@ -117,6 +132,7 @@ final class LeaderCall {
         } catch (TimeoutException e) {
             problem = new IOException("this node leads, and no majority of the voters follows it", e);
         } catch (IOException | RuntimeException e) {
+            silent = through.equals(target) ? target.getId() : null;
             problem =
                     new IOException(target.getAddress() + ": " + Causes.root(e).getMessage(), e);
         }
@@ -136,10 +152,10 @@ final class LeaderCall {
         }
     }
 
-    private RaftClientReply there(RaftPeer target) throws IOException, InterruptedException {
+    private RaftClientReply there(RaftPeer target, RaftPeer through) throws IOException, InterruptedException {
         long nanos = Math.min(remainingNanos(), calls.attemptTimeout.toNanos());
         return untilAnotherLeads(
-                target, calls.threads.submit(() -> calls.local.rpc().ask(target, request(target, nanos))));
+                target, calls.threads.submit(() -> calls.local.rpc().ask(through, request(target, nanos))));
     }
 
     /** Asks another peer. The attempt has its own time limit, which is much longer than an election. */
@@ -185,6 +201,10 @@ final class LeaderCall {
                 RaftPeer leader = e.getSuggestedLeader();
                 if (leader != null) {
                     suggested = leader;
+                    if (leader.getId().equals(silent) && !from.getId().equals(calls.local.id())) {
+                        relay = from;
+                        silent = null;
+                    }
                 }
                 problem = new IOException(from.getAddress() + " does not lead"
                         + (leader == null ? " and knows no leader" : " and points at " + leader.getAddress()));

@@ -82,7 +82,7 @@ final class RaftRpc implements RaftServerRpc {
         // Both sides have to prove with their certificates that they are agents.
         this.tls = identity.map(i -> i.context(i.trusting(TlsRole.AGENT)));
         this.ownVote = new DurableVote(raft, group);
-        this.service = new RaftService(raft, ownVote);
+        this.service = new RaftService(raft, ownVote, this::ask);
         this.server = new GrpcServer(this.address, tls, service.answers());
     }
 
@@ -159,9 +159,9 @@ final class RaftRpc implements RaftServerRpc {
         return InstallSnapshotReplyProto.parseFrom(call(request.getServerRequest(), INSTALL_SNAPSHOT, request, ANSWER));
     }
 
-    /** Asks another peer to do, as the leader, what this node wants. */
-    RaftClientReply ask(RaftPeer leader, RaftClientRequest request) throws IOException {
-        return ClientProtoUtils.toRaftClientReply(RaftClientReplyProto.parseFrom(link(leader)
+    /** Sends a request for the leader to a peer. */
+    RaftClientReply ask(RaftPeer peer, RaftClientRequest request) throws IOException {
+        return ClientProtoUtils.toRaftClientReply(RaftClientReplyProto.parseFrom(link(peer)
                 .client
                 .call(
                         ASK_LEADER,

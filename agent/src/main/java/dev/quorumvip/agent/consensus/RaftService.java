@@ -15,8 +15,12 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftClientRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers other Raft peers. The methods are those of Ratis' {@code Grpc.proto}, which the first release uses.
@@ -40,10 +44,18 @@ final class RaftService {
     private final RaftServer raft;
     private final SnapshotReceiver snapshots;
     private final DurableVote ownVote;
+    private final Sender others;
     private final Semaphore turn = new Semaphore(1, true);
     private volatile boolean closing;
 
-    RaftService(RaftServer raft, DurableVote ownVote) {
+    /** Sends a request to another peer. */
+    @FunctionalInterface
+    interface Sender {
+        RaftClientReply ask(RaftPeer peer, RaftClientRequest request) throws IOException;
+    }
+
+    RaftService(RaftServer raft, DurableVote ownVote, Sender others) {
+        this.others = others;
         this.raft = raft;
         this.ownVote = ownVote;
         this.snapshots = new SnapshotReceiver(raft);
@@ -102,8 +114,24 @@ final class RaftService {
     /** Takes no turn: it waits for a commit, and Ratis appends a leader's own entries under its lock. */
     private byte[] submit(byte[] request) throws IOException, InterruptedException {
         RaftClientRequest asked = ClientProtoUtils.toRaftClientRequest(RaftClientRequestProto.parseFrom(request));
-        return ClientProtoUtils.toRaftClientReplyProto(get(raft.submitClientRequestAsync(asked)))
-                .toByteArray();
+        RaftPeer leader = leaderToRelayTo(asked);
+        RaftClientReply reply = leader == null ? get(raft.submitClientRequestAsync(asked)) : others.ask(leader, asked);
+        return ClientProtoUtils.toRaftClientReplyProto(reply).toByteArray();
+    }
+
+    /**
+     * A node that cannot reach the leader sends its request here, but addresses it to the leader. The peer that it is
+     * addressed to never passes it on, so it cannot go in circles.
+     */
+    private @Nullable RaftPeer leaderToRelayTo(RaftClientRequest request) throws IOException {
+        RaftPeerId addressee = request.getServerId();
+        if (addressee.equals(raft.getId())) {
+            return null;
+        }
+        RaftServer.Division peer = raft.getDivision(request.getRaftGroupId());
+        return addressee.equals(peer.getInfo().getLeaderId())
+                ? peer.getRaftConf().getPeer(addressee)
+                : null;
     }
 
     /**

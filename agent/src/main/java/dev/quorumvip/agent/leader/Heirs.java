@@ -10,22 +10,21 @@ import java.util.stream.Stream;
  * The members that could lead next.
  *
  * @param able members that were heard just now and, as far as is known, can lead
- * @param newcomers those of them that have just joined or restarted. A new leader accepts no proposals before it has
- *     applied the whole log, which takes seconds in a process that has just started
+ * @param secondChoice those of them that should lead only if no other can
  */
-public record Heirs(Set<NodeId> able, Set<NodeId> newcomers) {
+public record Heirs(Set<NodeId> able, Set<NodeId> secondChoice) {
+
     public Heirs {
         able = Set.copyOf(able);
-        newcomers = Set.copyOf(newcomers);
+        secondChoice = Set.copyOf(secondChoice);
     }
 
-    /** All of them, newcomers last. */
+    /** All of them, the first choice first. */
     public Stream<NodeId> all() {
-        return new TreeSet<>(able).stream().sorted(Comparator.comparing(newcomers::contains));
+        return new TreeSet<>(able).stream().sorted(Comparator.comparing(secondChoice::contains));
     }
 
-    /** Without newcomers. */
-    public Stream<NodeId> atHome() {
-        return all().filter(node -> !newcomers.contains(node));
+    public Stream<NodeId> firstChoice() {
+        return all().filter(node -> !secondChoice.contains(node));
     }
 }

@@ -25,7 +25,6 @@ import dev.quorumvip.agent.state.Vip;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +35,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -84,18 +84,6 @@ public final class LeaderController {
     private static final Duration BEACON_INTERVAL = Duration.ofMillis(500);
     private static final Duration AFTER_FAILED_STEP = Duration.ofSeconds(1);
 
-    /**
-     * A node that did not take over leadership when asked is not asked again for this long, because the log accepts no
-     * entries during a transfer.
-     */
-    private static final Duration PASS_OVER = Duration.ofSeconds(10);
-
-    /**
-     * A node counts as new for this long after it opened its session, and does not lead if another node can. With three
-     * agents on one machine, it takes half this time to apply a log of a thousand entries.
-     */
-    static final Duration NEWCOMER = Duration.ofSeconds(5);
-
     private static final Duration MEMBERSHIP_INTERVAL = Duration.ofMillis(250);
 
     /** A name that no virtual IP can have. */
@@ -111,7 +99,6 @@ public final class LeaderController {
     private final LeaseVoter ownVoter;
     private final PeerView peers;
     private final Duration liveSpan;
-    private final Duration eligibleSpan;
     private final VoterRules voterRules;
     private final PlacementInputs outlook;
     private final ExpiryWatch expiry = new ExpiryWatch(ASK_AGAIN.toNanos());
@@ -124,7 +111,8 @@ public final class LeaderController {
     private final SessionAges ages = new SessionAges();
     private final FailureMemory failures = new FailureMemory();
     private final Map<GrantNumber, Command.Release> givenBack = new TreeMap<>();
-    private final Map<NodeId, Long> passedOverUntil = new HashMap<>();
+    private final HeirChooser heirs;
+    private final Set<NodeId> ineligible = new HashSet<>();
     private boolean leading;
     private long leadingSince;
     private long nextBeacon;
@@ -165,10 +153,10 @@ public final class LeaderController {
         this.ownVoter = ownVoter;
         this.peers = peers;
         this.liveSpan = liveSpan;
-        this.eligibleSpan = eligibleSpan;
         this.voterRules = voterRules;
         this.levels = new FeatureLevels(self, loop, outbox, consensus, peers, liveSpan, downgradeWindow, restarted);
         this.outlook = new PlacementInputs(self, peers, abilities, ages, levels, eligibleSpan, wallClock, failures);
+        this.heirs = new HeirChooser(peers, ages, eligibleSpan);
         this.nextLook = new Alarm(loop, this::lookAgain);
         this.timings = new TimingRecorder(self, loop, consensus, () -> proposing || expiry.busy());
         this.claims = new ClaimRecorder(
@@ -325,7 +313,28 @@ public final class LeaderController {
                 timings.closed(reply.session());
             }
             tick();
+        } else if (leading && !voter.equals(self) && heirs.hearsMore(voter, reply, loop.now()) && !occupied()) {
+            LOG.atWarn()
+                    .addKeyValue("node", reply.session().node())
+                    .addKeyValue("voter", voter)
+                    .log("this leader gets no renewals from a node: handing leadership to a voter that does");
+            // If leadership comes back soon, that voter was no better.
+            heirs.passOver(voter, loop.now());
+            take(new Step.TransferLeadership(voter));
         }
+    }
+
+    /** Answers, as a voter, another node that leads. */
+    public void askedToClose(NodeId leader, Message.Close close, Consumer<Message> reply) {
+        ownVoter.close(close, (answer, due) -> {
+            heirs.answered(leader, answer, loop.now());
+            loop.at(due, () -> reply.accept(answer));
+        });
+    }
+
+    /** Whether a step of the membership, or a transfer of leadership, has to wait. */
+    private boolean occupied() {
+        return stopping || stepping || proposing;
     }
 
     /** A holder gives VIPs back. Their release and their next assignment go into the same log entry. */
@@ -426,27 +435,10 @@ public final class LeaderController {
 
     private Optional<NodeId> heir() {
         ClusterState state = consensus.applied().state();
-        return heirs(state, loop.now())
+        return heirs.at(state, loop.now())
                 .all()
                 .filter(n -> !n.equals(self) && state.isVoter(n))
                 .findFirst();
-    }
-
-    /**
-     * The members that could lead next. A node that is stopping is none of them, because another election would follow,
-     * and the log accepts no entries until then.
-     */
-    private Heirs heirs(ClusterState state, long now) {
-        passedOverUntil.values().removeIf(until -> now - until >= 0);
-        Set<NodeId> able = new HashSet<>(peers.eligible(eligibleSpan, now));
-        able.removeAll(passedOverUntil.keySet());
-        Set<NodeId> newcomers = able.stream()
-                .filter(node -> state.member(node)
-                        .flatMap(Member::session)
-                        .filter(session -> now - ages.since(session, now) >= NEWCOMER.toNanos())
-                        .isEmpty())
-                .collect(Collectors.toSet());
-        return new Heirs(able, newcomers);
     }
 
     private void observeLeadership() {
@@ -493,10 +485,12 @@ public final class LeaderController {
         return state.members().values().stream().flatMap(member -> member.session().stream());
     }
 
-    /** A node that holds VIPs and says that it can get none is about to give them back. */
+    /** A node that holds VIPs and says that it can get none may be about to give them back. */
     public void renewed(Message.Renew renew) {
-        if (leading
-                && !renew.eligible()
+        if (renew.eligible()) {
+            ineligible.remove(renew.session().node());
+        } else if (ineligible.add(renew.session().node())
+                && leading
                 && (renew.holdingPages() > 1 || !renew.holding().isEmpty())) {
             warmUpLog(loop.now());
         }
@@ -576,7 +570,7 @@ public final class LeaderController {
     }
 
     private void membership(ClusterState state, long now) {
-        if (stopping || stepping || proposing || now - nextMembershipStep < 0) {
+        if (occupied() || now - nextMembershipStep < 0) {
             return;
         }
         nextMembershipStep = now + MEMBERSHIP_INTERVAL.toNanos();
@@ -589,7 +583,7 @@ public final class LeaderController {
                 consensus.raftMembers(),
                 live,
                 lost,
-                heirs(state, now),
+                heirs.at(state, now),
                 self,
                 reconfiguration.own(),
                 reconfiguration.next(state.reconfiguration()),
@@ -620,7 +614,7 @@ public final class LeaderController {
             } else if (failure != null) {
                 nextMembershipStep = loop.now() + AFTER_FAILED_STEP.toNanos();
                 if (step instanceof Step.TransferLeadership(NodeId heir)) {
-                    passedOverUntil.put(heir, loop.now() + PASS_OVER.toNanos());
+                    heirs.passOver(heir, loop.now());
                 }
                 LOG.atWarn()
                         .addKeyValue("step", step)
@@ -673,7 +667,7 @@ public final class LeaderController {
             return;
         }
         if (message instanceof Message.Close close) {
-            ownVoter.close(close, (reply, due) -> loop.at(due, () -> closeAnswered(self, (Message.CloseReply) reply)));
+            ownVoter.close(close, (reply, due) -> loop.at(due, () -> closeAnswered(self, reply)));
         } else if (message instanceof Message.Settle request) {
             ownVoter.settle(request, reply -> settleAnswered(self, (Message.SettleReply) reply));
         }

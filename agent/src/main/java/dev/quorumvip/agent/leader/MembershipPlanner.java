@@ -42,7 +42,7 @@ public final class MembershipPlanner {
         record ChangeRaft(SortedMap<NodeId, RaftMember> members) implements Step {}
 
         /**
-         * Have another node lead, because this leader is no lease voter and gets no renewals, or because it holds VIPs.
+         * Have another node lead, because this leader does not get all renewals, or because it holds VIPs.
          */
         record TransferLeadership(NodeId to) implements Step {}
 
@@ -198,14 +198,14 @@ public final class MembershipPlanner {
 
     /**
      * Moves leadership away from a node that holds VIPs, so that the failure of one machine does not cause a failover
-     * and an election at once. This moves no VIP, and can wait for a member that is not new.
+     * and an election at once. This moves no VIP, and can wait for an heir of the first choice.
      */
     private static Optional<Step> leaveHolder(View view, VoterSet voters) {
         if (!view.state.isHolder(view.self) || view.state.settling().isPresent()) {
             return Optional.empty();
         }
         return view.heirs
-                .atHome()
+                .firstChoice()
                 .filter(n -> voters.contains(n) && view.raft.containsKey(n) && !view.state.isHolder(n))
                 .<Step>map(Step.TransferLeadership::new)
                 .findFirst();

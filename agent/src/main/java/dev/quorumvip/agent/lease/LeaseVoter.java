@@ -96,10 +96,10 @@ public final class LeaseVoter {
      *
      * @param reply is also given the clock reading before which the answer must not be sent
      */
-    public void close(Message.Close close, ObjLongConsumer<Message> reply) {
+    public void close(Message.Close close, ObjLongConsumer<Message.CloseReply> reply) {
         PromisedRecord before = table.record();
         VoterTable.CloseAnswer answer = table.close(close.session(), close.dryRun(), clock.getAsLong());
-        Message message = new Message.CloseReply(
+        Message.CloseReply message = new Message.CloseReply(
                 close.clusterId(), close.session(), close.version(), close.dryRun(), answer.verdict());
         boolean closed = !table.record().equals(before);
         send(message, answer.persist(), told -> reply.accept(told, answer.due()));
@@ -116,7 +116,7 @@ public final class LeaseVoter {
         send(new Message.SettleReply(settle.clusterId(), settle.version(), answer.settled()), answer.persist(), reply);
     }
 
-    private void send(Message message, boolean persist, Consumer<Message> reply) {
+    private <M extends Message> void send(M message, boolean persist, Consumer<M> reply) {
         if (persist) {
             PromisedRecord record = table.record();
             promises.promised(record, () -> {

@@ -37,6 +37,7 @@ import dev.quorumvip.agent.protocol.RefusalReason;
 import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.session.AnswerGaps;
 import dev.quorumvip.agent.session.HoldingPages;
+import dev.quorumvip.agent.session.LateRounds;
 import dev.quorumvip.agent.session.ReleaseProposer;
 import dev.quorumvip.agent.session.RenewalPace;
 import dev.quorumvip.agent.session.SessionClient;
@@ -143,6 +144,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     private final TakeoverReport takeovers;
     private final HeldGauges heldGauges;
     private final RenewalPace renewals;
+    private final LateRounds lateRounds;
     private final Alarm deadline;
     private final Alarm heartbeats;
     private final Alarm announcements;
@@ -198,6 +200,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
                 parts.fence().plan().promise(),
                 this);
         this.renewals = new RenewalPace(parts.loop(), parts.timing().renewInterval(), this::renew);
+        this.lateRounds = new LateRounds(parts.fence().plan().bindWindow());
         this.deadline = new Alarm(parts.loop(), this::watchDeadline);
         this.heartbeats = new Alarm(parts.loop(), this::paceHeartbeats);
         // As a signal: a timer that is always due again would keep renewals waiting.
@@ -286,8 +289,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
             }
             case Message.Refusal refusal -> session.answered(sender, refusal);
             case Message.Notice notice -> session.learn(notice.known());
-            case Message.Close close ->
-                parts.leaseVoter().close(close, (reply, due) -> parts.loop().at(due, () -> send(from, reply)));
+            case Message.Close close -> leader.askedToClose(sender, close, reply -> send(from, reply));
             case Message.CloseReply reply -> leader.closeAnswered(sender, reply);
             case Message.Released released -> leader.released(sender, released);
             case Message.Abilities said -> abilitiesHeard(sender, said);
@@ -481,7 +483,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     @Override
     public SessionClient.NodeReport report(long round) {
         return new SessionClient.NodeReport(
-                usable && !stopping,
+                usable && !stopping && !lateRounds.lasting(),
                 owner.raftIncarnation(),
                 holdings.next(round, level(), parts.loop().now()));
     }
@@ -519,15 +521,28 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
         List<AssignedVip> wanted = session.wanted();
         takeovers.learned(wanted);
         boolean roundTooOld = keeper.keep(segment.bindable(wanted), session.lease());
-        if (roundTooOld) {
+        if (lateRounds.lasting()) {
+            giveBackUnbound(wanted);
+        } else if (roundTooOld) {
             session.renewUnlessJustDone();
         }
         observeLease();
         announce();
     }
 
+    /** A paused VIP stays, because no node would get it again. */
+    private void giveBackUnbound(List<AssignedVip> wanted) {
+        for (AssignedVip vip : wanted) {
+            if (held(vip.grant()).isEmpty()
+                    && rules.of(vip.vip()).filter(VipDefinition::paused).isEmpty()) {
+                giveBack(vip, TransitionReason.BIND_FAILED);
+            }
+        }
+    }
+
     @Override
     public void confirmed(Duration roundTrip, Duration marginLeft) {
+        lateRounds.confirmed(roundTrip, parts.loop().now());
         parts.metrics().renewalAcknowledged(roundTrip);
         parts.metrics().leaseExtended(marginLeft);
         if (marginLeft.isZero()) {

@@ -45,7 +45,7 @@ public sealed interface Message {
      * @param round grows by one with each renewal of the session; an ack names the round it answers
      * @param version the voter set under which the sender will count the acks, and no other
      * @param promise how long the voter must not close the session after it has acknowledged; zero in a probe
-     * @param eligible whether the sender could hold a VIP now: carrier up, not stopping
+     * @param eligible whether the sender could hold a VIP now: carrier up, not stopping, answered in time
      * @param raftIncarnation the number of the sender's current Raft peer
      * @param holdingPages the number of pages of {@code holding}. Each renewal contains the page that belongs to its
      *     {@code round}. An empty page of several says nothing

@@ -522,7 +522,7 @@ class LeaderControllerTest {
 
     @Test
     void anHeirThatDidNotTakeOverIsPassedOverForAWhile() {
-        keepAliveFor(LeaderController.NEWCOMER, A, B, C);
+        keepAliveFor(HeirChooser.NEWCOMER, A, B, C);
         log.append(new Command.Release("web", grantOf("web"), DEAD, TransitionReason.NODE_STOPPING));
         log.append(new Command.Assign("web", session(A, 1), TransitionReason.NODE_STOPPING, 0));
         keepAliveFor(Duration.ofSeconds(9), A, B, C);
@@ -535,7 +535,7 @@ class LeaderControllerTest {
     void aNodeThatHasOnlyJustComeIsNotAskedToLead() {
         log.append(new Command.Release("web", grantOf("web"), DEAD, TransitionReason.NODE_STOPPING));
         log.append(new Command.Assign("web", session(A, 1), TransitionReason.NODE_STOPPING, 0));
-        keepAliveFor(LeaderController.NEWCOMER.minusMillis(10), A, B, C);
+        keepAliveFor(HeirChooser.NEWCOMER.minusMillis(10), A, B, C);
         assertThat(log.heirs()).isEmpty();
         keepAliveFor(Duration.ofSeconds(1), A, B, C);
         assertThat(log.heirs()).startsWith(B);
@@ -543,7 +543,7 @@ class LeaderControllerTest {
 
     @Test
     void aNodeThatFellSilentIsNotAskedToLead() {
-        keepAliveFor(LeaderController.NEWCOMER, A, B, C);
+        keepAliveFor(HeirChooser.NEWCOMER, A, B, C);
         log.append(new Command.Release("web", grantOf("web"), DEAD, TransitionReason.NODE_STOPPING));
         log.append(new Command.Assign("web", session(A, 1), TransitionReason.NODE_STOPPING, 0));
         bench.clock.advance(LEASE.plusMillis(5));
@@ -553,7 +553,7 @@ class LeaderControllerTest {
 
     @Test
     void aNodeThatIsStoppingIsNotAskedToLead() {
-        keepAliveFor(LeaderController.NEWCOMER, A, B, C);
+        keepAliveFor(HeirChooser.NEWCOMER, A, B, C);
         log.append(new Command.Release("web", grantOf("web"), DEAD, TransitionReason.NODE_STOPPING));
         log.append(new Command.Assign("web", session(A, 1), TransitionReason.NODE_STOPPING, 0));
         for (int step = 0; step < 100; step++) {
@@ -561,6 +561,83 @@ class LeaderControllerTest {
             keepAliveFor(Duration.ofMillis(5), A, C);
         }
         assertThat(log.heirs()).containsExactly(C);
+    }
+
+    @Test
+    void aVoterThatHearsANodeWhichTheLeaderDoesNotIsAskedToLead() {
+        untilAskedToClose();
+
+        refusesFor(HeirChooser.HEARS_MORE);
+        assertThat(log.heirs()).as("the last renewals may have been lost").isEmpty();
+
+        refusesFor(Duration.ofSeconds(5));
+        assertThat(log.heirs()).containsExactly(B);
+    }
+
+    @Test
+    void refusalsWithPausesBetweenThemDoNotAddUp() {
+        untilAskedToClose();
+
+        for (int times = 0; times < 3; times++) {
+            refusesFor(HeirChooser.HEARS_MORE.dividedBy(2));
+            keepAliveFor(Duration.ofMillis(250), A, B);
+        }
+
+        assertThat(log.heirs()).isEmpty();
+    }
+
+    @Test
+    void leadershipDoesNotGoBackToALeaderThatMissedANode() {
+        afterALeaderMissedC();
+        log.append(new Command.Release("web", grantOf("web"), DEAD, TransitionReason.NODE_STOPPING));
+        log.append(new Command.Assign("web", session(A, 1), TransitionReason.NODE_STOPPING, 0));
+
+        keepAliveFor(HeirChooser.NEWCOMER.plusSeconds(3), A, B, C);
+
+        assertThat(log.heirs()).containsExactly(C);
+    }
+
+    @Test
+    void leadersThatEachMissANodeTakeTurnsSlowly() {
+        afterALeaderMissedC();
+        keepAliveFor(LIVE, A, B);
+        log.takeProposed().forEach(warmUp -> log.commit());
+
+        refusesFor(HeirChooser.TAKES_TURN);
+        assertThat(log.heirs()).isEmpty();
+
+        refusesFor(Duration.ofMillis(100));
+        assertThat(log.heirs()).containsExactly(B);
+    }
+
+    /** B has led, and asked in vain to close C's session. Now A leads. */
+    private void afterALeaderMissedC() {
+        log.lead(false, B);
+        pass(HeirChooser.HEARS_MORE, () -> {
+            List.of(A, B, C).forEach(this::renew);
+            controller.askedToClose(B, new Message.Close(CLUSTER, DEAD, V3, true), reply -> {});
+        });
+        log.lead(true, A);
+    }
+
+    /** B says again and again that it has promised C's session, which A does not hear. */
+    private void refusesFor(Duration span) {
+        pass(span, () -> {
+            List.of(A, B).forEach(this::renew);
+            controller.closeAnswered(B, new Message.CloseReply(CLUSTER, DEAD, V3, true, CloseVerdict.STILL_PROMISED));
+        });
+    }
+
+    @Test
+    void warmsUpTheLogOnceForAHolderThatCanGetNoVips() {
+        Message.Renew slow = renewal(C, 1, false, new Message.Holding(grantOf("web"), 1, "eth0", 0));
+
+        for (int times = 0; times < 3; times++) {
+            keepAliveFor(Duration.ofSeconds(2), A, B, C);
+            bench.run(() -> controller.renewed(slow));
+        }
+
+        assertThat(log.takeProposed()).hasSize(1);
     }
 
     private GrantNumber grantOf(String vip) {

@@ -1,0 +1,114 @@
+package dev.quorumvip.agent.leader;
+
+import dev.quorumvip.agent.cluster.NodeId;
+import dev.quorumvip.agent.cluster.SessionId;
+import dev.quorumvip.agent.protocol.CloseVerdict;
+import dev.quorumvip.agent.protocol.Message.CloseReply;
+import dev.quorumvip.agent.state.ClusterState;
+import dev.quorumvip.agent.state.Member;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Knows which nodes should lead next.
+ *
+ * <p>A leader must hear all nodes that have a lease. If the link to one is cut, it asks the voters again and again to
+ * close that node's session, and those that hear the node refuse. Both sides learn from that: the leader who should
+ * lead in its place, and the voters who should not lead again soon.
+ */
+final class HeirChooser {
+
+    /**
+     * A node that did not take over leadership when asked is not asked again for this long, because the log accepts no
+     * entries during a transfer.
+     */
+    private static final Duration PASS_OVER = Duration.ofSeconds(10);
+
+    /**
+     * A node is second choice for this long after it opened its session. A new leader accepts no proposals before it has
+     * applied the whole log. With three agents on one machine, a thousand entries take half this time.
+     */
+    static final Duration NEWCOMER = Duration.ofSeconds(5);
+
+    /** A voter that refuses for this long gets renewals that the leader does not. A few lost datagrams explain less. */
+    static final Duration HEARS_MORE = Duration.ofMillis(500);
+
+    /** A voter that did not hear all nodes itself has to refuse for this long. So leaders take turns slowly if none does. */
+    static final Duration TAKES_TURN = Duration.ofSeconds(10);
+
+    /** How long a leader that did not hear all nodes is second choice. Nothing tells when its link works again. */
+    static final Duration AVOID = Duration.ofMinutes(10);
+
+    /** Refusals that are further apart have nothing to do with each other. A leader asks ten times as often. */
+    private static final Duration LONGEST_GAP = Duration.ofMillis(200);
+
+    private final PeerView peers;
+    private final SessionAges ages;
+    private final Duration eligibleSpan;
+    private final Map<NodeId, Long> passedOverUntil = new HashMap<>();
+    private final Map<NodeId, Long> avoidedUntil = new HashMap<>();
+    private final Map<Dispute, Refusals> refusals = new HashMap<>();
+
+    /** @param other the voter if this node leads, else the leader */
+    private record Dispute(NodeId other, SessionId session) {}
+
+    private record Refusals(long firstAt, long lastAt) {}
+
+    HeirChooser(PeerView peers, SessionAges ages, Duration eligibleSpan) {
+        this.peers = peers;
+        this.ages = ages;
+        this.eligibleSpan = eligibleSpan;
+    }
+
+    /** A node that is stopping is no heir, because another election would follow. */
+    Heirs at(ClusterState state, long now) {
+        Set<NodeId> able = new HashSet<>(peers.eligible(eligibleSpan, now));
+        able.removeIf(node -> applies(passedOverUntil, node, now));
+        Set<NodeId> secondChoice = new HashSet<>(able);
+        secondChoice.removeIf(node -> !isNew(state, node, now) && !applies(avoidedUntil, node, now));
+        return new Heirs(able, secondChoice);
+    }
+
+    void passOver(NodeId node, long now) {
+        passedOverUntil.put(node, now + PASS_OVER.toNanos());
+    }
+
+    /** On the leader: a voter has answered. Returns whether it should lead instead. That may be a witness too. */
+    boolean hearsMore(NodeId voter, CloseReply reply, long now) {
+        Duration needed = applies(avoidedUntil, voter, now) ? TAKES_TURN : HEARS_MORE;
+        return refusedFor(voter, reply, now) >= needed.toNanos() && !applies(passedOverUntil, voter, now);
+    }
+
+    /** On a voter: it has answered the leader. It draws its conclusion before the leader does. */
+    void answered(NodeId leader, CloseReply reply, long now) {
+        if (refusedFor(leader, reply, now) >= HEARS_MORE.toNanos() / 2) {
+            avoidedUntil.put(leader, now + AVOID.toNanos());
+        }
+    }
+
+    private long refusedFor(NodeId other, CloseReply reply, long now) {
+        if (reply.verdict() != CloseVerdict.STILL_PROMISED) {
+            return 0;
+        }
+        refusals.values().removeIf(run -> now - run.lastAt > LONGEST_GAP.toNanos());
+        Dispute dispute = new Dispute(other, reply.session());
+        Refusals before = refusals.get(dispute);
+        long firstAt = before == null ? now : before.firstAt;
+        refusals.put(dispute, new Refusals(firstAt, now));
+        return now - firstAt;
+    }
+
+    private boolean isNew(ClusterState state, NodeId node, long now) {
+        return state.member(node)
+                .flatMap(Member::session)
+                .filter(session -> now - ages.since(session, now) >= NEWCOMER.toNanos())
+                .isEmpty();
+    }
+
+    private static boolean applies(Map<NodeId, Long> until, NodeId node, long now) {
+        return until.getOrDefault(node, now) - now > 0;
+    }
+}
