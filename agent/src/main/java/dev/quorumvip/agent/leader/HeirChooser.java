@@ -8,16 +8,16 @@ import dev.quorumvip.agent.state.ClusterState;
 import dev.quorumvip.agent.state.Member;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Knows which nodes should lead next.
  *
  * <p>A leader must hear all nodes that have a lease. If the link to one is cut, it asks the voters again and again to
- * close that node's session, and those that hear the node refuse. Both sides learn from that: the leader who should
- * lead in its place, and the voters who should not lead again soon.
+ * close that node's session, and those that hear the node refuse. So the leader learns which voter should lead in
+ * its place. The voters learn not to choose that leader again soon.
  */
 final class HeirChooser {
 
@@ -40,7 +40,7 @@ final class HeirChooser {
     static final Duration TAKES_TURN = Duration.ofSeconds(10);
 
     /** How long a leader that did not hear all nodes is second choice. Nothing tells when its link works again. */
-    static final Duration AVOID = Duration.ofMinutes(10);
+    private static final Duration AVOID = Duration.ofMinutes(10);
 
     /** Refusals that are further apart have nothing to do with each other. A leader asks ten times as often. */
     private static final Duration LONGEST_GAP = Duration.ofMillis(200);
@@ -65,10 +65,12 @@ final class HeirChooser {
 
     /** A node that is stopping is no heir, because another election would follow. */
     Heirs at(ClusterState state, long now) {
-        Set<NodeId> able = new HashSet<>(peers.eligible(eligibleSpan, now));
-        able.removeIf(node -> applies(passedOverUntil, node, now));
-        Set<NodeId> secondChoice = new HashSet<>(able);
-        secondChoice.removeIf(node -> !isNew(state, node, now) && !applies(avoidedUntil, node, now));
+        Set<NodeId> able = peers.eligible(eligibleSpan, now).stream()
+                .filter(node -> !applies(passedOverUntil, node, now))
+                .collect(Collectors.toSet());
+        Set<NodeId> secondChoice = able.stream()
+                .filter(node -> isNew(state, node, now) || applies(avoidedUntil, node, now))
+                .collect(Collectors.toSet());
         return new Heirs(able, secondChoice);
     }
 

@@ -13,7 +13,7 @@ public final class LateRounds {
     private static final Logger LOG = LoggerFactory.getLogger(LateRounds.class);
 
     /** A machine that is only busy confirms some round in time within this span. */
-    static final Duration TOLERATED = Duration.ofSeconds(1);
+    private static final Duration TOLERATED = Duration.ofSeconds(1);
 
     private final Duration limit;
     private boolean late;
