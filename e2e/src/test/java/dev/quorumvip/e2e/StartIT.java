@@ -22,7 +22,7 @@ import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Starting an agent: wrongly, with leftovers, without root, and without a name server. */
+/** Starting an agent: wrongly, with leftovers, without root, without a name server, and with a log that nobody reads. */
 class StartIT extends ClusterFixture {
     /** One node serves alone; the second is for agents that are started by the tests. */
     @Override
@@ -115,6 +115,39 @@ class StartIT extends ClusterFixture {
         } finally {
             agent.kill();
             installed.close();
+        }
+    }
+
+    /** A container runtime may stop reading when its log server is down, on all nodes at once. */
+    @Test
+    void servesAndStopsWhileNobodyReadsItsLog() throws IOException {
+        Path data = Files.createDirectories(cluster.directory().resolve("unread"));
+        String pipe = cluster.directory().resolve("unread.pipe").toString();
+        String toPipe = """
+                mkfifo "$0"
+                exec "$@" 2<> "$0"
+                """;
+        List<String> command = new ArrayList<>(List.of("sh", "-ec", toPipe, pipe));
+        command.add(Launcher.path().toString());
+        command.addAll(cluster.optionsAlone(node(2)).storedIn(data).arguments());
+        AgentProcess agent = AgentProcess.startCommand(node(2), command, cluster.log(node(2)));
+        try {
+            awaitReady(List.of(node(2)));
+            List<String> fill = List.of("dd", "if=/dev/zero", "of=" + pipe, "oflag=nonblock", "bs=1", "count=9M");
+            assertThat(Command.attempt(fill, READY).succeeded())
+                    .as("the pipe takes more")
+                    .isFalse();
+
+            for (String address : List.of("10.77.0.81", "10.77.0.82")) {
+                assertThat(rest(node(2)).putVip(address + "/24").status()).isEqualTo(202);
+                awaitTrue(address + " is bound", SERVED_AGAIN, () -> shows(node(2), address));
+            }
+            agent.terminate();
+            assertThat(agent.awaitEnd(Duration.ofSeconds(20))).hasValue(0);
+            assertThat(shows(node(2), "10.77.0.82")).isFalse();
+        } finally {
+            agent.kill();
+            Files.deleteIfExists(Path.of(pipe));
         }
     }
 

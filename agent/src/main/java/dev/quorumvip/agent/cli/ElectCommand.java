@@ -82,6 +82,10 @@ public final class ElectCommand implements Callable<Integer> {
         }
         LogSetup.apply(loaded.config().logFormat(), loaded.config().logLevel());
         ConfigReport.log(log, loaded.warnings());
-        return runner.applyAsInt(loaded.config());
+        try {
+            return runner.applyAsInt(loaded.config());
+        } finally {
+            LogSetup.drain();
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.cli;
 
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
+import ch.qos.logback.core.joran.spi.ConsoleTarget;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import dev.quorumvip.agent.config.LogFormat;
 import org.slf4j.event.Level;
@@ -14,7 +15,7 @@ import org.slf4j.event.Level;
 public final class FirstLogging extends ContextAwareBase implements Configurator {
     @Override
     public ExecutionStatus configure(LoggerContext context) {
-        LogSetup.apply(context, LogFormat.TEXT, Level.WARN);
+        LogSetup.apply(context, LogFormat.TEXT, Level.WARN, ConsoleTarget.SystemErr.getStream());
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 }

@@ -7,7 +7,7 @@ import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
-import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.filter.Filter;
@@ -15,6 +15,7 @@ import ch.qos.logback.core.spi.FilterReply;
 import dev.quorumvip.agent.config.LogFormat;
 import dev.quorumvip.agent.member.WarmUp;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -44,21 +45,38 @@ public final class LogSetup {
 
     private LogSetup() {}
 
-    /** Replaces whatever logging was set up before. */
+    /**
+     * Replaces whatever logging was set up before, for a process that runs for long. It never waits for standard error, so
+     * it has to call {@link #drain} before it ends.
+     */
     public static void apply(LogFormat format, org.slf4j.event.Level level) {
-        apply((LoggerContext) LoggerFactory.getILoggerFactory(), format, level);
+        apply((LoggerContext) LoggerFactory.getILoggerFactory(), format, level, LogQueue.STANDARD_ERROR);
     }
 
-    static void apply(LoggerContext context, LogFormat format, org.slf4j.event.Level level) {
+    /** Gives the last lines a second to be written. */
+    static void drain() {
+        LogQueue.STANDARD_ERROR.drain();
+    }
+
+    /** Ends the process after {@link #drain}, without shutdown hooks. */
+    static void halt(int status) {
+        try {
+            drain();
+        } finally {
+            Runtime.getRuntime().halt(status);
+        }
+    }
+
+    static void apply(LoggerContext context, LogFormat format, org.slf4j.event.Level level, OutputStream out) {
         context.reset();
         Encoder<ILoggingEvent> encoder = format == LogFormat.JSON ? json() : text(context);
         encoder.setContext(context);
         encoder.start();
-        ConsoleAppender<ILoggingEvent> stderr = new ConsoleAppender<>();
+        OutputStreamAppender<ILoggingEvent> stderr = new OutputStreamAppender<>();
         stderr.setName("stderr");
         stderr.setContext(context);
-        stderr.setTarget("System.err");
         stderr.setEncoder(encoder);
+        stderr.setOutputStream(out);
         stderr.addFilter(new RehearsalFilter());
         stderr.addFilter(new NotReadyFilter());
         stderr.start();

@@ -49,12 +49,7 @@ final class PlainStart {
         } catch (AgentConfigException e) {
             return OptionalInt.empty();
         }
-        try {
-            return OptionalInt.of(run(loaded, runner));
-        } catch (Exception e) {
-            log.atError().setCause(e).log("the agent failed");
-            return OptionalInt.of(1);
-        }
+        return OptionalInt.of(run(loaded, runner));
     }
 
     /** Sets up logging, and runs the agent until it is told to stop. Returns the exit code. */
@@ -69,6 +64,11 @@ final class PlainStart {
                     .addKeyValue("reason", e.what())
                     .log(String.valueOf(e.getMessage()));
             return 1;
+        } catch (RuntimeException e) {
+            log.atError().setCause(e).log("the agent failed");
+            return 1;
+        } finally {
+            LogSetup.drain();
         }
     }
 

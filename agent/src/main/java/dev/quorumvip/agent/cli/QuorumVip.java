@@ -93,14 +93,14 @@ public final class QuorumVip implements Runnable {
                 .addSubcommand(new CommandLine(new StartCommand(QuorumVip::runAgent)))
                 .addSubcommand(new CommandLine(new ElectCommand(config -> {
                     StopSignals.install();
-                    return ElectLifecycle.run(config);
+                    return ElectLifecycle.run(config, LogSetup::halt);
                 }))));
     }
 
     private static int runAgent(AgentConfig config) {
         // It waits for the C library, which this thread does not need yet.
         Thread.ofPlatform().daemon().name("stop-signals").start(StopSignals::install);
-        return AgentLifecycle.run(config);
+        return AgentLifecycle.run(config, LogSetup::halt);
     }
 
     /** A refusal is one line; only a fault of the program itself shows where it came from. */

@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,21 +39,24 @@ public final class ElectLifecycle {
     private static final int FAILED = 1;
 
     private final ElectConfig config;
+    private final IntConsumer halt;
     private final CloseStack resources = new CloseStack();
     private final AtomicReference<@Nullable Elector> running = new AtomicReference<>();
     private final AtomicReference<@Nullable BoundVip> boundVip = new AtomicReference<>();
 
-    private ElectLifecycle(ElectConfig config) {
+    private ElectLifecycle(ElectConfig config, IntConsumer halt) {
         this.config = config;
+        this.halt = halt;
     }
 
     /**
      * Runs in the foreground. After a signal this does not return, but ends the process with status 0.
      *
+     * @param halt ends the process, without shutdown hooks
      * @return the exit status if the program could not start, or had to give up. The reason was logged
      */
-    public static int run(ElectConfig config) {
-        return new ElectLifecycle(config).run();
+    public static int run(ElectConfig config, IntConsumer halt) {
+        return new ElectLifecycle(config, halt).run();
     }
 
     private int run() {
@@ -156,7 +160,7 @@ public final class ElectLifecycle {
         }
         resources.close();
         // Otherwise the exit status would be 143, as if the signal had killed the process.
-        Runtime.getRuntime().halt(0);
+        halt.accept(0);
     }
 
     /** Ends the process immediately. The supervisor should start it again. */
@@ -166,7 +170,7 @@ public final class ElectLifecycle {
             vip.abandon();
         }
         LOG.atError().setCause(cause).log(what);
-        Runtime.getRuntime().halt(FAILED);
+        halt.accept(FAILED);
     }
 
     /** Passes on what happens to the VIP. It is called on the elector's thread. */

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.storage.StorageException;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,11 +21,12 @@ public final class AgentLifecycle {
      * Runs the agent in the foreground. A signal to stop ends the process with status 0, and an internal error with
      * {@link FaultHandler#EXIT_STATUS} or {@link AgentStartException#NOT_THIS_NODE}.
      *
+     * @param halt ends the process, without shutdown hooks
      * @return the exit status of an agent that could not start; the reason was logged
      */
-    public static int run(AgentConfig config) {
-        Agent agent = new Agent(config, status -> Runtime.getRuntime().halt(status));
-        Thread stopper = new Thread(() -> stop(agent), "stop");
+    public static int run(AgentConfig config, IntConsumer halt) {
+        Agent agent = new Agent(config, halt);
+        Thread stopper = new Thread(() -> stop(agent, halt), "stop");
         Runtime.getRuntime().addShutdownHook(stopper);
         int status = FaultHandler.EXIT_STATUS;
         try {
@@ -62,10 +64,10 @@ public final class AgentLifecycle {
         }
     }
 
-    private static void stop(Agent agent) {
+    private static void stop(Agent agent, IntConsumer halt) {
         LOG.info("told to stop: giving back what this node holds");
         agent.close();
         // Without this the JVM would end with status 143, as if the signal had killed it.
-        Runtime.getRuntime().halt(0);
+        halt.accept(0);
     }
 }

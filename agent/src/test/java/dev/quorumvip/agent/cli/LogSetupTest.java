@@ -11,9 +11,11 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -99,6 +101,47 @@ class LogSetupTest {
         assertThat(noisy.isWarnEnabled()).isFalse();
     }
 
+    @Test
+    @Timeout(60)
+    void aReaderThatStallsHoldsNobodyUpAndLearnsWhatItMissed() {
+        apply(LogFormat.TEXT, Level.INFO);
+        String filler = "x".repeat(LogQueue.CAPACITY / 10);
+
+        // Each write needs this lock.
+        synchronized (written) {
+            for (int number = 0; number < 25; number++) {
+                ours().info("{} {}", filler, number);
+            }
+            assertThat(LogQueue.STANDARD_ERROR.drain()).isFalse();
+        }
+        awaitWritten(); // The warning is queued meanwhile.
+
+        List<String> ends =
+                lines().stream().map(line -> line.replace(filler, "")).toList();
+        assertThat(ends).hasSize(11);
+        assertThat(ends.get(9)).endsWith(" 9 ");
+        assertThat(ends.getLast()).contains("log lines were dropped", "lines=\"15\"");
+    }
+
+    @Test
+    void anInterruptedThreadWaitsForItsLastLine() {
+        apply(LogFormat.TEXT, Level.INFO);
+        ours().error("the end");
+        Thread.currentThread().interrupt();
+
+        boolean drained = LogQueue.STANDARD_ERROR.drain();
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(drained).isTrue();
+    }
+
+    /** A busy machine may need more than the second that one call allows. */
+    private static void awaitWritten() {
+        assertThat(IntStream.range(0, 20).anyMatch(attempt -> LogQueue.STANDARD_ERROR.drain()))
+                .as("all lines are written")
+                .isTrue();
+    }
+
     private void apply(LogFormat format, Level level) {
         System.setErr(new PrintStream(written, true, StandardCharsets.UTF_8));
         LogSetup.apply(format, level);
@@ -109,6 +152,7 @@ class LogSetupTest {
     }
 
     private List<String> lines() {
+        awaitWritten();
         return written.toString(StandardCharsets.UTF_8).lines().toList();
     }
 }
