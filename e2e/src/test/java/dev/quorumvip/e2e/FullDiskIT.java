@@ -52,6 +52,7 @@ class FullDiskIT extends DiskFixture {
         });
         assertThat(ended).as("the agent with the full disk ends").isTrue();
         assertEnds(agent, "is full", "no space");
+        assertThat(agent.output()).doesNotContain("adding them again");
         awaitMovedFrom(victim, SERVED_AGAIN);
         assertThat(outageSince(full).duration()).isLessThan(SERVED_AGAIN);
         assertThat(allBut(victim)).extracting(node -> rest(node).vip()).containsOnly(CIDR);

@@ -165,6 +165,10 @@ public final class ElectLifecycle {
 
     /** Ends the process immediately. The supervisor should start it again. */
     private void fault(String what, Throwable cause) {
+        Elector elector = running.get();
+        if (elector != null) {
+            elector.abort();
+        }
         BoundVip vip = boundVip.get();
         if (vip != null) {
             vip.abandon();

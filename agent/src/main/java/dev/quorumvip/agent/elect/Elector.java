@@ -48,6 +48,7 @@ final class Elector implements Probes, AutoCloseable {
     private @Nullable ScheduledFuture<?> wake;
     private volatile long pulse;
     private volatile boolean takesPart;
+    private volatile boolean aborted;
 
     /**
      * @param vip the VIP to hold while this node leads, with {@code --bind}
@@ -94,6 +95,11 @@ final class Elector implements Probes, AutoCloseable {
         tell(new ElectionEvent.Stop());
     }
 
+    /** Starts no more work on the loop, which would add a removed VIP again. Any thread may call this. */
+    void abort() {
+        aborted = true;
+    }
+
     /** Completes when nothing is left to do: with true after {@link #stop}, or with false if the key is not a lock. */
     CompletableFuture<Boolean> ended() {
         return ended;
@@ -116,7 +122,9 @@ final class Elector implements Probes, AutoCloseable {
     private Runnable guarded(Runnable work) {
         return () -> {
             try {
-                work.run();
+                if (!aborted) {
+                    work.run();
+                }
             } catch (RuntimeException | Error e) {
                 faults.accept("the elector's loop failed", e);
             }

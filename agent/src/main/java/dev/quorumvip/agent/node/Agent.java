@@ -116,7 +116,7 @@ public final class Agent implements AutoCloseable {
     private final AgentMetrics metrics = new AgentMetrics(registry, AgentVersion.text());
     private final Deque<AutoCloseable> toClose = new ArrayDeque<>();
     private @Nullable NodeLifecycle residence;
-    private @Nullable AgentLoop loop;
+    private volatile @Nullable AgentLoop loop;
     private @Nullable Fence armed;
     private @Nullable Announcer announcer;
 
@@ -152,7 +152,7 @@ public final class Agent implements AutoCloseable {
             RtnlLinkTable links = closing(RtnlLinkTable.open());
             RtnlAddressTable addresses = closing(RtnlAddressTable.open());
             RtnlRouteTable routes = closing(RtnlRouteTable.open());
-            FaultHandler faults = new FaultHandler(addresses, exit);
+            FaultHandler faults = new FaultHandler(addresses, this::stopLoop, exit);
             ThreadFactory threads = leaseThreads();
 
             closing(this::disarm);
@@ -292,6 +292,13 @@ public final class Agent implements AutoCloseable {
         }
         residence = null;
         closeAll();
+    }
+
+    private void stopLoop() {
+        AgentLoop running = loop;
+        if (running != null) {
+            running.close();
+        }
     }
 
     /** Closes the fence. Call it after the loop has ended, because the loop needs the fence until then. */

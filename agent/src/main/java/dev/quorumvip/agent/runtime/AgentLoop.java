@@ -224,6 +224,7 @@ public final class AgentLoop implements AutoCloseable {
         if (Thread.currentThread() == thread || !running()) {
             return;
         }
+        wakeUp();
         try {
             thread.join(Duration.ofSeconds(2));
         } catch (InterruptedException e) {

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the agent after an internal error: removes all of the agent's addresses, and then ends the process. Only the
+ * Ends the agent after an internal error: stops its loop, removes all of the agent's addresses, and then ends the process. Only the
  * first error is logged. Threads with later ones wait here for the end, because they could otherwise report to the
  * leader that an address was removed although it was not.
  */
@@ -26,13 +26,18 @@ public final class FaultHandler {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private final AddressTable addresses;
+    private final Runnable stopLoop;
     private final IntConsumer exit;
     private final AtomicBoolean faulted = new AtomicBoolean();
     private final CountDownLatch ended = new CountDownLatch(1);
 
-    /** @param exit ends the process immediately, without shutdown hooks */
-    public FaultHandler(AddressTable addresses, IntConsumer exit) {
+    /**
+     * @param stopLoop ends the agent's loop, which would add the addresses again
+     * @param exit ends the process, without shutdown hooks
+     */
+    public FaultHandler(AddressTable addresses, Runnable stopLoop, IntConsumer exit) {
         this.addresses = addresses;
+        this.stopLoop = stopLoop;
         this.exit = exit;
     }
 
@@ -42,6 +47,7 @@ public final class FaultHandler {
             awaitEnd();
             return;
         }
+        stopLoop.run();
         try {
             addresses.listOurs().forEach(ours -> takeOff(ours, cause));
         } catch (IOException | RuntimeException e) {

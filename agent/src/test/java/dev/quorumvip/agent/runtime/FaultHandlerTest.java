@@ -2,7 +2,9 @@ package dev.quorumvip.agent.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.address.AddressOnLink;
 import dev.quorumvip.agent.address.SimulatedAddressTable;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -18,7 +20,7 @@ class FaultHandlerTest {
 
     @Test
     void aSecondFaultWaitsWhileTheFirstOneEndsTheProcess() throws Exception {
-        FaultHandler faults = new FaultHandler(new SimulatedAddressTable(System::nanoTime), this::exit);
+        FaultHandler faults = new FaultHandler(new SimulatedAddressTable(System::nanoTime), () -> {}, this::exit);
         Thread first = new Thread(() -> faults.fault("the first", new IllegalStateException("of a test")));
         first.start();
         assertThat(ending.await(5, TimeUnit.SECONDS)).isTrue();
@@ -33,6 +35,20 @@ class FaultHandlerTest {
         ended.countDown();
         first.join();
         second.join();
+        assertThat(exits).containsExactly(FaultHandler.EXIT_STATUS);
+    }
+
+    @Test
+    void anAddressThatTheLoopAddsInItsLastTurnIsRemovedToo() {
+        SimulatedAddressTable addresses = new SimulatedAddressTable(() -> 0, 3);
+        AddressOnLink vip = new AddressOnLink(3, InetAddress.ofLiteral("192.0.2.10"), 32);
+        Runnable lastTurn = () -> assertThat(addresses.bindAll(List.of(vip), Duration.ofSeconds(1)))
+                .isEmpty();
+
+        new FaultHandler(addresses, lastTurn, exits::add).fault("a fault", new IllegalStateException("of a test"));
+
+        assertThat(addresses.takeDone()).hasSize(2);
+        assertThat(addresses.ours()).isEmpty();
         assertThat(exits).containsExactly(FaultHandler.EXIT_STATUS);
     }
 
