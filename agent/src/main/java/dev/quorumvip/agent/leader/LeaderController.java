@@ -25,7 +25,6 @@ import dev.quorumvip.agent.state.Vip;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,7 +111,6 @@ public final class LeaderController {
     private final FailureMemory failures = new FailureMemory();
     private final Map<GrantNumber, Command.Release> givenBack = new TreeMap<>();
     private final HeirChooser heirs;
-    private final Set<NodeId> ineligible = new HashSet<>();
     private boolean leading;
     private long leadingSince;
     private long nextBeacon;
@@ -485,13 +483,11 @@ public final class LeaderController {
         return state.members().values().stream().flatMap(member -> member.session().stream());
     }
 
-    /** A node that holds VIPs and says that it can get none may be about to give them back. */
-    public void renewed(Message.Renew renew) {
-        if (renew.eligible()) {
-            ineligible.remove(renew.session().node());
-        } else if (ineligible.add(renew.session().node())
-                && leading
-                && (renew.holdingPages() > 1 || !renew.holding().isEmpty())) {
+    /** A node can get VIPs now, or cannot any more. Then it may be about to give back those that it holds. */
+    public void eligibilityChanged(Message.Renew renew) {
+        if (leading && renew.eligible()) {
+            tick();
+        } else if (leading && (renew.holdingPages() > 1 || !renew.holding().isEmpty())) {
             warmUpLog(loop.now());
         }
     }

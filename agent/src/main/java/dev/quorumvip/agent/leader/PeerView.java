@@ -69,7 +69,7 @@ public final class PeerView {
         }
     }
 
-    /** Stores a renewal's report. Returns true if the node can hold VIPs now and could not before. */
+    /** Stores a renewal's report. Returns whether it changes if the node can hold VIPs. An unknown node cannot. */
     public boolean heard(Renew renew, ClusterAddress from, long now) {
         boolean before = of(renew.session().node()).filter(Heard::eligible).isPresent();
         heard.put(
@@ -83,7 +83,7 @@ public final class PeerView {
                         renew.raftIncarnation(),
                         renew.session().epoch(),
                         holdings(renew)));
-        return renew.eligible() && !before;
+        return renew.eligible() != before;
     }
 
     /** The average of some rounds: a node that was suspended once, or renews early once, is as slow as before. */

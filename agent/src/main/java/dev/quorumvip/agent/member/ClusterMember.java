@@ -259,7 +259,8 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
             when !renew.session().node().equals(sender) ->
                 LOG.atWarn().addKeyValue("node", sender).log("a node tried to renew another's session");
             case Message.Renew renew -> {
-                boolean newlyEligible = peers.heard(renew, from, parts.loop().now());
+                boolean eligibilityChanged =
+                        peers.heard(renew, from, parts.loop().now());
                 Optional<NodeId> leads = knownLeader();
                 session.views()
                         .partAbout(
@@ -269,10 +270,9 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
                                 leads,
                                 Optional.of(session.voters()))
                         .ifPresent(known -> parts.leaseVoter().renew(renew, known, reply -> send(from, reply)));
-                if (newlyEligible && leader.leading()) {
-                    leader.tick();
+                if (eligibilityChanged) {
+                    leader.eligibilityChanged(renew);
                 }
-                leader.renewed(renew);
                 if (!leader.leading() && leads.equals(Optional.of(sender))) {
                     renewals.leaderRenewed();
                 }

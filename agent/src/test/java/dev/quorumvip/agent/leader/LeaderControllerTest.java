@@ -629,13 +629,11 @@ class LeaderControllerTest {
     }
 
     @Test
-    void warmsUpTheLogOnceForAHolderThatCanGetNoVips() {
+    void warmsUpTheLogForAHolderThatCanGetNoVips() {
         Message.Renew slow = renewal(C, 1, false, new Message.Holding(grantOf("web"), 1, "eth0", 0));
 
-        for (int times = 0; times < 3; times++) {
-            keepAliveFor(Duration.ofSeconds(2), A, B, C);
-            bench.run(() -> controller.renewed(slow));
-        }
+        keepAliveFor(Duration.ofSeconds(2), A, B, C);
+        bench.run(() -> controller.eligibilityChanged(slow));
 
         assertThat(log.takeProposed()).hasSize(1);
     }

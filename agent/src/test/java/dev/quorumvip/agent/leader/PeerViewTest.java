@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -185,6 +186,15 @@ class PeerViewTest {
         return LongStream.rangeClosed(1, count)
                 .mapToObj(grant -> new Holding(new GrantNumber(grant), 1, "eth0", 5))
                 .toList();
+    }
+
+    @Test
+    void reportsEachChangeOfEligibilityOnce() {
+        List<Boolean> changes = Stream.of(true, true, false, false, true)
+                .map(eligible -> peers.heard(renewal(A, 1, eligible), address(A), 0))
+                .toList();
+
+        assertThat(changes).containsExactly(true, false, true, false, true);
     }
 
     @Test
