@@ -97,7 +97,7 @@ final class Reasons {
         }
         Map<String, String> asked = Objects.requireNonNullElse(vip.spec().nodeSelector(), Map.of());
         return member.labels().entrySet().containsAll(asked.entrySet())
-                ? "its own interface may be down, see 'quorumvip doctor' there"
+                ? "its own interface may be down or its link too slow, see its log and 'quorumvip doctor' there"
                 : "lacks a label of the nodeSelector";
     }
 }
