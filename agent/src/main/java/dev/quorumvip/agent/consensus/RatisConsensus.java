@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -48,6 +49,8 @@ public final class RatisConsensus implements Consensus {
     private final RatisConfig config;
     private final ListenerCalls events;
     private final LogStateMachine machine;
+
+    private final AtomicBoolean startsElection = new AtomicBoolean();
 
     private volatile @Nullable Running running;
 
@@ -195,11 +198,22 @@ public final class RatisConsensus implements Consensus {
         if (left.isPositive()) {
             return left;
         }
-        log.atInfo()
-                .addKeyValue("leader", leadership().leader())
-                .log("the leader is silent: asking the others for votes");
-        Thread.ofVirtual().name("raft-election").start(timeouts::startElection);
+        // One at a time: each waits for Ratis' lock, which is held for as long as the disk hangs.
+        if (startsElection.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("raft-election").start(() -> startElection(timeouts));
+        }
         return silence;
+    }
+
+    private void startElection(RaftTimeouts timeouts) {
+        NodeId leader = leadership().leader();
+        try {
+            if (timeouts.startElection()) {
+                log.atInfo().addKeyValue("leader", leader).log("the leader is silent: asking the others for votes");
+            }
+        } finally {
+            startsElection.set(false);
+        }
     }
 
     @Override

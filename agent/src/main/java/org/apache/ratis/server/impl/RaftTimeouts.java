@@ -80,16 +80,21 @@ public final class RaftTimeouts {
     /**
      * Starts an election, as when this follower's time-out has ended. First the others are asked whether they would vote for
      * it, and they refuse while they hear the leader.
+     *
+     * @return false if this peer is no follower, has heard the leader meanwhile, or is still writing its entries
      */
-    public void startElection() {
+    public boolean startElection() {
         synchronized (peer) {
             boolean silent = peer.getRole()
                     .getFollowerState()
                     .filter(follower -> follower.getOutstandingOp() == 0 && !follower.isCurrentLeaderValid())
                     .isPresent();
-            if (silent && peer.getInfo().isFollower() && peer.getInfo().isAlive()) {
+            boolean starts =
+                    silent && peer.getInfo().isFollower() && peer.getInfo().isAlive();
+            if (starts) {
                 peer.changeToCandidate(false);
             }
+            return starts;
         }
     }
 
