@@ -88,8 +88,11 @@ public interface Consensus extends AutoCloseable {
      */
     void useVoters(SortedMap<NodeId, RaftMember> voters);
 
-    /** A voter has just answered a renewal, and said who leads. Raft may count that as a heartbeat. */
-    default void heard(NodeId voter, NodeId leader) {}
+    /**
+     * A voter has just answered a renewal, and said who leads and how far it has applied the log. Raft may count that as a
+     * heartbeat.
+     */
+    default void heard(NodeId voter, NodeId leader, long appliedIndex) {}
 
     /**
      * Whether this node's peer was removed from the group, as its own log says. That is known before

@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A peer that has closed itself while the process goes on.
  *   <li>A peer that was removed, and that nobody has told so ({@link LeftBehind}).
  *   <li>A change of leader or term.
- *   <li>A log that is not written any more.
+ *   <li>A log that is not written any more ({@link StuckLog}).
  *   <li>A leader whose entries are not committed: while there is something to write it never notices that it lost
  *       its majority.
  *   <li>Peers that are silent, to which new connections must be made ({@link SilentPeers}).
@@ -39,15 +39,13 @@ final class PeerWatch implements AutoCloseable {
     private static final Duration CLOSED_GRACE = Duration.ofMillis(500);
 
     private static final Duration CLOSING_GRACE = Duration.ofSeconds(5);
-    /** After this time without a finished write the disk counts as broken. Even slow disks need much less. */
-    private static final Duration WRITE_MAX = Duration.ofSeconds(10);
-
     private final LocalPeer local;
     private final GroupChanges changes;
     private final ListenerCalls events;
     private final LeftBehind left;
     private final SilentPeers silent;
     private final QuietSnapshots snapshots;
+    private final StuckLog stuck = new StuckLog();
     private final long stallNanos;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("raft-watch").factory());
@@ -56,8 +54,6 @@ final class PeerWatch implements AutoCloseable {
     private long watched;
     private LifeCycle.@Nullable State ended;
     private long endedSinceNanos;
-    private long flushed = -1;
-    private long flushedSinceNanos;
     private long committed = -1;
     private long committedSinceNanos;
 
@@ -143,13 +139,9 @@ final class PeerWatch implements AutoCloseable {
      */
     private void failIfLogStands(long now) {
         RaftLog raftLog = local.division().getRaftLog();
-        long index = raftLog.getFlushIndex();
-        if (raftLog.getNextIndex() - 1 <= index || index != flushed) {
-            flushed = index;
-            flushedSinceNanos = now;
-        } else if (now - flushedSinceNanos > WRITE_MAX.toNanos()) {
-            events.failed(new ConsensusFailure("nothing could be written to the Raft log for " + WRITE_MAX.toSeconds()
-                    + " s: see to the disk, then restart the agent"));
+        if (stuck.givesUp(raftLog.getFlushIndex(), raftLog.getNextIndex() - 1, now)) {
+            events.failed(new ConsensusFailure("nothing could be written to the Raft log for "
+                    + StuckLog.WRITE_MAX.toSeconds() + " s: see to the disk, then restart the agent"));
         }
     }
 
@@ -168,6 +160,11 @@ final class PeerWatch implements AutoCloseable {
                     .log("stepping down as Raft leader: no entry was committed for that long");
             var unused = changes.stepDown();
         }
+    }
+
+    /** Another node has said how far it has applied the log. */
+    void appliedElsewhere(long index) {
+        stuck.appliedElsewhere(index);
     }
 
     /** Another node has said that it leads. */

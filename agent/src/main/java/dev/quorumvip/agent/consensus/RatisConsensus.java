@@ -227,7 +227,8 @@ public final class RatisConsensus implements Consensus {
     }
 
     @Override
-    public void heard(NodeId voter, NodeId leader) {
+    public void heard(NodeId voter, NodeId leader, long appliedIndex) {
+        running().watch().appliedElsewhere(appliedIndex);
         RaftTimeouts timeouts = running().timeouts();
         Leadership seen = leadership();
         if (voter.equals(leader)) {

@@ -119,10 +119,10 @@ public final class SwitchedConsensus implements Consensus {
     }
 
     @Override
-    public void heard(NodeId voter, NodeId leader) {
+    public void heard(NodeId voter, NodeId leader, long appliedIndex) {
         Consensus consensus = current;
         if (consensus != null) {
-            consensus.heard(voter, leader);
+            consensus.heard(voter, leader, appliedIndex);
         }
     }
 

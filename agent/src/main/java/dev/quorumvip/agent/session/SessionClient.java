@@ -355,7 +355,7 @@ public final class SessionClient {
         RoundResult result = count(voter, ack, now);
         learn(ack.known());
         if (!voter.equals(self) && ack.known().leader().isPresent()) {
-            consensus.heard(voter, ack.known().leader().get());
+            consensus.heard(voter, ack.known().leader().get(), ack.known().appliedIndex());
         }
         if (result == RoundResult.CONFIRMED && lease != null) {
             events.bringInLine();

@@ -57,8 +57,8 @@ class RaftTimeoutsTest {
 
     /** As when each has just answered the other's renewal. */
     private void renew() {
-        follower.consensus.heard(leader.id, leader.id);
-        leader.consensus.heard(follower.id, leader.id);
+        follower.consensus.heard(leader.id, leader.id, 0);
+        leader.consensus.heard(follower.id, leader.id, 0);
     }
 
     private static void pause(Duration duration) {

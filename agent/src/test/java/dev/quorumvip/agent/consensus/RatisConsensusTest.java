@@ -477,7 +477,7 @@ class RatisConsensusTest {
 
         eventually("it has been told", () -> {
             NodeId leader = leaderOf(one, two).id;
-            back.consensus.heard(leader, leader);
+            back.consensus.heard(leader, leader, 0);
             return back.removed.isDone();
         });
         assertThat(back.failure).isNotDone();
