@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A peer that has closed itself while the process goes on.
  *   <li>A peer that was removed, and that nobody has told so ({@link LeftBehind}).
  *   <li>A change of leader or term.
- *   <li>A log that is not written any more ({@link StuckLog}).
+ *   <li>Entries that wait too long for the disk ({@link StuckLog}).
  *   <li>A leader whose entries are not committed: while there is something to write it never notices that it lost
  *       its majority.
  *   <li>Peers that are silent, to which new connections must be made ({@link SilentPeers}).
@@ -39,6 +39,7 @@ final class PeerWatch implements AutoCloseable {
     private static final Duration CLOSED_GRACE = Duration.ofMillis(500);
 
     private static final Duration CLOSING_GRACE = Duration.ofSeconds(5);
+
     private final LocalPeer local;
     private final GroupChanges changes;
     private final ListenerCalls events;
@@ -134,8 +135,8 @@ final class PeerWatch implements AutoCloseable {
     }
 
     /**
-     * Reports a log that cannot be written. After a failed write it accepts no entries, and Ratis reports that only
-     * with the next one.
+     * Reports a log that cannot be written while the cluster goes on. After a failed write it accepts no entries,
+     * and Ratis reports that only with the next one.
      */
     private void failIfLogStands(long now) {
         RaftLog raftLog = local.division().getRaftLog();

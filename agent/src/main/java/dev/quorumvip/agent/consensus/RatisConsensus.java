@@ -198,7 +198,7 @@ public final class RatisConsensus implements Consensus {
         if (left.isPositive()) {
             return left;
         }
-        // One at a time: each waits for Ratis' lock, which is held for as long as the disk hangs.
+        // One at a time: each needs Ratis' lock, and may wait for it while the disk hangs.
         if (startsElection.compareAndSet(false, true)) {
             Thread.ofVirtual().name("raft-election").start(() -> startElection(timeouts));
         }

@@ -163,7 +163,7 @@ public final class ElectLifecycle {
         halt.accept(0);
     }
 
-    /** Ends the process immediately. The supervisor should start it again. */
+    /** Removes the VIP and ends the process. The supervisor should start it again. */
     private void fault(String what, Throwable cause) {
         Elector elector = running.get();
         if (elector != null) {

@@ -483,7 +483,10 @@ public final class LeaderController {
         return state.members().values().stream().flatMap(member -> member.session().stream());
     }
 
-    /** A node can get VIPs now, or cannot any more. Then it may be about to give back those that it holds. */
+    /**
+     * If a node becomes eligible, the leader looks for VIPs to give it. If a holder becomes ineligible, the leader warms up
+     * the log, because a release may follow.
+     */
     public void eligibilityChanged(Message.Renew renew) {
         if (leading && renew.eligible()) {
             tick();

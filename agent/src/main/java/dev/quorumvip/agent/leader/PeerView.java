@@ -69,7 +69,7 @@ public final class PeerView {
         }
     }
 
-    /** Stores a renewal's report. Returns whether it changes if the node can hold VIPs. An unknown node cannot. */
+    /** Stores a renewal's report. Returns true if the node's eligibility has changed. An unknown node is ineligible. */
     public boolean heard(Renew renew, ClusterAddress from, long now) {
         boolean before = of(renew.session().node()).filter(Heard::eligible).isPresent();
         heard.put(

@@ -120,7 +120,7 @@ public final class Agent implements AutoCloseable {
     private @Nullable Fence armed;
     private @Nullable Announcer announcer;
 
-    /** @param exit ends the process at once when the agent cannot go on */
+    /** @param exit ends the process when the agent cannot go on */
     public Agent(AgentConfig config, IntConsumer exit) {
         this.config = config;
         this.exit = exit;

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the agent after an internal error: stops its loop, removes all of the agent's addresses, and then ends the process. Only the
- * first error is logged. Threads with later ones wait here for the end, because they could otherwise report to the
- * leader that an address was removed although it was not.
+ * Ends the agent after an internal error: stops its loop, removes all of the agent's addresses, and then ends the
+ * process. Only the first error is logged. Threads with later ones wait here for the end, because they could otherwise
+ * report to the leader that an address was removed although it was not.
  */
 public final class FaultHandler {
     /** The exit status of an agent that could not continue. */
