@@ -187,6 +187,7 @@ class ArchitectureTest {
                     "..agent.nftables..",
                     "..agent.frames..",
                     "..agent.storage..",
+                    "..agent.disk..",
                     "..agent.datagram..",
                     "..agent.health.probe..",
                     "..agent.metrics..",

@@ -11,43 +11,51 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The holder's disk fills up while it serves: it ends rather than goes on with promises that it cannot keep. */
+/** Disks fill up while the cluster serves. An agent ends only if the cluster goes on without it. */
 @Tag("thorough")
-@SuppressWarnings("NullAway.Init") // the fields are set before the test
 class FullDiskIT extends DiskFixture {
     private static final Duration WRITING = Duration.ofMinutes(1);
 
-    private AgentProcess agent;
-    private Path disk;
+    /** Longer than an agent waits for its disk when the cluster goes on. */
+    private static final Duration FULL = Duration.ofSeconds(15);
+
+    private static final String OTHER = "{\"address\":\"10.77.0.61/24\"}";
+
+    /** The agents of the second and the third node, whose disks are small. */
+    private final Map<Node, AgentProcess> agents = new HashMap<>();
 
     @Override
     void form() throws Exception {
-        disk = Files.createDirectories(cluster.directory().resolve("small-disk"));
-        for (Node node : nodes().subList(0, 2)) {
-            cluster.start(node, cluster.optionsAlone(node).foundedBy(nodes()));
+        Path disk = Files.createDirectories(disk());
+        agents.clear();
+        cluster.start(node(1), cluster.optionsAlone(node(1)).foundedBy(nodes()));
+        for (Node node : allBut(node(1))) {
+            agents.put(node, startAfter(node, "mount -t tmpfs -o size=32m tmpfs " + disk, disk.toString()));
         }
-        agent = startAfter(node(3), "mount -t tmpfs -o size=32m tmpfs " + disk, disk.toString());
         assertThat(cluster.awaitFounded(READY)).isTrue();
         assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
         awaitServed(Instant.now(), SERVED_AGAIN);
+        move("default", node(3));
+        awaitTrue("it is on " + node(3), SERVED_AGAIN, () -> holder().equals(node(3)));
     }
 
     @Test
-    void holderWhoseDiskFillsUpEndsAndAnotherServes() throws Exception {
+    void holderWhoseDiskFillsUpEndsAndAnotherServes() {
         Node victim = node(3);
-        move("default", victim);
-        awaitTrue("it is on " + victim, SERVED_AGAIN, () -> holder().equals(victim));
+        AgentProcess agent = Objects.requireNonNull(agents.get(victim));
 
         Instant full = Instant.now();
-        fill(Path.of("/proc/" + agent.pid() + "/root" + disk));
-        Node witness = allBut(victim).getFirst();
+        fill(filler(agent));
         boolean ended = Cluster.await(WRITING, () -> {
             // Each is an entry in everybody's log.
-            rest(witness).request("PUT", "/v1/vips/other", "{\"address\":\"10.77.0.61/24\"}");
-            rest(witness).request("DELETE", "/v1/vips/other", "");
+            rest(node(1)).request("PUT", "/v1/vips/other", OTHER);
+            rest(node(1)).request("DELETE", "/v1/vips/other", "");
             return !agent.isAlive();
         });
         assertThat(ended).as("the agent with the full disk ends").isTrue();
@@ -58,9 +66,39 @@ class FullDiskIT extends DiskFixture {
         assertThat(allBut(victim)).extracting(node -> rest(node).vip()).containsOnly(CIDR);
     }
 
-    private static void fill(Path directory) {
+    @Test
+    void theVipStaysWhileMostDisksAreFullAndTheClusterGoesOnAfterwards() throws Exception {
+        Instant full = Instant.now();
+        agents.values().forEach(agent -> fill(filler(agent)));
+
+        assertThat(rest(node(1)).request("PUT", "/v1/vips/other", OTHER).status())
+                .isEqualTo(503);
+        boolean ended = Cluster.await(FULL, () -> !agents.values().stream().allMatch(AgentProcess::isAlive));
+        assertThat(ended).as("an agent ends").isFalse();
+        assertServedBy(node(3));
+        assertThat(outageSince(full).duration()).isLessThan(SERVED_AGAIN);
+
+        for (AgentProcess agent : agents.values()) {
+            Files.delete(filler(agent));
+        }
+        awaitTrue(
+                "a write is accepted",
+                WRITING,
+                () -> rest(node(1)).request("PUT", "/v1/vips/other", OTHER).status() < 300);
+        assertThat(agents.values()).allMatch(AgentProcess::isAlive);
+    }
+
+    private Path disk() {
+        return cluster.directory().resolve("small-disk");
+    }
+
+    private Path filler(AgentProcess agent) {
+        return Path.of("/proc/" + agent.pid() + "/root" + disk(), "filler");
+    }
+
+    private static void fill(Path file) {
         byte[] block = new byte[4096];
-        try (OutputStream filler = Files.newOutputStream(directory.resolve("filler"))) {
+        try (OutputStream filler = Files.newOutputStream(file)) {
             while (true) {
                 filler.write(block);
             }

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.consensus;
 
+import dev.quorumvip.agent.disk.WholeFile;
 import java.io.IOException;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
@@ -26,7 +27,7 @@ final class DurableVote {
         RaftStorage storage = raft.getDivision(group).getRaftStorage();
         RaftStorageMetadata written = storage.getMetadataFile().getMetadata();
         if (!written.equals(onDisk)) {
-            RaftDirectory.sync(storage.getStorageDir().getCurrentDir().toPath());
+            WholeFile.sync(storage.getStorageDir().getCurrentDir().toPath());
             onDisk = written;
         }
     }

@@ -21,6 +21,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.impl.IdleRatis;
+import org.apache.ratis.server.impl.RatisDisk;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.ExitUtils;
@@ -38,7 +39,7 @@ record LocalPeer(RaftServer server, RaftServer.Division division) implements Aut
      *
      * @param founding whether it founds a new group alone; otherwise it continues with its log, or waits to be added
      */
-    static LocalPeer start(RatisConfig config, Path storage, boolean founding, StateMachine machine)
+    static LocalPeer start(RatisConfig config, Path storage, boolean founding, StateMachine machine, RaftWrites writes)
             throws ConsensusFailure {
         requireFree(config);
         // Ratis would end the whole process on an internal error. This leaves that to the agent's own fault handling.
@@ -61,7 +62,9 @@ record LocalPeer(RaftServer server, RaftServer.Division division) implements Aut
                     .build();
             RaftServer.Division division = server.getDivision(groupId);
             IdleRatis.beforeStart(server, division);
+            RatisDisk.writeFilesBy(division, storage, writes::replace);
             server.start();
+            RatisDisk.beforeLogWrites(division, writes::awaitRoom);
             IdleRatis.afterStart(division);
             return new LocalPeer(server, division);
         } catch (IOException | RuntimeException e) {

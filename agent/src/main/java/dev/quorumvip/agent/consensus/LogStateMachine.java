@@ -147,8 +147,9 @@ final class LogStateMachine extends BaseStateMachine {
             throw new IOException("this replica has applied what is not committed");
         }
         try {
-            snapshots.write(at, LogCodec.encodeSnapshot(newest.state()));
-            return at.getIndex();
+            return snapshots.write(at, LogCodec.encodeSnapshot(newest.state()))
+                    ? at.getIndex()
+                    : RaftLog.INVALID_LOG_INDEX;
         } catch (IOException e) {
             throw cannotWriteSnapshot(e);
         }

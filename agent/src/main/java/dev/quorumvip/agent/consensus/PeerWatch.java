@@ -42,6 +42,7 @@ final class PeerWatch implements AutoCloseable {
 
     private final LocalPeer local;
     private final GroupChanges changes;
+    private final RaftWrites writes;
     private final ListenerCalls events;
     private final LeftBehind left;
     private final SilentPeers silent;
@@ -58,9 +59,10 @@ final class PeerWatch implements AutoCloseable {
     private long committed = -1;
     private long committedSinceNanos;
 
-    PeerWatch(RatisConfig config, LocalPeer local, GroupChanges changes, ListenerCalls events) {
+    PeerWatch(RatisConfig config, LocalPeer local, GroupChanges changes, RaftWrites writes, ListenerCalls events) {
         this.local = local;
         this.changes = changes;
+        this.writes = writes;
         this.events = events;
         this.left = new LeftBehind(local);
         this.silent = new SilentPeers(local);
@@ -140,7 +142,10 @@ final class PeerWatch implements AutoCloseable {
      */
     private void failIfLogStands(long now) {
         RaftLog raftLog = local.division().getRaftLog();
-        if (stuck.givesUp(raftLog.getFlushIndex(), raftLog.getNextIndex() - 1, now)) {
+        long flushed = raftLog.getFlushIndex();
+        // No entries arrive while a vote waits for the disk.
+        boolean waits = raftLog.getNextIndex() - 1 > flushed || writes.isReplacing();
+        if (stuck.givesUp(flushed, waits, now)) {
             events.failed(new ConsensusFailure("nothing could be written to the Raft log for "
                     + StuckLog.WRITE_MAX.toSeconds() + " s: see to the disk, then restart the agent"));
         }

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.consensus;
 
+import dev.quorumvip.agent.disk.WholeFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,8 +30,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 final class RaftDirectory {
     private static final String MARKER = ".started";
 
-    /** A little more than the smallest thing that Ratis writes first. */
-    private static final int WRITE_TEST_BYTES = 32 * 1024;
+    /** For the largest entry, and for what the agent writes beside it meanwhile. */
+    private static final int ROOM_BYTES = 2 * RatisSettings.ENTRY_BYTES_MAX;
 
     private final Path directory;
     private final UUID clusterId;
@@ -68,8 +68,7 @@ final class RaftDirectory {
     void prepare() throws ConsensusFailure {
         try {
             Files.createDirectories(storage());
-            write(directory.resolve("write-test"), "x".repeat(WRITE_TEST_BYTES));
-            Files.delete(directory.resolve("write-test"));
+            requireRoom();
             long newest = incarnations().stream().reduce(0L, Math::max);
             if (newest > incarnation) {
                 throw new ConsensusFailure(directory + " already has Raft incarnation " + newest + ", so " + incarnation
@@ -85,12 +84,36 @@ final class RaftDirectory {
         }
     }
 
+    /** Fails unless the log could be written now. */
+    void requireRoom() throws IOException {
+        Path probe = directory.resolve("write-test");
+        try {
+            Files.write(probe, new byte[ROOM_BYTES]);
+        } finally {
+            Files.deleteIfExists(probe);
+        }
+    }
+
+    /**
+     * Like {@link #requireRoom}, but writes nothing, so it does not wait for a busy disk. It can be wrong if it says no:
+     * root may use blocks that do not count as usable.
+     */
+    boolean seemsWritable() {
+        try {
+            // After an error, ext4 refuses this, although it still reports that it is mounted writable.
+            FileChannel.open(vote(), StandardOpenOption.WRITE).close();
+            return directory.toFile().getUsableSpace() >= ROOM_BYTES;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     private void requireLog() throws IOException, ConsensusFailure {
         String owner = Files.readString(marker());
         if (!owner.equals(clusterId.toString())) {
             throw new ConsensusFailure(directory + " belongs to cluster " + owner + ", not to " + clusterId);
         }
-        if (!Files.exists(current().resolve("raft-meta"))) {
+        if (!Files.exists(vote())) {
             throw new ConsensusFailure("the Raft log is gone from " + current() + ": " + WIPE);
         }
         if (!Files.exists(configuration()) && !holdsFile(current(), "log_")) {
@@ -137,6 +160,10 @@ final class RaftDirectory {
         throw new ConsensusFailure("the Raft configuration " + file + " is damaged: " + WIPE);
     }
 
+    private Path vote() {
+        return current().resolve("raft-meta");
+    }
+
     private Path configuration() {
         return current().resolve("raft-meta.conf");
     }
@@ -161,8 +188,8 @@ final class RaftDirectory {
      */
     void markStarted() throws IOException {
         if (!hasStartedBefore()) {
-            write(marker(), clusterId.toString());
-            sync(directory);
+            WholeFile.replace(marker(), clusterId.toString().getBytes(StandardCharsets.UTF_8));
+            WholeFile.sync(directory);
         }
     }
 
@@ -199,24 +226,6 @@ final class RaftDirectory {
             }
         }
         return found;
-    }
-
-    private static void write(Path file, String text) throws IOException {
-        try (FileChannel channel = FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-            channel.force(true);
-        }
-    }
-
-    /** Writes a file, or a directory's entries, to disk. */
-    static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
     }
 
     /** What to do when a log is gone or damaged. */

@@ -49,6 +49,8 @@ public final class RatisConsensus implements Consensus {
     private final RatisConfig config;
     private final ListenerCalls events;
     private final LogStateMachine machine;
+    private final RaftDirectory directory;
+    private final RaftWrites writes;
 
     private final AtomicBoolean startsElection = new AtomicBoolean();
 
@@ -63,6 +65,8 @@ public final class RatisConsensus implements Consensus {
         this.config = config;
         this.events = new ListenerCalls(listener);
         this.machine = new LogStateMachine(queries, events);
+        this.directory = new RaftDirectory(config);
+        this.writes = new RaftWrites(directory, events::failed);
     }
 
     /**
@@ -72,16 +76,15 @@ public final class RatisConsensus implements Consensus {
      *     writable
      */
     public void start() throws ConsensusFailure {
-        RaftDirectory directory = new RaftDirectory(config);
         directory.prepare();
         boolean founding = config.start() == RatisConfig.Start.FOUND && !directory.hasStartedBefore();
-        LocalPeer peer = startPeer(directory, founding);
+        LocalPeer peer = startPeer(founding);
         GroupChanges changes = new GroupChanges(config, peer);
         Running started = new Running(
                 peer,
                 new LeaderCalls(config, peer),
                 changes,
-                new PeerWatch(config, peer, changes, events),
+                new PeerWatch(config, peer, changes, writes, events),
                 new RaftTimeouts(peer.division()));
         running = started;
         started.timeouts().startElectionIfAlone();
@@ -98,7 +101,7 @@ public final class RatisConsensus implements Consensus {
             close();
             throw new ConsensusFailure("interrupted while starting the Raft peer", e);
         }
-        removeOlder(directory);
+        removeOlder();
         machine.startWith(peer.peers());
         events.started(peer::leadership);
         started.watch().start();
@@ -108,7 +111,7 @@ public final class RatisConsensus implements Consensus {
      * The former peer may still write there: one that was removed from its group closes itself, on a thread that nobody
      * waits for, and applies all committed entries first.
      */
-    private static void removeOlder(RaftDirectory directory) {
+    private void removeOlder() {
         try {
             directory.removeOlder();
         } catch (IOException | UncheckedIOException e) {
@@ -118,9 +121,9 @@ public final class RatisConsensus implements Consensus {
         }
     }
 
-    private LocalPeer startPeer(RaftDirectory directory, boolean founding) throws ConsensusFailure {
+    private LocalPeer startPeer(boolean founding) throws ConsensusFailure {
         try {
-            return LocalPeer.start(config, directory.storage(), founding, machine);
+            return LocalPeer.start(config, directory.storage(), founding, machine, writes);
         } catch (ConsensusFailure e) {
             // The state machine's own failure describes problems with an entry or a snapshot better than Ratis'
             // exception.
@@ -304,6 +307,7 @@ public final class RatisConsensus implements Consensus {
     /** Returns the thread that closes Ratis, or null if that was never started. */
     private @Nullable Thread beginClosing() {
         events.mute();
+        writes.close();
         Running now = running;
         if (now == null) {
             return null;

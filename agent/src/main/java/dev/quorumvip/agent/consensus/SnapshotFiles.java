@@ -1,8 +1,10 @@
 package dev.quorumvip.agent.consensus;
 
+import dev.quorumvip.agent.disk.Obstacle;
+import dev.quorumvip.agent.disk.WholeFile;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -16,18 +18,24 @@ import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
-import org.apache.ratis.util.AtomicFileOutputStream;
 import org.apache.ratis.util.MD5FileUtil;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The snapshots on disk, each one file with its checksum beside it, both durable before the log they replace is purged.
  */
 final class SnapshotFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotFiles.class);
+
     private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
 
     /** Where Ratis gathers the pieces of a leader's snapshot. */
     private volatile @Nullable Path received;
+
+    /** Whether the last snapshot could not be written. */
+    private boolean skipped;
 
     /** A snapshot's bytes and the last entry that is in them. */
     @SuppressWarnings("ArrayRecordComponent") // a pair for one caller, never compared
@@ -80,7 +88,7 @@ final class SnapshotFiles {
     void syncReceived() throws IOException {
         try (Stream<Path> files = Files.walk(Objects.requireNonNull(received))) {
             for (Path file : files.toList()) {
-                RaftDirectory.sync(file);
+                WholeFile.sync(file);
             }
         }
     }
@@ -98,14 +106,32 @@ final class SnapshotFiles {
         return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(snapshot.toFile());
     }
 
-    void write(TermIndex at, byte[] bytes) throws IOException {
+    /** @return false if the disk is full or read-only; the log still has the entries then */
+    boolean write(TermIndex at, byte[] bytes) throws IOException {
         File file = storage.getSnapshotFile(at.getTerm(), at.getIndex());
-        try (OutputStream out = new AtomicFileOutputStream(file)) {
-            out.write(bytes);
+        try {
+            write(file, at, bytes);
+            skipped = false;
+        } catch (IOException e) {
+            if (Obstacle.of(file.toPath(), e).isEmpty()) {
+                throw e;
+            }
+            if (!skipped) {
+                LOG.atWarn().addKeyValue("reason", e.getMessage()).log("a snapshot of the Raft log is skipped");
+            }
+            skipped = true;
         }
+        return !skipped;
+    }
+
+    private void write(File file, TermIndex at, byte[] bytes) throws IOException {
+        WholeFile.replace(file.toPath(), bytes);
         MD5Hash digest = MD5FileUtil.computeMd5ForFile(file);
-        MD5FileUtil.saveMD5File(file, digest);
-        RaftDirectory.sync(file.toPath().resolveSibling(""));
+        // Not by Ratis, which would leave an empty file on a full disk.
+        WholeFile.replace(
+                MD5FileUtil.getDigestFileForFile(file).toPath(),
+                (digest + " *" + file.getName() + "\n").getBytes(StandardCharsets.UTF_8));
+        WholeFile.sync(file.toPath().resolveSibling(""));
         storage.updateLatestSnapshot(
                 new SingleFileSnapshotInfo(new FileInfo(file.toPath(), digest), at.getTerm(), at.getIndex()));
     }

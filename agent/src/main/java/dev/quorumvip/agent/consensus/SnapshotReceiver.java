@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.consensus;
 
+import dev.quorumvip.agent.disk.WholeFile;
 import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -49,7 +50,7 @@ final class SnapshotReceiver {
         // These entries conflict with a committed one. Ratis deletes those before them when it has the snapshot.
         IOUtils.getFromFuture(log.truncate(last.getIndex()), () -> "truncating the Raft log");
         InstallSnapshotReplyProto reply = raft.installSnapshot(piece);
-        RaftDirectory.sync(peer.getRaftStorage().getStorageDir().getRoot().toPath());
+        WholeFile.sync(peer.getRaftStorage().getStorageDir().getRoot().toPath());
         return reply;
     }
 

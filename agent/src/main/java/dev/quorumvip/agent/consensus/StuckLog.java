@@ -7,7 +7,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides when a node gives up because its Raft log is not written: only if the cluster has committed entries without it.
- * Such nodes are a minority. If shared storage hangs, all nodes stay and keep their VIPs, because leases need no disk.
+ * Such nodes are a minority. If no disk can be written, all nodes stay and keep their VIPs, because leases need no disk.
  */
 final class StuckLog {
     private static final Logger log = LoggerFactory.getLogger(StuckLog.class);
@@ -31,10 +31,10 @@ final class StuckLog {
      * Call it regularly, on one thread.
      *
      * @param flushIndex the last entry that is on the disk
-     * @param lastIndex the last entry, also of those that wait for the disk
+     * @param waits whether something waits for the disk
      */
-    boolean givesUp(long flushIndex, long lastIndex, long now) {
-        if (lastIndex <= flushIndex || flushIndex != flushed) {
+    boolean givesUp(long flushIndex, boolean waits, long now) {
+        if (!waits || flushIndex != flushed) {
             if (warned) {
                 log.info("the Raft log is written again");
             }
@@ -47,7 +47,7 @@ final class StuckLog {
             behindSince = now;
             if (!warned && now - stuckSince > WRITE_MAX.toNanos()) {
                 warned = true;
-                log.warn("the disk hangs, and the cluster commits nothing: VIPs stay, but cannot move");
+                log.warn("the disk cannot be written, and the cluster commits nothing: VIPs stay, but cannot move");
             }
         }
         return now - behindSince > WRITE_MAX.toNanos();

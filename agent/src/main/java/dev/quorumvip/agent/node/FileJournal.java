@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.node;
 
+import dev.quorumvip.agent.disk.WaitingWrite;
 import dev.quorumvip.agent.founding.FoundingRecord;
 import dev.quorumvip.agent.founding.Instruction;
 import dev.quorumvip.agent.holder.Held;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The journal in the data directory. A single thread writes, so that records reach the disk in the order of the calls.
+ * It waits while the disk is full or read-only.
  */
 final class FileJournal implements Journal, AutoCloseable {
     private final DataDirectory directory;
@@ -42,7 +44,7 @@ final class FileJournal implements Journal, AutoCloseable {
 
     /**
      * @param written is given the duration of each write, including fsync
-     * @param faults is told when a write fails; the agent must not act on that record, and has to end
+     * @param faults is told when a write has failed for good; the agent must not act on that record, and has to end
      */
     FileJournal(DataDirectory directory, AgentLoop loop, Consumer<Duration> written, Consumer<Throwable> faults) {
         this.directory = directory;
@@ -72,7 +74,7 @@ final class FileJournal implements Journal, AutoCloseable {
                 all = List.copyOf(waiting.then);
                 waiting.then.clear();
             }
-            directory.voterPromises().write(newest);
+            patiently(() -> directory.voterPromises().write(newest));
             loop.deliver(() -> all.forEach(Runnable::run));
         });
     }
@@ -102,7 +104,10 @@ final class FileJournal implements Journal, AutoCloseable {
     @Override
     public void bound(Collection<Held> held) {
         if (newestBound.getAndSet(held) == null) {
-            submit(() -> directory.bound().write(record(Objects.requireNonNull(newestBound.getAndSet(null)))));
+            submit(() -> {
+                BoundRecord newest = record(Objects.requireNonNull(newestBound.getAndSet(null)));
+                patiently(() -> directory.bound().write(newest));
+            });
         }
     }
 
@@ -115,10 +120,10 @@ final class FileJournal implements Journal, AutoCloseable {
 
     @Override
     public void nextSessionEpoch(LongConsumer then) {
-        submit(() -> {
+        submit(() -> patiently(() -> {
             long epoch = directory.sessionSequence().next();
             loop.deliver(() -> then.accept(epoch));
-        });
+        }));
     }
 
     /** Waits until all records are written, at most two seconds. */
@@ -135,11 +140,15 @@ final class FileJournal implements Journal, AutoCloseable {
         }
     }
 
-    private void write(Runnable write, Runnable then) {
+    private void write(WaitingWrite.Write<RuntimeException> write, Runnable then) {
         submit(() -> {
-            write.run();
+            patiently(write);
             loop.deliver(then);
         });
+    }
+
+    private void patiently(WaitingWrite.Write<RuntimeException> write) {
+        WaitingWrite.run(directory.path(), () -> !writer.isShutdown(), write);
     }
 
     private void submit(Runnable work) {
@@ -150,7 +159,10 @@ final class FileJournal implements Journal, AutoCloseable {
                     work.run();
                     written.accept(Duration.ofNanos(loop.now() - begun));
                 } catch (RuntimeException e) {
-                    faults.accept(e);
+                    // A stopping agent does not wait for the disk, and sends nothing that depends on the write.
+                    if (!writer.isShutdown()) {
+                        faults.accept(e);
+                    }
                 }
             });
         } catch (RejectedExecutionException e) {

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.storage;
 
 import dev.quorumvip.agent.cluster.ClusterAddress;
 import dev.quorumvip.agent.cluster.NodeId;
+import dev.quorumvip.agent.disk.WholeFile;
 import dev.quorumvip.agent.storage.StorageException.What;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -272,7 +273,7 @@ public final class DataDirectory implements AutoCloseable {
             for (Path made : missing) {
                 Path parent = made.getParent();
                 if (parent != null) {
-                    DurableFile.syncDirectory(parent);
+                    WholeFile.sync(parent);
                 }
             }
             return absolute.toRealPath();

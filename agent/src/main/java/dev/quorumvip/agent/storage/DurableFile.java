@@ -1,22 +1,14 @@
 package dev.quorumvip.agent.storage;
 
+import dev.quorumvip.agent.disk.WholeFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
-import java.util.Set;
 
-/** A file that is always replaced as a whole. After a crash it has either the old or the new content. */
+/** A {@link WholeFile} of the data directory. Its changes survive a loss of power, and its errors say what to do. */
 final class DurableFile {
-    /** The suffix of a file that is being written. A crash may leave one, which is ignored. */
-    static final String TEMPORARY_SUFFIX = ".tmp";
-
     private final Path directory;
     private final Path path;
     private final Path temporary;
@@ -24,7 +16,7 @@ final class DurableFile {
     DurableFile(Path directory, String name) {
         this.directory = directory;
         this.path = directory.resolve(name);
-        this.temporary = directory.resolve(name + TEMPORARY_SUFFIX);
+        this.temporary = WholeFile.temporary(path);
     }
 
     Path path() {
@@ -48,9 +40,8 @@ final class DurableFile {
      */
     void write(byte[] content) {
         try {
-            writeTemporary(content);
-            Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
-            syncDirectory(directory);
+            WholeFile.replace(path, content);
+            WholeFile.sync(directory);
         } catch (IOException e) {
             throw StorageFailure.of(path, e);
         }
@@ -60,7 +51,7 @@ final class DurableFile {
     void remove() {
         try {
             Files.deleteIfExists(path);
-            syncDirectory(directory);
+            WholeFile.sync(directory);
         } catch (IOException e) {
             throw StorageFailure.of(path, e);
         }
@@ -72,29 +63,6 @@ final class DurableFile {
             Files.deleteIfExists(temporary);
         } catch (IOException e) {
             throw StorageFailure.of(temporary, e);
-        }
-    }
-
-    private void writeTemporary(byte[] content) throws IOException {
-        // Creates a new file each time. After a failed fsync, Linux may discard the written pages of a file, and report
-        // success for the next fsync.
-        Files.deleteIfExists(temporary);
-        try (FileChannel channel = FileChannel.open(
-                temporary,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-            ByteBuffer buffer = ByteBuffer.wrap(content);
-            while (buffer.hasRemaining()) {
-                channel.write(buffer);
-            }
-            channel.force(true);
-        }
-    }
-
-    /** Writes the names in a directory to disk, which fsync(2) on a file does not do. */
-    static void syncDirectory(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-            channel.force(true);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.storage;
 
+import dev.quorumvip.agent.disk.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ final class FormerNode {
         try {
             if (Files.exists(former)) {
                 remove(former);
-                DurableFile.syncDirectory(directory);
+                WholeFile.sync(directory);
             }
         } catch (IOException e) {
             throw StorageFailure.of(former, e);
@@ -53,8 +54,8 @@ final class FormerNode {
                     Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
                 }
             }
-            DurableFile.syncDirectory(former);
-            DurableFile.syncDirectory(directory);
+            WholeFile.sync(former);
+            WholeFile.sync(directory);
         } catch (IOException e) {
             throw StorageFailure.of(former, e);
         }

@@ -1,10 +1,9 @@
 package dev.quorumvip.agent.storage;
 
+import dev.quorumvip.agent.disk.Obstacle;
 import dev.quorumvip.agent.storage.StorageException.What;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 
@@ -27,43 +26,16 @@ final class StorageFailure {
         return new StorageException(path, what, detail, cause);
     }
 
-    /**
-     * Java only provides the C library's text for an error, which depends on the machine's language. So the file system
-     * is checked, too.
-     */
     private static What classify(Path path, IOException cause) {
         if (cause instanceof AccessDeniedException) {
             return What.NO_PERMISSION;
         }
-        if (cause instanceof NotDirectoryException) {
+        if (cause instanceof NotDirectoryException
+                || String.valueOf(cause.getMessage()).contains("Not a directory")) {
             return What.NOT_A_DIRECTORY;
         }
-        String text = String.valueOf(cause.getMessage());
-        if (text.contains("Read-only file system")) {
-            return What.READ_ONLY;
-        }
-        if (text.contains("No space left on device") || text.contains("Disk quota exceeded")) {
-            return What.FULL;
-        }
-        if (text.contains("Not a directory")) {
-            return What.NOT_A_DIRECTORY;
-        }
-        return askFileSystem(path);
-    }
-
-    private static What askFileSystem(Path path) {
-        try {
-            Path existing = path.toAbsolutePath();
-            while (!Files.exists(existing) && existing.getParent() != null) {
-                existing = existing.getParent();
-            }
-            FileStore store = Files.getFileStore(existing);
-            if (store.isReadOnly()) {
-                return What.READ_ONLY;
-            }
-            return store.getUsableSpace() == 0 ? What.FULL : What.IO;
-        } catch (IOException e) {
-            return What.IO;
-        }
+        return Obstacle.of(path, cause)
+                .map(obstacle -> obstacle == Obstacle.FULL ? What.FULL : What.READ_ONLY)
+                .orElse(What.IO);
     }
 }

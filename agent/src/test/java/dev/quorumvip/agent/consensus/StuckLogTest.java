@@ -50,7 +50,7 @@ class StuckLogTest {
     private boolean givesUpWithin(int looks, long flushIndex, long lastIndex) {
         boolean givesUp = false;
         for (int look = 0; look < looks; look++) {
-            givesUp |= log.givesUp(flushIndex, lastIndex, TimeUnit.SECONDS.toNanos(seconds++));
+            givesUp |= log.givesUp(flushIndex, lastIndex > flushIndex, TimeUnit.SECONDS.toNanos(seconds++));
         }
         return givesUp;
     }

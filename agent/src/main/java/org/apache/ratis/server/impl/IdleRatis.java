@@ -1,6 +1,8 @@
 package org.apache.ratis.server.impl;
 
-import java.lang.reflect.Field;
+import static org.apache.ratis.server.impl.RatisFields.get;
+import static org.apache.ratis.server.impl.RatisFields.set;
+
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -8,16 +10,11 @@ import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.AwaitForSignal;
 import org.apache.ratis.util.JvmPauseMonitor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Turns off work that Ratis does for nothing. Ratis has no settings for it, so this changes private fields. The tests show
- * whether a new release of Ratis still has them.
+ * Turns off work that Ratis does for nothing. Ratis has no settings for it, so this changes private fields.
  */
 public final class IdleRatis {
-    private static final Logger LOG = LoggerFactory.getLogger(IdleRatis.class);
-
     private IdleRatis() {}
 
     /**
@@ -77,34 +74,6 @@ public final class IdleRatis {
         public boolean await(long time, TimeUnit unit) throws InterruptedException {
             boolean signalled = signals.tryAcquire(LONGEST_WAIT_MILLIS, TimeUnit.MILLISECONDS);
             return signals.drainPermits() > 0 || signalled;
-        }
-    }
-
-    private static Object get(Class<?> type, String name, Object owner) {
-        try {
-            return field(type, name).get(owner);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("cannot read Ratis' " + name, e);
-        }
-    }
-
-    private static void set(Class<?> type, String name, Object owner, Object value) {
-        try {
-            field(type, name).set(owner, value);
-        } catch (IllegalAccessException e) {
-            // The JDK may forbid changes to final fields (JEP 500). Ratis then keeps its own value, which only costs
-            // time.
-            LOG.atDebug().addKeyValue("field", name).setCause(e).log("cannot change a field of Ratis");
-        }
-    }
-
-    private static Field field(Class<?> type, String name) {
-        try {
-            Field field = type.getDeclaredField(name);
-            field.setAccessible(true);
-            return field;
-        } catch (NoSuchFieldException e) {
-            throw new IllegalStateException("this release of Ratis has no " + name, e);
         }
     }
 }

@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.storage;
+package dev.quorumvip.agent.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -10,29 +10,37 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A tmpfs with a few pages, mounted on a directory of the test until it is closed. Tests run as root, whose writes only
+ * A small tmpfs, mounted on a directory of the test until it is closed. Tests run as root, whose writes only
  * fail on a full or read-only file system.
  */
-final class TinyFileSystem implements AutoCloseable {
+public final class TinyFileSystem implements AutoCloseable {
     private final Path directory;
 
     private TinyFileSystem(Path directory) {
         this.directory = directory;
     }
 
-    static TinyFileSystem mount(Path directory) throws IOException {
+    public static TinyFileSystem mount(Path directory) throws IOException {
+        return mount(directory, "64k");
+    }
+
+    public static TinyFileSystem mount(Path directory, String size) throws IOException {
         assumeTrue("root".equals(System.getProperty("user.name")), "only root can mount");
         Files.createDirectories(directory);
-        run("mount", "-t", "tmpfs", "-o", "size=64k", "tmpfs", directory.toString());
+        run("mount", "-t", "tmpfs", "-o", "size=" + size, "tmpfs", directory.toString());
         return new TinyFileSystem(directory);
     }
 
-    void makeReadOnly() throws IOException {
+    public void makeReadOnly() throws IOException {
         run("mount", "-o", "remount,ro", directory.toString());
     }
 
+    public void makeWritable() throws IOException {
+        run("mount", "-o", "remount,rw", directory.toString());
+    }
+
     /** Fills the file system completely. */
-    void fill() throws IOException {
+    public void fill() throws IOException {
         try (var out = Files.newOutputStream(filler(), StandardOpenOption.CREATE)) {
             byte[] page = new byte[4096];
             while (true) {
@@ -43,7 +51,7 @@ final class TinyFileSystem implements AutoCloseable {
         }
     }
 
-    void makeRoom() throws IOException {
+    public void makeRoom() throws IOException {
         Files.delete(filler());
     }
 
