@@ -7,6 +7,7 @@ import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.Node;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,9 @@ class FullDiskIT extends DiskFixture {
 
     /** Longer than an agent waits for its disk when the cluster goes on. */
     private static final Duration FULL = Duration.ofSeconds(15);
+
+    /** Longer than the pause before the entries that follow a founding. */
+    private static final Duration QUIET = Duration.ofSeconds(3);
 
     private static final String OTHER = "{\"address\":\"10.77.0.61/24\"}";
 
@@ -68,6 +72,8 @@ class FullDiskIT extends DiskFixture {
 
     @Test
     void theVipStaysWhileMostDisksAreFullAndTheClusterGoesOnAfterwards() throws Exception {
+        // An entry between the filling of the two disks would leave the first node behind, and that one would end.
+        awaitTrue("the log is quiet", WRITING, this::logIsQuiet);
         Instant full = Instant.now();
         agents.values().forEach(agent -> fill(filler(agent)));
 
@@ -86,6 +92,16 @@ class FullDiskIT extends DiskFixture {
                 WRITING,
                 () -> rest(node(1)).request("PUT", "/v1/vips/other", OTHER).status() < 300);
         assertThat(agents.values()).allMatch(AgentProcess::isAlive);
+    }
+
+    private boolean logIsQuiet() {
+        long since = Instant.now().minus(QUIET).toEpochMilli();
+        try {
+            return filesOf(node(1), "log_").stream()
+                    .allMatch(file -> file.toFile().lastModified() < since);
+        } catch (IOException | UncheckedIOException renamedMeanwhile) {
+            return false;
+        }
     }
 
     private Path disk() {

@@ -19,7 +19,10 @@ public final class WholeFile {
         return file.resolveSibling(file.getFileName() + ".tmp");
     }
 
-    /** A loss of power can bring the old content back until the file's directory is {@linkplain #sync synced}. */
+    /**
+     * Only one thread at a time may replace a file. A loss of power can bring the old content back until the file's
+     * directory is {@linkplain #sync synced}.
+     */
     public static void replace(Path file, byte[] content) throws IOException {
         Path temporary = temporary(file);
         // Creates a new file each time. After a failed fsync, Linux may discard the written pages of a file, and report

@@ -24,8 +24,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -33,6 +39,7 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.server.storage.WholeFileStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.CodeInjectionForTesting;
@@ -166,6 +173,26 @@ class RatisStorageTest {
                 .isInstanceOf(ConsensusFailure.class)
                 .hasMessageContaining("configuration")
                 .hasMessageContaining("damaged");
+    }
+
+    /** As when a leader's snapshot arrives while an entry is applied. */
+    @Test
+    void twoThreadsMayWriteTheConfiguration() throws Exception {
+        TestPeer one = opened(TestPeer.joiner(1, directory));
+        WholeFileStorage storage =
+                (WholeFileStorage) one.consensus.localPeer().division().getRaftStorage();
+        LogEntryProto group = new LeaderRequests(one).group(1, 0);
+        Callable<?> writes =
+                Executors.callable(() -> IntStream.range(0, 50).forEach(i -> storage.writeRaftConfiguration(group)));
+
+        try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
+            for (Future<?> written : List.of(threads.submit(writes), threads.submit(writes))) {
+                written.get();
+            }
+        }
+
+        assertThat(current().resolve("raft-meta.conf")).hasBinaryContent(group.toByteArray());
+        assertThat(one.failure).isNotDone();
     }
 
     @Test

@@ -46,8 +46,9 @@ public final class WholeFileStorage extends RaftStorageImpl {
         return vote;
     }
 
+    /** Ratis calls it on two threads, for an entry and for a leader's snapshot. They must not share the temporary file. */
     @Override
-    public void writeRaftConfiguration(LogEntryProto configuration) {
+    public synchronized void writeRaftConfiguration(LogEntryProto configuration) {
         try {
             writer.replace(getStorageDir().getMetaConfFile().toPath(), configuration.toByteArray());
         } catch (IOException e) {
