@@ -62,7 +62,7 @@ record LocalPeer(RaftServer server, RaftServer.Division division) implements Aut
                     .build();
             RaftServer.Division division = server.getDivision(groupId);
             IdleRatis.beforeStart(server, division);
-            RatisDisk.writeFilesBy(division, storage, writes::replace);
+            RatisDisk.writeFilesBy(division, writes::replace);
             server.start();
             RatisDisk.beforeLogWrites(division, writes::awaitRoom);
             IdleRatis.afterStart(division);

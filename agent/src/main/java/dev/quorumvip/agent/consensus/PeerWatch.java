@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A peer that has closed itself while the process goes on.
  *   <li>A peer that was removed, and that nobody has told so ({@link LeftBehind}).
  *   <li>A change of leader or term.
- *   <li>Entries that wait too long for the disk ({@link StuckLog}).
+ *   <li>Entries or a vote that wait too long for the disk ({@link StuckLog}).
  *   <li>A leader whose entries are not committed: while there is something to write it never notices that it lost
  *       its majority.
  *   <li>Peers that are silent, to which new connections must be made ({@link SilentPeers}).

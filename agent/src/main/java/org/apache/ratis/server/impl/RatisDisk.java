@@ -3,7 +3,6 @@ package org.apache.ratis.server.impl;
 import static org.apache.ratis.server.impl.RatisFields.get;
 import static org.apache.ratis.server.impl.RatisFields.set;
 
-import java.nio.file.Path;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.metrics.SegmentedRaftLogMetrics;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
@@ -15,19 +14,14 @@ import org.apache.ratis.util.UncheckedAutoCloseable;
 public final class RatisDisk {
     private RatisDisk() {}
 
-    /**
-     * Has Ratis use a {@link WholeFileStorage}. Call it before the server starts.
-     *
-     * @param storage the directory in which each group has its own
-     */
-    public static void writeFilesBy(RaftServer.Division peer, Path storage, WholeFileStorage.Writer writer) {
-        Path directory =
-                storage.resolve(peer.getMemberId().getGroupId().getUuid().toString());
+    /** Has Ratis use a {@link WholeFileStorage}. Call it before the server starts. */
+    public static void writeFilesBy(RaftServer.Division peer, WholeFileStorage.Writer writer) {
         set(
                 ServerState.class,
                 "raftStorage",
                 ((RaftServerImpl) peer).getState(),
-                MemoizedCheckedSupplier.valueOf(() -> WholeFileStorage.open(directory, writer)));
+                MemoizedCheckedSupplier.valueOf(() -> WholeFileStorage.open(
+                        peer.getRaftServer().getProperties(), peer.getMemberId().getGroupId(), writer)));
     }
 
     /**

@@ -5,9 +5,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
-import org.apache.ratis.util.SizeInBytes;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServerConfigKeys;
 
 /**
  * Ratis' storage, but the agent writes the files of the vote and the configuration. Ratis 3.3.0 renames its temporary file
@@ -23,14 +24,20 @@ public final class WholeFileStorage extends RaftStorageImpl {
     private final Writer writer;
     private final Vote vote = new Vote();
 
-    private WholeFileStorage(File directory, Writer writer) {
-        super(directory, SizeInBytes.ZERO, StartupOption.RECOVER, CorruptionPolicy.EXCEPTION);
+    private WholeFileStorage(RaftProperties settings, RaftGroupId group, Writer writer) {
+        super(
+                new File(
+                        RaftServerConfigKeys.storageDir(settings).getFirst(),
+                        group.getUuid().toString()),
+                RaftServerConfigKeys.storageFreeSpaceMin(settings),
+                StartupOption.RECOVER,
+                RaftServerConfigKeys.Log.corruptionPolicy(settings));
         this.writer = writer;
     }
 
     /** Opens and locks the directory of a group. An empty or missing one is set up. */
-    public static WholeFileStorage open(Path directory, Writer writer) throws IOException {
-        WholeFileStorage storage = new WholeFileStorage(directory.toFile(), writer);
+    public static WholeFileStorage open(RaftProperties settings, RaftGroupId group, Writer writer) throws IOException {
+        WholeFileStorage storage = new WholeFileStorage(settings, group, writer);
         storage.initialize();
         return storage;
     }
