@@ -38,11 +38,22 @@ class DatagramLogsTest {
         sendLog.failed(FAR, "Network is unreachable");
         sendLog.failed(NEAR, "Operation not permitted");
         assertThat(lines.list).hasSize(3);
-        sendLog.sent(NEAR);
-        sendLog.sent(NEAR);
+        for (int i = 0; i <= SendLog.RECOVERED_AFTER; i++) {
+            sendLog.sent(NEAR);
+        }
         assertThat(lines.list).hasSize(4);
         sendLog.failed(NEAR, "Operation not permitted");
         assertThat(lines.list).hasSize(5);
+    }
+
+    @Test
+    void logsOnceIfOnlySomeDatagramsAreRefused() {
+        SendLog sendLog = new SendLog(log);
+        for (int i = 0; i < 2 * SendLog.RECOVERED_AFTER; i++) {
+            sendLog.failed(NEAR, "Operation not permitted");
+            sendLog.sent(NEAR);
+        }
+        assertThat(lines.list).hasSize(1);
     }
 
     @Test
