@@ -5,6 +5,7 @@ import dev.quorumvip.agent.cluster.SessionId;
 import dev.quorumvip.agent.consensus.Consensus;
 import dev.quorumvip.agent.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.state.Command;
 import dev.quorumvip.agent.state.TransitionReason;
 import java.time.Duration;
@@ -16,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * Releases grants: tells the leader, and proposes each release to the log until it is committed.
+ * Releases grants: tells the leader of each release and proposes it to the log, until it is committed.
  *
  * <p>Before a release, unbind the address and remove the grant from the {@link AssignmentBook}: once the release is
  * committed, another node may bind the address.
@@ -30,11 +31,15 @@ public final class ReleaseProposer {
      */
     private static final Duration LEADER_FIRST = Duration.ofMillis(30);
 
+    /** How often the leader is told again. The datagram may be lost, and TCP waits for seconds after a few losses. */
+    private static final Duration TELL_AGAIN = Duration.ofMillis(100);
+
     private final AgentLoop loop;
     private final Consensus consensus;
     private final Predicate<List<Command.Release>> tellLeader;
-    private final Map<GrantNumber, Command> uncommitted = new TreeMap<>();
+    private final Map<GrantNumber, Command.Release> uncommitted = new TreeMap<>();
     private final List<Command.Release> unreported = new ArrayList<>();
+    private final Alarm reminder;
     private CompletableFuture<Void> allDone = CompletableFuture.completedFuture(null);
     private boolean proposing;
 
@@ -46,6 +51,7 @@ public final class ReleaseProposer {
         this.tellLeader = tellLeader;
         this.loop = loop;
         this.consensus = consensus;
+        this.reminder = new Alarm(loop, this::tellAgain);
     }
 
     public void release(AssignedVip vip, SessionId session, TransitionReason reason) {
@@ -68,11 +74,24 @@ public final class ReleaseProposer {
         }
         List<Command.Release> all = List.copyOf(unreported);
         unreported.clear();
+        reminder.within(TELL_AGAIN);
         if (tellLeader.test(all)) {
             loop.after(LEADER_FIRST, this::propose);
         } else {
             propose();
         }
+    }
+
+    private void tellAgain() {
+        if (!uncommitted.isEmpty()) {
+            reminder.after(TELL_AGAIN);
+            var unused = tellLeader.test(oldest());
+        }
+    }
+
+    /** As many as fit into one log entry. */
+    private List<Command.Release> oldest() {
+        return uncommitted.values().stream().limit(Consensus.COMMANDS_TOGETHER).toList();
     }
 
     /** Stops all proposals, because the session has ended and its grants with it. */
@@ -92,18 +111,15 @@ public final class ReleaseProposer {
             return;
         }
         proposing = true;
-        List<GrantNumber> batch =
-                uncommitted.keySet().stream().limit(Consensus.COMMANDS_TOGETHER).toList();
-        List<Command> commands =
-                uncommitted.values().stream().limit(Consensus.COMMANDS_TOGETHER).toList();
-        loop.whenDone(consensus.propose(commands), (outcomes, failure) -> {
+        List<Command.Release> batch = oldest();
+        loop.whenDone(consensus.propose(List.copyOf(batch)), (outcomes, failure) -> {
             proposing = false;
             if (failure != null) {
                 loop.after(RETRY_AFTER, this::propose);
                 return;
             }
             // A refused release is done too: the grant has ended in another way.
-            batch.forEach(uncommitted::remove);
+            batch.forEach(release -> uncommitted.remove(release.grant()));
             if (uncommitted.isEmpty()) {
                 allDone.complete(null);
             } else {

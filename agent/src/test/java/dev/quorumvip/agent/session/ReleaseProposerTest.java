@@ -63,6 +63,24 @@ class ReleaseProposerTest {
     }
 
     @Test
+    void tellsTheLeaderAgainWhileItsOwnProposalHangs() {
+        List<List<Command.Release>> told = new ArrayList<>();
+        ReleaseProposer toLeader = new ReleaseProposer(bench.loop, log, told::add);
+        bench.run(() -> toLeader.release(WEB, session(A, 1), TransitionReason.NODE_STOPPING));
+        settle();
+
+        bench.advance(Duration.ofMillis(100));
+        bench.advance(Duration.ofMillis(100));
+        assertThat(told).hasSize(3).containsOnly(List.of(releaseOf(WEB)));
+
+        log.takeProposed();
+        log.commit();
+        settle();
+        bench.advance(Duration.ofSeconds(1));
+        assertThat(told).hasSize(3);
+    }
+
+    @Test
     void isDoneWithoutReleases() {
         assertThat(proposer.allDone()).isCompleted();
     }
