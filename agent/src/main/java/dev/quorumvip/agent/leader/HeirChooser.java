@@ -9,6 +9,7 @@ import dev.quorumvip.agent.state.Member;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -47,19 +48,22 @@ final class HeirChooser {
 
     private final PeerView peers;
     private final SessionAges ages;
+    private final LinkLosses losses;
     private final Duration eligibleSpan;
     private final Map<NodeId, Long> passedOverUntil = new HashMap<>();
     private final Map<NodeId, Long> avoidedUntil = new HashMap<>();
     private final Map<Dispute, Refusals> refusals = new HashMap<>();
+    private OptionalLong suspectedAt = OptionalLong.empty();
 
     /** @param other the voter if this node leads, else the leader */
     private record Dispute(NodeId other, SessionId session) {}
 
     private record Refusals(long firstAt, long lastAt) {}
 
-    HeirChooser(PeerView peers, SessionAges ages, Duration eligibleSpan) {
+    HeirChooser(PeerView peers, SessionAges ages, LinkLosses losses, Duration eligibleSpan) {
         this.peers = peers;
         this.ages = ages;
+        this.losses = losses;
         this.eligibleSpan = eligibleSpan;
     }
 
@@ -69,7 +73,7 @@ final class HeirChooser {
                 .filter(node -> !applies(passedOverUntil, node, now))
                 .collect(Collectors.toSet());
         Set<NodeId> secondChoice = able.stream()
-                .filter(node -> isNew(state, node, now) || applies(avoidedUntil, node, now))
+                .filter(node -> isNew(state, node, now) || applies(avoidedUntil, node, now) || losses.isLossy(node))
                 .collect(Collectors.toSet());
         return new Heirs(able, secondChoice);
     }
@@ -82,6 +86,18 @@ final class HeirChooser {
     boolean hearsMore(NodeId voter, CloseReply reply, long now) {
         Duration needed = applies(avoidedUntil, voter, now) ? TAKES_TURN : HEARS_MORE;
         return refusedFor(voter, reply, now) >= needed.toNanos() && !applies(passedOverUntil, voter, now);
+    }
+
+    /**
+     * On the leader: whether its own link may be the one that loses datagrams. True at most once in ten minutes, so that
+     * leaders take turns slowly if the whole network loses them.
+     */
+    boolean suspectsOwnLink(long now) {
+        if ((suspectedAt.isPresent() && now - suspectedAt.getAsLong() < AVOID.toNanos()) || !losses.areAllLossy()) {
+            return false;
+        }
+        suspectedAt = OptionalLong.of(now);
+        return true;
     }
 
     /** On a voter: it has answered the leader. It draws its conclusion before the leader does. */

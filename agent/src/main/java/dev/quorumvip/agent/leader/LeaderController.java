@@ -110,6 +110,7 @@ public final class LeaderController {
     private final SessionAges ages = new SessionAges();
     private final FailureMemory failures = new FailureMemory();
     private final Map<GrantNumber, Command.Release> givenBack = new TreeMap<>();
+    private final LinkLosses losses;
     private final HeirChooser heirs;
     private boolean leading;
     private long leadingSince;
@@ -153,8 +154,10 @@ public final class LeaderController {
         this.liveSpan = liveSpan;
         this.voterRules = voterRules;
         this.levels = new FeatureLevels(self, loop, outbox, consensus, peers, liveSpan, downgradeWindow, restarted);
-        this.outlook = new PlacementInputs(self, peers, abilities, ages, levels, eligibleSpan, wallClock, failures);
-        this.heirs = new HeirChooser(peers, ages, eligibleSpan);
+        this.losses = new LinkLosses(node -> peers.heardWithin(node, liveSpan, loop.now()));
+        this.outlook =
+                new PlacementInputs(self, peers, abilities, ages, levels, eligibleSpan, wallClock, failures, losses);
+        this.heirs = new HeirChooser(peers, ages, losses, eligibleSpan);
         this.nextLook = new Alarm(loop, this::lookAgain);
         this.timings = new TimingRecorder(self, loop, consensus, () -> proposing || expiry.busy());
         this.claims = new ClaimRecorder(
@@ -186,6 +189,7 @@ public final class LeaderController {
         lastEntryAt = loop.now();
         ages.observe(state, loop.now());
         failures.observe(state, loop.now());
+        losses.retain(state.members().keySet(), state::isVoter);
         timings.observe(state, leading);
     }
 
@@ -303,6 +307,20 @@ public final class LeaderController {
                 .orElse(Long.MAX_VALUE);
         Duration longest = state.settling().isPresent() ? SETTLE_AGAIN : NOTHING_DUE;
         return Duration.ofNanos(Math.min(next, longest.toNanos()));
+    }
+
+    /** Another node's renewal has arrived. */
+    public void renewed(Message.Renew renew) {
+        if (leading) {
+            losses.renewed(renew.session().node(), renew.session().epoch(), renew.round());
+        }
+    }
+
+    /** Another voter has acknowledged a renewal. */
+    public void acknowledged(NodeId voter, Message.Ack ack) {
+        if (leading && ack.session().node().equals(self)) {
+            losses.acknowledged(voter, ack.session().epoch(), ack.round());
+        }
     }
 
     public void closeAnswered(NodeId voter, Message.CloseReply reply) {
@@ -452,6 +470,7 @@ public final class LeaderController {
             settle.clear();
             givenBack.clear();
             timings.clear();
+            losses.clear();
             conflicts.begin(leadingSince);
             LOG.atInfo()
                     .addKeyValue("term", leadership.term())
@@ -587,7 +606,19 @@ public final class LeaderController {
                 reconfiguration.own(),
                 reconfiguration.next(state.reconfiguration()),
                 voterRules));
-        step.ifPresent(this::take);
+        step.or(() -> leaveLossyLink(state, now)).ifPresent(this::take);
+    }
+
+    /** A leader cannot tell whether it or the whole network loses datagrams. Another leader can. */
+    private Optional<Step> leaveLossyLink(ClusterState state, long now) {
+        if (!state.isHolder(self) || !heirs.suspectsOwnLink(now)) {
+            return Optional.empty();
+        }
+        Optional<Step> step = heir().map(Step.TransferLeadership::new);
+        if (step.isPresent()) {
+            LOG.warn("this leader's links to all nodes lose many datagrams: handing leadership over");
+        }
+        return step;
     }
 
     private void take(Step step) {

@@ -28,6 +28,9 @@ public record Outlook(Set<NodeId> eligible, NodeId leader, long wallMillis, Doub
         /** How reliably the node has held this VIP before. */
         Trust trust(NodeId node, Vip vip);
 
+        /** Whether the node's link loses many datagrams, and another node's does not. */
+        boolean isLossy(NodeId node);
+
         /** For how long the node has been eligible and able to serve this VIP without interruption. */
         Duration eligibleFor(NodeId node, Vip vip);
 

@@ -22,6 +22,7 @@ final class PlacementInputs {
     private final Duration eligibleSpan;
     private final InstantSource wallClock;
     private final FailureMemory failures;
+    private final LinkLosses losses;
     private final Map<NodeId, Long> eligibleSince = new HashMap<>();
 
     PlacementInputs(
@@ -32,7 +33,8 @@ final class PlacementInputs {
             FeatureLevels levels,
             Duration eligibleSpan,
             InstantSource wallClock,
-            FailureMemory failures) {
+            FailureMemory failures,
+            LinkLosses losses) {
         this.self = self;
         this.peers = peers;
         this.abilities = abilities;
@@ -41,6 +43,7 @@ final class PlacementInputs {
         this.eligibleSpan = eligibleSpan;
         this.wallClock = wallClock;
         this.failures = failures;
+        this.losses = losses;
     }
 
     /** The current view. */
@@ -100,6 +103,11 @@ final class PlacementInputs {
         @Override
         public Outlook.Trust trust(NodeId node, Vip vip) {
             return failures.trust(node, vip, now);
+        }
+
+        @Override
+        public boolean isLossy(NodeId node) {
+            return losses.isLossy(node);
         }
 
         @Override

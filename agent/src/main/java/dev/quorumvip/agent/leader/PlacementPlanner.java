@@ -28,11 +28,12 @@ import java.util.function.Predicate;
  *
  * <p>A candidate is an eligible member that is neither leaving nor drained, has the labels that the VIP asks for, has
  * not reported that it cannot serve the VIP, and has not just failed to hold it. Candidates are preferred in this
- * order: the one that a user asked for; those that have not lost the VIP several times recently; the former holder,
- * which saves a move, unless it is about to stop or had too many VIPs; the highest priority (if the VIP preempts, this
- * comes before the former holder); the fewest VIPs; after a stop or a drain, the agent that started last, because a
- * rolling upgrade is least likely to restart it next; those that do not lead, so that the failure of one machine does
- * not also cause an election; the lowest id, so that every leader makes the same choice.
+ * order: the one that a user asked for; those that neither lose many datagrams nor have lost the VIP several times
+ * recently; the former holder, which saves a move, unless it is about to stop or had too many VIPs; the highest
+ * priority (if the VIP preempts, this comes before the former holder); the fewest VIPs; after a stop or a drain, the
+ * agent that started last, because a rolling upgrade is least likely to restart it next; those that do not lead, so
+ * that the failure of one machine does not also cause an election; the lowest id, so that every leader makes the same
+ * choice.
  */
 public final class PlacementPlanner {
     /** A drained node gives its VIPs away one after the other, so that at most one has no holder at any time. */
@@ -182,6 +183,9 @@ public final class PlacementPlanner {
         if (holder.drained()) {
             return draining++ < DRAINED_TOGETHER ? Optional.of(TransitionReason.DRAINED) : Optional.empty();
         }
+        if (outlook.doubts().isLossy(holder.id()) && others.stream().anyMatch(node -> isReliable(node, vip))) {
+            return Optional.of(TransitionReason.INTERFACE_LOST);
+        }
         if (isPreempted(vip, holder, others)) {
             // A node that fails health checks has to wait longer each time, whatever the reason for which the VIP
             // leaves it.
@@ -199,6 +203,7 @@ public final class PlacementPlanner {
         Ability ability = outlook.doubts().ability(holder.id(), vip);
         return vip.target().isEmpty()
                 && !holder.drained()
+                && !outlook.doubts().isLossy(holder.id())
                 && state.rebalancing() == 0
                 && state.keptEven() == 0
                 && vip.definition().preemption() instanceof Preemption.Never
@@ -210,7 +215,7 @@ public final class PlacementPlanner {
     private boolean isPreempted(Vip vip, Member holder, SortedSet<NodeId> others) {
         return others.stream()
                 .filter(node -> priority(vip, node) > priority(vip, holder.id()))
-                .filter(node -> outlook.doubts().trust(node, vip) == Trust.FULL)
+                .filter(node -> isReliable(node, vip))
                 .anyMatch(node -> switch (vip.definition().preemption()) {
                     case Preemption.Never never -> false;
                     case Preemption.Always always -> true;
@@ -227,7 +232,7 @@ public final class PlacementPlanner {
         }
         Optional<NodeId> fewest = others.stream()
                 .filter(node -> priority(vip, node) >= priority(vip, holder.id()))
-                .filter(node -> outlook.doubts().trust(node, vip) == Trust.FULL)
+                .filter(node -> isReliable(node, vip))
                 .filter(node -> state.rebalancing() > 0
                         || outlook.doubts().eligibleFor(node, vip).compareTo(SETTLED_IN) >= 0)
                 .min(Comparator.comparing(this::load));
@@ -254,7 +259,7 @@ public final class PlacementPlanner {
         // The former holder may have stopped being eligible without the leader knowing it yet.
         Comparator<NodeId> notTakenAway =
                 first(node -> !(takenAway && former.filter(node::equals).isPresent()));
-        Comparator<NodeId> trusted = first(node -> outlook.doubts().trust(node, vip) == Trust.FULL);
+        Comparator<NodeId> trusted = first(node -> isReliable(node, vip));
         Comparator<NodeId> hadIt = first(node -> former.filter(node::equals).isPresent());
         Comparator<NodeId> preferred = Comparator.comparing(node -> -priority(vip, node));
         boolean maintained = vip.unassignedBecause()
@@ -284,6 +289,11 @@ public final class PlacementPlanner {
                         .filter(node -> priority(vip, node) > priority(vip, best))
                         .anyMatch(node ->
                                 isSelected(vip, node) && outlook.doubts().ability(node, vip) == Ability.UNKNOWN);
+    }
+
+    private boolean isReliable(NodeId node, Vip vip) {
+        return outlook.doubts().trust(node, vip) == Trust.FULL
+                && !outlook.doubts().isLossy(node);
     }
 
     private boolean isSelected(Vip vip, NodeId node) {

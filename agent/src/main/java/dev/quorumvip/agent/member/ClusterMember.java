@@ -270,6 +270,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
                                 leads,
                                 Optional.of(session.voters()))
                         .ifPresent(known -> parts.leaseVoter().renew(renew, known, reply -> send(from, reply)));
+                leader.renewed(renew);
                 if (eligibilityChanged) {
                     leader.eligibilityChanged(renew);
                 }
@@ -279,6 +280,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
             }
             case Message.Ack ack -> {
                 session.answered(sender, ack);
+                leader.acknowledged(sender, ack);
                 if (ack.known().member() == Message.MemberState.UNKNOWN) {
                     holdings.listAgain(); // a voter keeps only the reports of those that are members in its replica
                 }

@@ -10,7 +10,7 @@ public enum TransitionReason {
     NODE_RESTARTED,
     /** The old holder is stopping. */
     NODE_STOPPING,
-    /** The old holder's interface lost its carrier, was taken down, renamed or removed. */
+    /** The old holder's interface lost its carrier or many datagrams, or was taken down, renamed or removed. */
     INTERFACE_LOST,
     /** The old holder could not put the address on its interface. */
     BIND_FAILED,

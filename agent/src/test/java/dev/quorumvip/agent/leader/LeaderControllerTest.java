@@ -523,8 +523,7 @@ class LeaderControllerTest {
     @Test
     void anHeirThatDidNotTakeOverIsPassedOverForAWhile() {
         keepAliveFor(HeirChooser.NEWCOMER, A, B, C);
-        log.append(new Command.Release("web", grantOf("web"), DEAD, TransitionReason.NODE_STOPPING));
-        log.append(new Command.Assign("web", session(A, 1), TransitionReason.NODE_STOPPING, 0));
+        holdWeb();
         keepAliveFor(Duration.ofSeconds(9), A, B, C);
         assertThat(log.heirs()).as("nobody twice").containsExactly(B, C);
         keepAliveFor(Duration.ofSeconds(3), A, B, C);
@@ -533,8 +532,7 @@ class LeaderControllerTest {
 
     @Test
     void aNodeThatHasOnlyJustComeIsNotAskedToLead() {
-        log.append(new Command.Release("web", grantOf("web"), DEAD, TransitionReason.NODE_STOPPING));
-        log.append(new Command.Assign("web", session(A, 1), TransitionReason.NODE_STOPPING, 0));
+        holdWeb();
         keepAliveFor(HeirChooser.NEWCOMER.minusMillis(10), A, B, C);
         assertThat(log.heirs()).isEmpty();
         keepAliveFor(Duration.ofSeconds(1), A, B, C);
@@ -544,8 +542,7 @@ class LeaderControllerTest {
     @Test
     void aNodeThatFellSilentIsNotAskedToLead() {
         keepAliveFor(HeirChooser.NEWCOMER, A, B, C);
-        log.append(new Command.Release("web", grantOf("web"), DEAD, TransitionReason.NODE_STOPPING));
-        log.append(new Command.Assign("web", session(A, 1), TransitionReason.NODE_STOPPING, 0));
+        holdWeb();
         bench.clock.advance(LEASE.plusMillis(5));
         keepAliveFor(Duration.ofSeconds(1), A, C);
         assertThat(log.heirs()).containsExactly(C);
@@ -554,8 +551,7 @@ class LeaderControllerTest {
     @Test
     void aNodeThatIsStoppingIsNotAskedToLead() {
         keepAliveFor(HeirChooser.NEWCOMER, A, B, C);
-        log.append(new Command.Release("web", grantOf("web"), DEAD, TransitionReason.NODE_STOPPING));
-        log.append(new Command.Assign("web", session(A, 1), TransitionReason.NODE_STOPPING, 0));
+        holdWeb();
         for (int step = 0; step < 100; step++) {
             bench.run(() -> peers.heard(renewal(B, 1, false), address(B), bench.clock.nanos()));
             keepAliveFor(Duration.ofMillis(5), A, C);
@@ -589,8 +585,7 @@ class LeaderControllerTest {
     @Test
     void leadershipDoesNotGoBackToALeaderThatMissedANode() {
         afterALeaderMissedC();
-        log.append(new Command.Release("web", grantOf("web"), DEAD, TransitionReason.NODE_STOPPING));
-        log.append(new Command.Assign("web", session(A, 1), TransitionReason.NODE_STOPPING, 0));
+        holdWeb();
 
         keepAliveFor(HeirChooser.NEWCOMER.plusSeconds(3), A, B, C);
 
@@ -608,6 +603,71 @@ class LeaderControllerTest {
 
         refusesFor(Duration.ofMillis(100));
         assertThat(log.heirs()).containsExactly(B);
+    }
+
+    @Test
+    void takesAVipFromANodeWhoseLinkIsLossy() {
+        loseEveryOtherRenewalOf(C);
+
+        assertThat(log.takeOnlyProposal())
+                .containsExactly(new Command.Revoke("web", grantOf("web"), TransitionReason.INTERFACE_LOST));
+    }
+
+    @Test
+    void whatItMissedAsAFollowerIsNoLoss() {
+        log.lead(false, B);
+        loseEveryOtherRenewalOf(C);
+        log.lead(true, A);
+
+        keepAliveFor(LEASE, A, B, C);
+
+        assertThat(log.takeProposed()).isEmpty();
+    }
+
+    @Test
+    void leadershipDoesNotGoToANodeWhoseLinkIsLossy() {
+        loseEveryOtherRenewalOf(B);
+        holdWeb();
+
+        keepAliveFor(HeirChooser.NEWCOMER.plusSeconds(3), A, B, C);
+
+        assertThat(log.heirs()).containsExactly(C);
+    }
+
+    @Test
+    void aLeaderWhoseLinksAreAllLossyHandsOverOnceIfItHoldsAVip() {
+        loseEveryOtherRenewalOf(B, C);
+        assertThat(log.heirs()).isEmpty();
+        assertThat(log.takeProposed()).as("no node is better than C").isEmpty();
+
+        // With a VIP on each node, it has no other reason to hand over.
+        for (NodeId node : List.of(A, B)) {
+            String vip = "own" + node.value();
+            log.append(new Command.SetVip(vip, VipDefinition.of(VipAddress.parse("192.0.2.1" + node.value() + "/24"))));
+            log.append(new Command.Assign(vip, session(node, 1), TransitionReason.FIRST_ASSIGNMENT, 0));
+        }
+        keepAliveFor(Duration.ofSeconds(15), A, B, C);
+
+        assertThat(log.heirs()).containsExactly(B);
+    }
+
+    private void holdWeb() {
+        log.append(new Command.Release("web", grantOf("web"), DEAD, TransitionReason.NODE_STOPPING));
+        log.append(new Command.Assign("web", session(A, 1), TransitionReason.NODE_STOPPING, 0));
+    }
+
+    private void loseEveryOtherRenewalOf(NodeId... lossy) {
+        tick();
+        for (int round = 1; round <= 64; round++) {
+            for (NodeId node : List.of(B, C)) {
+                Message.Renew renew =
+                        new Message.Renew(CLUSTER, session(node, 1), round, V3, PROMISE, true, 1, 1, List.of());
+                if (round % 2 == 0 || !List.of(lossy).contains(node)) {
+                    bench.run(() -> controller.renewed(renew));
+                }
+            }
+        }
+        tick();
     }
 
     /** B has led, and asked in vain to close C's session. Now A leads. */

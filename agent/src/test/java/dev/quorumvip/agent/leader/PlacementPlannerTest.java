@@ -45,6 +45,7 @@ class PlacementPlannerTest {
     private final Set<NodeId> unable = new HashSet<>();
     private final Set<NodeId> unsuited = new HashSet<>();
     private final Set<NodeId> unchecked = new HashSet<>();
+    private final Set<NodeId> lossy = new HashSet<>();
     private final Map<NodeId, Integer> lowered = new HashMap<>();
     private final Map<NodeId, Duration> openFor = new HashMap<>();
     private Duration eligibleFor = Duration.ZERO;
@@ -65,6 +66,37 @@ class PlacementPlannerTest {
         vip("web", 10);
         assign("web", A);
         assertThat(plan(ALL, B)).isEmpty();
+    }
+
+    @Test
+    void movesAVipOffALossyLinkIfAnotherNodeIsBetter() {
+        vip("web", 10);
+        assign("web", B);
+        lossy.addAll(Set.of(B, C));
+        assertThat(plan(Set.of(B), A)).as("no other node").isEmpty();
+        assertThat(plan(Set.of(B, C), A)).as("no better node").isEmpty();
+        assertThat(plan(ALL, A)).containsExactly(revocation("web", 1, TransitionReason.INTERFACE_LOST));
+
+        pause("web");
+        assertThat(plan(ALL, A)).as("paused").isEmpty();
+    }
+
+    @Test
+    void givesAVipToANodeWithALossyLinkOnlyIfThereIsNoOther() {
+        vip("web", 10);
+        lossy.add(B);
+        assertThat(plan(Set.of(A, B), A)).containsExactly(assignment("web", A));
+        assertThat(plan(Set.of(B), A)).containsExactly(assignment("web", B));
+    }
+
+    @Test
+    void aNodeWithALossyLinkDoesNotPreempt() {
+        define("web", placed(Map.of(), Map.of("b", 200), new Preemption.Always()));
+        assign("web", C);
+        lossy.add(B);
+        assertThat(plan(ALL, A)).isEmpty();
+        lossy.clear();
+        assertThat(plan(ALL, A)).containsExactly(revocation("web", 1, TransitionReason.PREEMPTED));
     }
 
     @Test
@@ -655,6 +687,11 @@ class PlacementPlannerTest {
         @Override
         public Outlook.Trust trust(NodeId node, Vip vip) {
             return memory.trust(node, vip, now);
+        }
+
+        @Override
+        public boolean isLossy(NodeId node) {
+            return lossy.contains(node);
         }
 
         @Override
