@@ -2,7 +2,7 @@ package dev.quorumvip.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
+import dev.quorumvip.e2e.bench.calm.DatagramLoss;
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
 import java.time.Duration;
@@ -16,14 +16,7 @@ class LossyLinkIT extends ClusterFixture {
     @Test
     void theVipMovesToANodeWithACleanLink() {
         Node holder = holder();
-        Command.Outcome outcome = nft(holder, """
-                table inet firewall {
-                    chain input {
-                        type filter hook input priority 0
-                        udp dport %d numgen random mod 100 < 40 drop
-                    }
-                }
-                """.formatted(AgentOptions.CLUSTER_PORT));
+        Command.Outcome outcome = nft(holder, DatagramLoss.script(40));
         assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
         try {
             Node successor = awaitMovedFrom(holder, MOVED);
@@ -35,7 +28,7 @@ class LossyLinkIT extends ClusterFixture {
                             .body()
                             .contains("INTERFACE_LOST"));
         } finally {
-            nft(holder, "delete table inet firewall");
+            nft(holder, DatagramLoss.END);
         }
     }
 }

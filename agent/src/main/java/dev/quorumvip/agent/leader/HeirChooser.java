@@ -53,7 +53,7 @@ final class HeirChooser {
     private final Map<NodeId, Long> passedOverUntil = new HashMap<>();
     private final Map<NodeId, Long> avoidedUntil = new HashMap<>();
     private final Map<Dispute, Refusals> refusals = new HashMap<>();
-    private OptionalLong suspectedAt = OptionalLong.empty();
+    private OptionalLong handedOverAt = OptionalLong.empty();
 
     /** @param other the voter if this node leads, else the leader */
     private record Dispute(NodeId other, SessionId session) {}
@@ -88,16 +88,14 @@ final class HeirChooser {
         return refusedFor(voter, reply, now) >= needed.toNanos() && !applies(passedOverUntil, voter, now);
     }
 
-    /**
-     * On the leader: whether its own link may be the one that loses datagrams. True at most once in ten minutes, so that
-     * leaders take turns slowly if the whole network loses them.
-     */
+    /** On the leader: whether its own link may be the one that loses datagrams. */
     boolean suspectsOwnLink(long now) {
-        if ((suspectedAt.isPresent() && now - suspectedAt.getAsLong() < AVOID.toNanos()) || !losses.areAllLossy()) {
-            return false;
-        }
-        suspectedAt = OptionalLong.of(now);
-        return true;
+        return (handedOverAt.isEmpty() || now - handedOverAt.getAsLong() >= AVOID.toNanos()) && losses.areAllLossy();
+    }
+
+    /** The leader does that once in ten minutes, so that leaders take turns slowly if the whole network loses datagrams. */
+    void handsOverLossyLinks(long now) {
+        handedOverAt = OptionalLong.of(now);
     }
 
     /** On a voter: it has answered the leader. It draws its conclusion before the leader does. */

@@ -596,29 +596,23 @@ public final class LeaderController {
         Set<NodeId> lost = state.members().keySet().stream()
                 .filter(n -> !peers.heardWithin(n, LOST_AFTER, now) && now - leadingSince > LOST_AFTER.toNanos())
                 .collect(Collectors.toSet());
+        boolean suspectsOwnLink = heirs.suspectsOwnLink(now);
         Optional<Step> step = MembershipPlanner.next(new MembershipPlanner.View(
                 state,
                 consensus.raftMembers(),
                 live,
                 lost,
                 heirs.at(state, now),
+                suspectsOwnLink,
                 self,
                 reconfiguration.own(),
                 reconfiguration.next(state.reconfiguration()),
                 voterRules));
-        step.or(() -> leaveLossyLink(state, now)).ifPresent(this::take);
-    }
-
-    /** A leader cannot tell whether it or the whole network loses datagrams. Another leader can. */
-    private Optional<Step> leaveLossyLink(ClusterState state, long now) {
-        if (!state.isHolder(self) || !heirs.suspectsOwnLink(now)) {
-            return Optional.empty();
-        }
-        Optional<Step> step = heir().map(Step.TransferLeadership::new);
-        if (step.isPresent()) {
+        if (suspectsOwnLink && step.orElse(null) instanceof Step.TransferLeadership) {
+            heirs.handsOverLossyLinks(now);
             LOG.warn("this leader's links to all nodes lose many datagrams: handing leadership over");
         }
-        return step;
+        step.ifPresent(this::take);
     }
 
     private void take(Step step) {

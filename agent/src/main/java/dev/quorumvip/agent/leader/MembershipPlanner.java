@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Plans the next step towards the intended lease voters, Raft group and members. The Raft group follows the lease
@@ -57,6 +58,7 @@ public final class MembershipPlanner {
      * @param live members whose renewals arrive, with the number of their Raft peer
      * @param lost members that have been silent for long
      * @param heirs members that could lead next
+     * @param suspectsOwnLink whether the leader's own link may be one that loses many datagrams
      * @param self the leader
      * @param own the epoch that this leader has opened and not used yet
      * @param next the epoch to open next, newer than all that this leader has tried to open
@@ -68,6 +70,7 @@ public final class MembershipPlanner {
             SortedMap<NodeId, RaftMember> live,
             Set<NodeId> lost,
             Heirs heirs,
+            boolean suspectsOwnLink,
             NodeId self,
             Optional<ReconfigurationEpoch> own,
             ReconfigurationEpoch next,
@@ -79,7 +82,7 @@ public final class MembershipPlanner {
             return Optional.empty();
         }
         if (!voters.get().contains(view.self)) {
-            return Optional.of(transfer(view, voters.get()));
+            return transfer(view, voters.get(), view.heirs.all()).or(() -> Optional.of(new Step.StepDown()));
         }
         return reconfigure(view, voters.get()).or(() -> drop(view)).or(() -> leaveHolder(view, voters.get()));
     }
@@ -172,13 +175,11 @@ public final class MembershipPlanner {
                 && !VoterPlanner.isLeaving(view.state, node);
     }
 
-    private static Step transfer(View view, VoterSet voters) {
-        return view.heirs
-                .all()
-                .filter(n -> !n.equals(view.self) && voters.contains(n) && view.raft.containsKey(n))
+    /** Hands leadership to the first of these nodes that can lead. */
+    private static Optional<Step> transfer(View view, VoterSet voters, Stream<NodeId> heirs) {
+        return heirs.filter(n -> !n.equals(view.self) && voters.contains(n) && view.raft.containsKey(n))
                 .<Step>map(Step.TransferLeadership::new)
-                .findFirst()
-                .orElseGet(Step.StepDown::new);
+                .findFirst();
     }
 
     /**
@@ -199,16 +200,15 @@ public final class MembershipPlanner {
     /**
      * Moves leadership away from a node that holds VIPs, so that the failure of one machine does not cause a failover
      * and an election at once. This moves no VIP, and can wait for an heir of the first choice.
+     *
+     * <p>If the leader suspects its own link, any heir will do. Only another leader can tell whether the VIPs should move.
      */
     private static Optional<Step> leaveHolder(View view, VoterSet voters) {
         if (!view.state.isHolder(view.self) || view.state.settling().isPresent()) {
             return Optional.empty();
         }
-        return view.heirs
-                .firstChoice()
-                .filter(n -> voters.contains(n) && view.raft.containsKey(n) && !view.state.isHolder(n))
-                .<Step>map(Step.TransferLeadership::new)
-                .findFirst();
+        return transfer(view, voters, view.heirs.firstChoice().filter(n -> !view.state.isHolder(n)))
+                .or(() -> view.suspectsOwnLink ? transfer(view, voters, view.heirs.all()) : Optional.empty());
     }
 
     /** Adds a live node's Raft peer to the group. */

@@ -309,10 +309,54 @@ class VoterPlannerTest {
                 .contains(new Step.TransferLeadership(new NodeId(2)));
     }
 
+    @Test
+    void aHolderThatSuspectsItsLinkHandsOverToAnyHeir() {
+        assertThat(stepWithLossyLinks(holding(), nodes(1, 2))).contains(new Step.TransferLeadership(new NodeId(2)));
+        assertThat(stepWithLossyLinks(holding(), nodes(1))).as("no heir").isEmpty();
+        assertThat(stepWithLossyLinks(state(3, 3), nodes(1, 2)))
+                .as("the leader holds nothing")
+                .isEmpty();
+    }
+
+    @Test
+    void aHolderThatSuspectsItsLinkWaitsUntilAChangeOfVotersHasSettled() {
+        ClusterState two = holding(state(3, 2));
+        VoterSet voters = two.voters().orElseThrow();
+        ClusterState settling = two.apply(new Command.ChangeVoters(
+                        ReconfigurationEpoch.NONE,
+                        voters.version(),
+                        voters.with(new NodeId(3), address(3)).members()))
+                .state();
+        ClusterState settled = settling.apply(
+                        new Command.Settled(settling.voters().orElseThrow().version()))
+                .state();
+
+        assertThat(stepWithLossyLinks(settling, nodes(2))).isEmpty();
+        assertThat(stepWithLossyLinks(settled, nodes(2))).contains(new Step.TransferLeadership(new NodeId(2)));
+    }
+
+    /** All heirs are second choice. */
+    private static Optional<Step> stepWithLossyLinks(ClusterState state, Set<NodeId> heirs) {
+        return MembershipPlanner.next(new MembershipPlanner.View(
+                state,
+                raft(1, 2, 3),
+                raft(1, 2, 3),
+                Set.of(),
+                new Heirs(heirs, heirs),
+                true,
+                LEADER,
+                Optional.empty(),
+                new ReconfigurationEpoch(1, 1),
+                VoterRules.DEFAULT));
+    }
+
     /** The leader holds a VIP. */
     private static ClusterState holding() {
-        return state(3, 3)
-                .apply(new Command.OpenSession(new SessionId(LEADER, 1)))
+        return holding(state(3, 3));
+    }
+
+    private static ClusterState holding(ClusterState state) {
+        return state.apply(new Command.OpenSession(new SessionId(LEADER, 1)))
                 .state()
                 .apply(new Command.SetVip("web", VipDefinition.of(VipAddress.parse("192.0.2.50/24"))))
                 .state()
@@ -368,7 +412,7 @@ class VoterPlannerTest {
             Optional<ReconfigurationEpoch> own,
             ReconfigurationEpoch next) {
         return MembershipPlanner.next(new MembershipPlanner.View(
-                state, raft, running, Set.of(), heirs, LEADER, own, next, VoterRules.DEFAULT));
+                state, raft, running, Set.of(), heirs, false, LEADER, own, next, VoterRules.DEFAULT));
     }
 
     /** A cluster of {@code members} nodes of which the first {@code voters} vote, settled. */

@@ -6,7 +6,10 @@ import dev.quorumvip.e2e.net.Node;
 import java.util.List;
 
 /** Has nodes lose a share of the datagrams that their agents are sent, at random, by an nft rule in their namespaces. */
-final class DatagramLoss {
+public final class DatagramLoss {
+    /** The nft command that ends the loss. */
+    public static final String END = "delete table inet loss";
+
     private DatagramLoss() {}
 
     static void begin(List<Node> nodes, int percent) {
@@ -15,7 +18,8 @@ final class DatagramLoss {
         }
     }
 
-    static String script(int percent) {
+    /** The nft commands for one node. */
+    public static String script(int percent) {
         return """
                 add table inet loss
                 add chain inet loss incoming { type filter hook input priority 0 ; }
