@@ -10,6 +10,7 @@ import dev.quorumvip.agent.cluster.ClusterAddress;
 import dev.quorumvip.agent.grpc.GrpcClient;
 import dev.quorumvip.agent.grpc.GrpcMethod;
 import dev.quorumvip.agent.grpc.GrpcServer;
+import dev.quorumvip.agent.grpc.SocketSource;
 import dev.quorumvip.tls.TlsIdentity;
 import dev.quorumvip.tls.TlsRole;
 import java.io.IOException;
@@ -60,6 +61,7 @@ final class RaftRpc implements RaftServerRpc {
     private final RaftServer raft;
     private final InetSocketAddress address;
     private final Optional<SSLContext> tls;
+    private final SocketSource sockets;
     private final DurableVote ownVote;
     private final RaftService service;
     private final GrpcServer server;
@@ -74,13 +76,20 @@ final class RaftRpc implements RaftServerRpc {
         }
     }
 
-    RaftRpc(RpcType type, RaftServer raft, RaftGroupId group, ClusterAddress address, Optional<TlsIdentity> identity)
+    RaftRpc(
+            RpcType type,
+            RaftServer raft,
+            RaftGroupId group,
+            ClusterAddress address,
+            Optional<TlsIdentity> identity,
+            SocketSource sockets)
             throws IOException {
         this.type = type;
         this.raft = raft;
         this.address = address.toSocketAddress();
         // Both sides have to prove with their certificates that they are agents.
         this.tls = identity.map(i -> i.context(i.trusting(TlsRole.AGENT)));
+        this.sockets = sockets;
         this.ownVote = new DurableVote(raft, group);
         this.service = new RaftService(raft, ownVote, this::ask);
         this.server = new GrpcServer(this.address, tls, service.answers());
@@ -117,7 +126,7 @@ final class RaftRpc implements RaftServerRpc {
     private Link link(RaftPeer peer) {
         return links.computeIfAbsent(peer.getId(), id -> {
             ClusterAddress to = ClusterAddress.parse(peer.getAddress());
-            return new Link(new GrpcClient(to.toSocketAddress(), tls), new Semaphore(0));
+            return new Link(new GrpcClient(to.toSocketAddress(), tls, sockets), new Semaphore(0));
         });
     }
 

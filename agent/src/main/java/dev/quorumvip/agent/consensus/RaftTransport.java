@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.consensus;
 
 import dev.quorumvip.agent.cluster.ClusterAddress;
+import dev.quorumvip.agent.grpc.SocketSource;
 import dev.quorumvip.tls.TlsIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,6 +22,7 @@ public final class RaftTransport implements RpcType {
     private static final String GROUP = "quorumvip.group";
     private static final String ADDRESS = "quorumvip.address";
     private static final String IDENTITY = "quorumvip.identity";
+    private static final String SOCKETS = "quorumvip.sockets";
 
     /** Called by Ratis, which knows this class by its name. */
     public RaftTransport() {}
@@ -31,6 +33,7 @@ public final class RaftTransport implements RpcType {
         parameters.put(GROUP, LocalPeer.groupOf(config), RaftGroupId.class);
         parameters.put(ADDRESS, config.address(), ClusterAddress.class);
         config.tls().ifPresent(identity -> parameters.put(IDENTITY, identity, TlsIdentity.class));
+        parameters.put(SOCKETS, config.sockets(), SocketSource.class);
         return parameters;
     }
 
@@ -45,10 +48,16 @@ public final class RaftTransport implements RpcType {
                 this,
                 parameters.get(GROUP, RaftGroupId.class),
                 parameters.get(ADDRESS, ClusterAddress.class),
-                Optional.ofNullable(parameters.get(IDENTITY, TlsIdentity.class)));
+                Optional.ofNullable(parameters.get(IDENTITY, TlsIdentity.class)),
+                parameters.get(SOCKETS, SocketSource.class));
     }
 
-    private record Factory(RpcType type, RaftGroupId group, ClusterAddress address, Optional<TlsIdentity> identity)
+    private record Factory(
+            RpcType type,
+            RaftGroupId group,
+            ClusterAddress address,
+            Optional<TlsIdentity> identity,
+            SocketSource sockets)
             implements ServerFactory {
         @Override
         public RpcType getRpcType() {
@@ -63,7 +72,7 @@ public final class RaftTransport implements RpcType {
         @Override
         public RaftServerRpc newRaftServerRpc(RaftServer server) {
             try {
-                return new RaftRpc(type, server, group, address, identity);
+                return new RaftRpc(type, server, group, address, identity, sockets);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.consensus;
 import dev.quorumvip.agent.cluster.ClusterAddress;
 import dev.quorumvip.agent.cluster.NodeId;
 import dev.quorumvip.agent.consensus.Consensus.RaftMember;
+import dev.quorumvip.agent.grpc.SocketSource;
 import dev.quorumvip.tls.TlsIdentity;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +25,7 @@ import java.util.UUID;
  * @param voters where the voters are, as far as known; {@link Consensus#useVoters} replaces them
  * @param timing how long things may take
  * @param tls who this peer is, and whose CA vouches for the others; empty for Raft in clear
+ * @param sockets for the connections to other peers
  */
 public record RatisConfig(
         NodeId self,
@@ -34,7 +36,8 @@ public record RatisConfig(
         Start start,
         SortedMap<NodeId, RaftMember> voters,
         Timing timing,
-        Optional<TlsIdentity> tls) {
+        Optional<TlsIdentity> tls,
+        SocketSource sockets) {
 
     public RatisConfig {
         if (incarnation < 1) {

@@ -17,6 +17,7 @@ public final class GrpcClient implements AutoCloseable {
 
     private final InetSocketAddress address;
     private final Optional<SSLContext> tls;
+    private final SocketSource sockets;
     private final ReentrantLock connecting = new ReentrantLock();
     private volatile @Nullable Http2Connection connection;
 
@@ -26,9 +27,10 @@ public final class GrpcClient implements AutoCloseable {
     private volatile boolean closed;
 
     /** @param tls who this side is, and whom it trusts; empty to speak in clear */
-    public GrpcClient(InetSocketAddress address, Optional<SSLContext> tls) {
+    public GrpcClient(InetSocketAddress address, Optional<SSLContext> tls, SocketSource sockets) {
         this.address = address;
         this.tls = tls;
+        this.sockets = sockets;
     }
 
     /**
@@ -126,7 +128,7 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     private Http2Connection connect() throws IOException {
-        Socket made = new Socket();
+        Socket made = sockets.open();
         socket = made;
         try {
             if (closed) {

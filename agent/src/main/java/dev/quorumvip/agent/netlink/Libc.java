@@ -25,6 +25,8 @@ final class Libc {
     static final int SO_ATTACH_FILTER = 26;
     static final int SO_SNDBUFFORCE = 32;
     static final int SO_RCVBUFFORCE = 33;
+    static final int IPPROTO_TCP = 6;
+    static final int TCP_MAXSEG = 2;
     static final int SOL_NETLINK = 270;
     static final int NETLINK_CAP_ACK = 10;
     static final int NETLINK_EXT_ACK = 11;
@@ -62,6 +64,8 @@ final class Libc {
     static native int socket(int domain, int type, int protocol);
 
     static native int bind(int fd, byte[] address, int addressLength);
+
+    static native int getsockname(int fd, byte[] address, int[] addressLength);
 
     static native int setsockopt(int fd, int level, int option, byte[] value, int valueLength);
 

@@ -14,6 +14,7 @@ import dev.quorumvip.agent.events.EventLog;
 import dev.quorumvip.agent.founding.FirstEntries;
 import dev.quorumvip.agent.member.AgentParts;
 import dev.quorumvip.agent.member.ClusterStatusReport.View;
+import dev.quorumvip.agent.netlink.SmallSegments;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.SharedAnswers;
@@ -118,7 +119,8 @@ final class RaftPeerSupervisor {
                 foundedHere(membership) ? RatisConfig.Start.FOUND : RatisConfig.Start.JOIN,
                 voters,
                 RatisConfig.Timing.forLease(config.timing().leaseDuration()),
-                tls);
+                tls,
+                SmallSegments::socket);
         starter.start(
                 () -> new RatisConsensus(
                         peerConfig, new Listener(), question -> Views.answer(views, () -> loop.ask(view))),

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.cluster.NodeId;
 import dev.quorumvip.agent.grpc.CallFailedException;
 import dev.quorumvip.agent.grpc.GrpcClient;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ class OverlappingRequestsTest {
                 (peer, other, arguments) -> RaftPeers.id(FOLLOWER, 1).equals(peer) && diskWorks.join());
         follower = TestPeer.joiner(FOLLOWER.value(), directory);
         leader = new LeaderRequests(follower);
-        client = new GrpcClient(follower.member.address().toSocketAddress(), Optional.empty());
+        client = new GrpcClient(follower.member.address().toSocketAddress(), Optional.empty(), Socket::new);
     }
 
     @AfterEach

@@ -16,6 +16,7 @@ import dev.quorumvip.agent.state.Command;
 import dev.quorumvip.agent.state.Outcome;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -345,7 +346,8 @@ class RatisStorageTest {
                 RatisConfig.Start.JOIN,
                 new TreeMap<>(),
                 TestPeer.TIMING,
-                Optional.empty());
+                Optional.empty(),
+                Socket::new);
         RaftGroupId group = LocalPeer.groupOf(config);
         try (RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeers.id(peer.id, 1))
@@ -393,7 +395,8 @@ class RatisStorageTest {
                         RatisConfig.Start.JOIN,
                         TestPeer.members(one),
                         TestPeer.TIMING,
-                        Optional.empty()),
+                        Optional.empty(),
+                        Socket::new),
                 one.consensus.localPeer());
         try (calls) {
             assertThatThrownBy(() -> calls.call(

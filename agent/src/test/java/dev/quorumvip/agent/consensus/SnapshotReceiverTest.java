@@ -9,6 +9,7 @@ import dev.quorumvip.agent.cluster.NodeId;
 import dev.quorumvip.agent.grpc.GrpcClient;
 import dev.quorumvip.agent.grpc.GrpcMethod;
 import dev.quorumvip.agent.grpc.GrpcServer.Answer;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -195,7 +196,8 @@ class SnapshotReceiverTest {
     }
 
     private byte[] call(GrpcMethod method, byte[] request) throws Exception {
-        try (GrpcClient client = new GrpcClient(follower.member.address().toSocketAddress(), Optional.empty())) {
+        try (GrpcClient client =
+                new GrpcClient(follower.member.address().toSocketAddress(), Optional.empty(), Socket::new)) {
             return client.call(method, request, Duration.ofSeconds(60));
         }
     }

@@ -13,6 +13,7 @@ import dev.quorumvip.agent.state.Outcome;
 import dev.quorumvip.agent.testkit.Ports;
 import dev.quorumvip.tls.TlsIdentity;
 import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -80,7 +81,16 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
         this.member = member;
         this.timing = timing;
         RatisConfig config = new RatisConfig(
-                this.id, member.address(), CLUSTER, directory, member.incarnation(), start, voters, timing, tls);
+                this.id,
+                member.address(),
+                CLUSTER,
+                directory,
+                member.incarnation(),
+                start,
+                voters,
+                timing,
+                tls,
+                Socket::new);
         this.consensus = new RatisConsensus(
                 config,
                 this,

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.testkit.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,7 +149,7 @@ class GrpcLibraryTest {
                 })
                 .build()
                 .start();
-        try (GrpcClient client = new GrpcClient(address, Optional.empty())) {
+        try (GrpcClient client = new GrpcClient(address, Optional.empty(), Socket::new)) {
             byte[] vote = client.call(VOTE, new byte[0], LONG);
             assertThat(RequestVoteReplyProto.parseFrom(vote).getTerm()).isEqualTo(7);
             for (int bytes : new int[] {0, 1_000_000, 3, 1_000_000, 1_000_000, 1_000_000, 5}) {

@@ -45,7 +45,7 @@ class GrpcTest {
     @BeforeEach
     void start() throws IOException {
         server = newServer();
-        client = new GrpcClient(address, Optional.empty());
+        client = new GrpcClient(address, Optional.empty(), Socket::new);
     }
 
     private GrpcServer newServer() throws IOException {

@@ -17,6 +17,7 @@ import dev.quorumvip.agent.testkit.Sample;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -179,7 +180,8 @@ class RaftPeerStarterTest {
                 how,
                 new TreeMap<>(),
                 new RatisConfig.Timing(usual.electionMin(), usual.electionMax(), NEVER, NEVER, usual.transfer()),
-                Optional.empty());
+                Optional.empty(),
+                Socket::new);
         RatisConsensus peer = new RatisConsensus(config, new Failures(), question -> answer());
         peers.add(peer);
         starter.start(() -> peer, started -> used.add(incarnation));
