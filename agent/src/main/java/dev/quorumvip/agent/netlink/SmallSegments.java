@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,10 +46,7 @@ public final class SmallSegments {
 
     /** A UDP socket may have the same port. The kernel refuses the option there. */
     private static boolean limit(int port) {
-        byte[] value = ByteBuffer.allocate(Integer.BYTES)
-                .order(ByteOrder.nativeOrder())
-                .putInt(SEGMENT_BYTES)
-                .array();
+        byte[] value = Netlink.words(SEGMENT_BYTES);
         for (String name : Objects.requireNonNullElse(OWN_DESCRIPTORS.list(), new String[0])) {
             int fd = Integer.parseInt(name);
             if (hasPort(fd, port) && Libc.setsockopt(fd, Libc.IPPROTO_TCP, Libc.TCP_MAXSEG, value, value.length) == 0) {
