@@ -128,7 +128,14 @@ public final class GrpcClient implements AutoCloseable {
     }
 
     private Http2Connection connect() throws IOException {
-        Socket made = sockets.open();
+        try {
+            return connect(sockets.open());
+        } catch (IOException | RuntimeException e) {
+            throw new IOException("cannot connect to " + address + ": " + e.getMessage(), e);
+        }
+    }
+
+    private Http2Connection connect(Socket made) throws IOException {
         socket = made;
         try {
             if (closed) {
@@ -141,7 +148,7 @@ public final class GrpcClient implements AutoCloseable {
             return next;
         } catch (IOException | RuntimeException e) {
             made.close();
-            throw new IOException("cannot connect to " + address + ": " + e.getMessage(), e);
+            throw e;
         }
     }
 

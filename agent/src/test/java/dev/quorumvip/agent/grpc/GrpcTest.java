@@ -135,6 +135,17 @@ class GrpcTest {
     }
 
     @Test
+    void namesTheServerIfNoSocketCanBeOpened() {
+        SocketSource none = () -> {
+            throw new IOException("Too many open files");
+        };
+        try (GrpcClient without = new GrpcClient(address, Optional.empty(), none)) {
+            assertThatThrownBy(() -> without.call(ECHO, bytes(1), LONG))
+                    .hasMessageContaining("cannot connect to " + address + ": Too many open files");
+        }
+    }
+
+    @Test
     void aCallFailsWhenItsConnectionIsGivenUp() throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<byte[]> call = threads.submit(() -> client.call(WAIT, bytes(1), LONG));
