@@ -154,6 +154,27 @@
               <excludeArtifactIds>${unused.jars}</excludeArtifactIds>
             </configuration>
           </execution>
+          <!-- JnaLibrary finds these files, so that the agent needs no temporary directory. -->
+          <execution>
+            <id>native-libraries</id>
+            <phase>package</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeArtifactIds>jna</includeArtifactIds>
+              <includes>com/sun/jna/linux-*/libjnidispatch.so</includes>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <!-- If lib is deleted, they are unpacked again. -->
+              <markersDirectory>${project.build.directory}/lib</markersDirectory>
+              <fileMappers>
+                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.RegExpFileMapper">
+                  <pattern>.*/linux-(.+)/.*</pattern>
+                  <replacement>libjnidispatch-$1.so</replacement>
+                </fileMapper>
+              </fileMappers>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -20,9 +20,9 @@ import java.util.jar.JarOutputStream;
 import java.util.regex.Pattern;
 
 /**
- * usage: java bin/lib/FitLibraries.java DIRECTORY [amd64|arm64]
+ * usage: java bin/lib/FitLibraries.java DIRECTORY
  *
- * <p>Makes the libraries in DIRECTORY fit for the agent, on machines of this architecture or the one given:
+ * <p>Makes the libraries in DIRECTORY fit for the agent:
  *
  * <ul>
  *   <li>What the agent does not use of Ratis' libraries is left out: gRPC, most of Netty, what both have for other systems, and
@@ -43,7 +43,7 @@ final class FitLibraries {
 
     private static final String BUNDLED = "org/apache/ratis/thirdparty/";
 
-    /** Jars, what is left out of them, and whether they have old class files. ARCH is what JNA calls the architecture. */
+    /** Jars, what is left out of them, and whether they have old class files. */
     private enum Library {
         RATIS(
                 "ratis-thirdparty-misc-*.jar",
@@ -55,7 +55,7 @@ final class FitLibraries {
                 "pcap4j-core-*.jar",
                 "org/pcap4j/packet/(namednumber/)?(Arp|Dns|Dot1|Gtp|Icmp|Ip|Ppp|Radiotap|Sctp|Ssh2|Tcp|Udp).*",
                 false),
-        JNA("jna-*.jar", "com/sun/jna/(?!linux-ARCH/)[^/]+/.*\\.(so|a|dll|jnilib)", false),
+        JNA("jna-*.jar", "com/sun/jna/(?!linux-(x86-64|aarch64)/)[^/]+/.*\\.(so|a|dll|jnilib)", false),
         PICOCLI("picocli-*.jar", "", true);
 
         private final String jars;
@@ -72,18 +72,12 @@ final class FitLibraries {
     private FitLibraries() {}
 
     public static void main(String[] arguments) throws IOException {
-        String arch = arguments.length > 1 ? arguments[1] : System.getProperty("os.arch");
-        String jnaArch = switch (arch) {
-            case "amd64" -> "x86-64";
-            case "arm64", "aarch64" -> "aarch64";
-            default -> null;
-        };
-        if (arguments.length < 1 || arguments.length > 2 || jnaArch == null) {
-            System.err.println("usage: java bin/lib/FitLibraries.java DIRECTORY [amd64|arm64]");
+        if (arguments.length != 1) {
+            System.err.println("usage: java bin/lib/FitLibraries.java DIRECTORY");
             System.exit(2);
         }
         for (Library library : Library.values()) {
-            Pattern leftOut = Pattern.compile(library.leftOut.replace("ARCH", jnaArch));
+            Pattern leftOut = Pattern.compile(library.leftOut);
             try (DirectoryStream<Path> jars = Files.newDirectoryStream(Path.of(arguments[0]), library.jars)) {
                 for (Path jar : jars) {
                     fit(jar, leftOut, library.old);

@@ -52,13 +52,15 @@ require_arch() {
 
 # lay_out_jars ARCH TREE MODULE...: the modules' jars with all that they need, and the options of their JVMs.
 lay_out_jars() {
-    local arch=$1 program=$2/$PROGRAM module
+    local arch=$1 program=$2/$PROGRAM module jna_arch=x86-64
     shift 2
     mkdir -p "$program"/{bin,lib,etc}
     for module in "$@"; do
         cp "$ROOT/$module/target/$module-$(project_version).jar" "$ROOT/$module"/target/lib/*.jar "$program/lib/"
     done
+    [[ $arch == amd64 ]] || jna_arch=aarch64
+    cp "$ROOT/agent/target/lib/libjnidispatch-$jna_arch.so" "$program/lib/"
     cp "$ROOT"/packaging/*.jvm "$program/etc/"
     cp "$ROOT/LICENSE" "$program/"
-    "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$ROOT/bin/lib/FitLibraries.java" "$program/lib" "$arch" > /dev/null
+    "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$ROOT/bin/lib/FitLibraries.java" "$program/lib" > /dev/null
 }

@@ -200,7 +200,7 @@ spec:
             - name: tls
               mountPath: /etc/quorumvip/tls
               readOnly: true
-            # Native libraries are unpacked there.
+            # For programs that the agent runs. Images of the first release unpack a native library there.
             - name: tmp
               mountPath: /tmp
       volumes:

@@ -21,8 +21,10 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Starting an agent: wrongly, with leftovers, without root, without a name server, and with a log that nobody reads. */
+/** Starting an agent: wrongly, with leftovers, without root, name server or temporary directory, and with a log that nobody reads. */
 class StartIT extends ClusterFixture {
     /** One node serves alone; the second is for agents that are started by the tests. */
     @Override
@@ -178,6 +180,30 @@ class StartIT extends ClusterFixture {
             } finally {
                 agent.kill();
             }
+        }
+    }
+
+    /** Hardened machines mount /tmp with noexec. The last option stands for a full disk. */
+    @ParameterizedTest
+    @ValueSource(strings = {"noexec", "ro", "size=4k"})
+    void needsNoTemporaryDirectory(String mountOption) throws IOException {
+        Path own = Files.createTempDirectory(cluster.directory(), "no-tmp");
+        String mounted = """
+                mkdir "$0/tmp"
+                mount -t tmpfs -o %s tmp "$0/tmp"
+                export XDG_CACHE_HOME="$0/tmp" JAVA_OPTS="$JAVA_OPTS -Djava.io.tmpdir=$0/tmp"
+                exec "$@"
+                """.formatted(mountOption);
+        List<String> command = new ArrayList<>(List.of("unshare", "--mount", "sh", "-ec", mounted, own.toString()));
+        command.add(Launcher.path().toString());
+        command.addAll(
+                cluster.optionsAlone(node(2)).storedIn(own.resolve("data")).arguments());
+        AgentProcess agent = AgentProcess.startCommand(node(2), command, cluster.log(node(2)));
+        try {
+            awaitReady(List.of(node(2)));
+            assertThat(agent.output()).doesNotContain("com.sun.jna");
+        } finally {
+            agent.kill();
         }
     }
 

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.cli.manifest.ManifestCommand;
 import dev.quorumvip.agent.config.AgentConfig;
 import dev.quorumvip.agent.config.AgentConfigLoader;
 import dev.quorumvip.agent.elect.ElectLifecycle;
+import dev.quorumvip.agent.netlink.JnaLibrary;
 import dev.quorumvip.agent.netlink.StopSignals;
 import dev.quorumvip.agent.node.AgentLifecycle;
 import dev.quorumvip.agent.storage.StorageException;
@@ -66,6 +67,7 @@ public final class QuorumVip implements Runnable {
 
     /** Runs the command line and exits with its code. */
     public static void main(String[] args) {
+        JnaLibrary.locate();
         List<String> words = List.of(args);
         boolean starts = words.indexOf("start") == 0;
         if (starts) {

@@ -86,6 +86,7 @@ class ImageIT {
         assertThat(Stream.concat(ofAgent.stream(), ofOperator.stream()))
                 .hasSameElementsAs(image.files().stream()
                         .filter(file -> file.startsWith("opt/quorumvip/lib"))
+                        .filter(file -> !file.toString().contains("/libjnidispatch-"))
                         .toList());
     }
 

@@ -74,7 +74,7 @@ record UnpackedImage(Path root, JsonNode config) {
         config.get("config").get("Env").forEach(variable -> environment.add(variable.asText()));
         // The image's own setpriv: it is root here, as the engine is, until it is not.
         String script = "set -e; mount --bind \"$1\" \"$1\"; mount --bind \"$2\" \"$1/var/lib/quorumvip\";"
-                + " mount --bind \"$1/tmp\" \"$1/tmp\"; mount -t tmpfs -o mode=1777 tmp \"$1/tmp\"; mount -t proc proc \"$1/proc\";"
+                + " mount --bind \"$1/tmp\" \"$1/tmp\"; mount -t tmpfs -o mode=1777,noexec tmp \"$1/tmp\"; mount -t proc proc \"$1/proc\";"
                 + " mount --rbind /dev \"$1/dev\"; mount -o remount,bind,ro \"$1\"; root=$1; rights=$3; shift 3;"
                 + " exec env -i " + String.join(" ", environment)
                 + " \"$(command -v chroot)\" \"$root\" /opt/quorumvip/bin/setpriv --bounding-set \"$rights\" --inh-caps -all"

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The .deb and .rpm files that bin/package builds, from the jars that are there, through their lives: installed, upgraded, removed
@@ -117,6 +119,26 @@ class PackageIT {
         assertThat(refused.output())
                 .contains("--jdk: no runtime can be linked from " + jdk)
                 .doesNotContain("building");
+    }
+
+    /** The jars have been made smaller for this machine's ahead-of-time cache by now. */
+    @ParameterizedTest
+    @CsvSource({"amd64, x86-64, 62", "arm64, aarch64, 183"})
+    void hasTheNativeLibraryOfItsArchitecture(String arch, String jnaArch, int elfMachine, @TempDir Path tree)
+            throws IOException {
+        String layOut = """
+                source "$0/toolchain.sh"
+                source "$0/program.sh"
+                need_jdk
+                lay_out_jars "$1" "$2" agent
+                """;
+        String scripts = Launcher.path().resolveSibling("lib").toString();
+        Command.Outcome outcome =
+                Command.attempt(List.of("bash", "-ec", layOut, scripts, arch, tree.toString()), LIMIT);
+        assertThat(outcome.exitCode()).as(outcome.output()).isZero();
+
+        byte[] library = Files.readAllBytes(tree.resolve("opt/quorumvip/lib/libjnidispatch-" + jnaArch + ".so"));
+        assertThat(Byte.toUnsignedInt(library[18])).as("e_machine of elf(5)").isEqualTo(elfMachine);
     }
 
     private String inCopy(String command) {
