@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.bench.failover;
 
 import dev.quorumvip.e2e.bench.contender.Contender;
-import dev.quorumvip.e2e.bench.contender.FirstRelease;
+import dev.quorumvip.e2e.bench.contender.EarlierRelease;
 import dev.quorumvip.e2e.bench.contender.QuorumVip;
 import dev.quorumvip.e2e.bench.keepalived.Keepalived;
 import dev.quorumvip.e2e.bench.kubernetes.Kubernetes;
@@ -19,16 +19,17 @@ final class AgainstOptions {
     private static final String KUBE_VIP = "--kube-vip";
     private static final String SPEAKER = "--metallb-speaker";
     private static final String CRDS = "--metallb-crds";
+    private static final String RELEASE = "--release";
 
-    /** The system property in which {@code bin/bench} names the first release's launcher. */
-    private static final String RELEASE = "quorumvip.release";
+    /** The system property in which {@code bin/bench} names the earlier release's launcher. */
+    private static final String LAUNCHER = "quorumvip.release";
 
     @Option(
             names = "--against",
             split = ",",
             paramLabel = "RIVAL",
             description =
-                    "measure in turn keepalived, kube-vip, metallb, our first release, or ours driven by kubernetes")
+                    "measure in turn keepalived, kube-vip, metallb, an earlier release, or ours driven by kubernetes")
     private List<String> names = List.of();
 
     @Option(names = KUBE_VIP, paramLabel = "FILE", description = "the program kube-vip")
@@ -40,11 +41,18 @@ final class AgainstOptions {
     @Option(names = CRDS, paramLabel = "DIR", description = "config/crd/bases in the source of that release")
     private @Nullable Path crds;
 
+    /** {@code bin/bench} has built it. The report names it. */
+    @Option(names = RELEASE, paramLabel = "COMMIT", description = "the commit to measure instead of the first release")
+    private @Nullable String commit;
+
     /**
      * @param timings of our agents
      * @throws IllegalArgumentException with option and reason, when a name is unknown or what it needs is not here
      */
     Opponents opponents(List<QuorumVip> timings) {
+        if (commit != null && !names.contains("release")) {
+            throw new IllegalArgumentException(RELEASE + ": needs --against release");
+        }
         return Opponents.together(
                 names.stream().distinct().map(name -> named(name, timings)).toList());
     }
@@ -54,11 +62,12 @@ final class AgainstOptions {
         return (names.isEmpty() ? "" : " --against " + String.join(",", names))
                 + words(KUBE_VIP, kubeVip)
                 + words(SPEAKER, speaker)
-                + words(CRDS, crds);
+                + words(CRDS, crds)
+                + words(RELEASE, commit);
     }
 
-    private static String words(String option, @Nullable Path path) {
-        return path == null ? "" : " " + option + " " + path;
+    private static String words(String option, @Nullable Object value) {
+        return value == null ? "" : " " + option + " " + value;
     }
 
     private Opponents named(String name, List<QuorumVip> timings) {
@@ -85,13 +94,14 @@ final class AgainstOptions {
         return Opponents.rival(List.of(metalLb), metalLb.version(), Kubernetes.version(metalLb.assets()));
     }
 
-    private static Opponents release(List<QuorumVip> timings) {
-        String launcher = System.getProperty(RELEASE);
+    private Opponents release(List<QuorumVip> timings) {
+        String launcher = System.getProperty(LAUNCHER);
         if (launcher == null) {
-            throw new IllegalArgumentException("--against: the first release is not built; bin/bench builds it");
+            throw new IllegalArgumentException("--against: the release is not built; bin/bench builds it");
         }
         return Opponents.rival(timings.stream()
-                .map(timing -> new FirstRelease(timing, Path.of(launcher)))
+                .map(timing -> new EarlierRelease(
+                        commit == null ? "first release" : "earlier commit", timing, Path.of(launcher)))
                 .toList());
     }
 

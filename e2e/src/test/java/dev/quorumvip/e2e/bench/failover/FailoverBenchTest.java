@@ -17,7 +17,8 @@ class FailoverBenchTest {
                 "--faults meteor | --faults: 'meteor' is unknown; there are kill, stop, link-down",
                 "--profiles hasty | --profiles: 'hasty' is unknown; there are fast, balanced, conservative",
                 "--against heartbeat | --against: 'heartbeat' is unknown; there are keepalived, kube-vip, metallb,",
-                "--against release | --against: the first release is not built",
+                "--against release | --against: the release is not built",
+                "--release HEAD~1 | --release: needs --against release",
                 "--against kube-vip | --kube-vip: is missing",
                 "--against kube-vip --kube-vip nowhere | --kube-vip: there is no nowhere",
                 "--against kube-vip --kube-vip pom.xml | --kube-vip: pom.xml is not a program",
@@ -33,6 +34,13 @@ class FailoverBenchTest {
         CommandLine command = new CommandLine(new FailoverBench()).setErr(new PrintWriter(errors));
         assertThat(command.execute(arguments.split(" "))).isEqualTo(2);
         assertThat(errors.toString()).contains(message);
+    }
+
+    @Test
+    void reportNamesTheCommitThatWasMeasured() {
+        AgainstOptions options =
+                CommandLine.populateCommand(new AgainstOptions(), "--against=release", "--release=HEAD~1");
+        assertThat(options.words()).isEqualTo(" --against release --release HEAD~1");
     }
 
     @Test

@@ -7,14 +7,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 
 /**
- * The agents of the first release, set up like ours. Beside them, a run shows whether this checkout has become slower.
+ * The agents of an earlier commit, set up like ours. Beside them, a run shows whether this checkout has become slower.
  *
- * @param launcher that release's {@code bin/quorumvip}
+ * @param launcher that commit's {@code bin/quorumvip}
  */
-public record FirstRelease(QuorumVip timing, Path launcher) implements Contender {
+public record EarlierRelease(String name, QuorumVip timing, Path launcher) implements Contender {
     @Override
     public String label() {
-        return "first release " + timing.profile();
+        return name + " " + timing.profile();
     }
 
     /** Its faults cannot be mended here, so they do not fail a run. */
