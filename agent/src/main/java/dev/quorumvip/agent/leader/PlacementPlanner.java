@@ -70,6 +70,9 @@ public final class PlacementPlanner {
     }
 
     private List<Command> plan() {
+        if (state.rebalancing() == 0 && state.vips().values().stream().allMatch(this::stays)) {
+            return List.of();
+        }
         for (Member member : state.members().values()) {
             if (!member.leaving()
                     && !member.drained()
@@ -103,6 +106,13 @@ public final class PlacementPlanner {
             commands.add(new Command.Rebalance(0));
         }
         return commands;
+    }
+
+    /** Whether the VIP has a holder that keeps it. In an idle cluster all VIPs do, and one pass over them is enough. */
+    private boolean stays(Vip vip) {
+        Optional<NodeId> node = vip.holder();
+        Member holder = node.isPresent() ? state.members().get(node.get()) : null;
+        return holder != null && !holder.leaving() && isContent(vip, holder);
     }
 
     /** Counts a moving VIP for its expected next holder. Otherwise more VIPs than necessary would be moved. */
