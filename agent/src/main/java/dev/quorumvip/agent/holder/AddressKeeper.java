@@ -160,7 +160,7 @@ public final class AddressKeeper {
      * Binds what may be bound, and removes everything else.
      *
      * @param wanted assignments to the lease's session that are neither revoked nor released. Pass the same list object
-     *     while they do not change, which saves time
+     *     while they do not change, which saves time, and never modify it
      * @param lease null while no session is open
      * @return true if something wanted could not be bound yet because the newest confirmed round is too old: renew at
      *     once
@@ -200,7 +200,7 @@ public final class AddressKeeper {
         if (!isInLineWith(wanted)) {
             tooOld |= !places.bind(missing(wanted), lease);
             // All VIPs that are held here are wanted, so the two are the same if their numbers are.
-            inLine = holdings.size() == wanted.size() ? List.copyOf(wanted) : List.of();
+            inLine = holdings.size() == wanted.size() ? wanted : List.of();
         }
         if (!binder.extendLifetimes(lease) && !lease.validAt(clock.nanos())) {
             keeping.withoutLease(wanted, lease);

@@ -84,7 +84,7 @@ record Binder(
         for (int from = 0; from < guarded.size() && inTime; from += TOGETHER) {
             int to = Math.min(guarded.size(), from + TOGETHER);
             List<Holding> some = guarded.subList(from, to);
-            inTime = put(some, lease, true);
+            inTime = put(some, lease);
             some.stream().filter(holdings::has).map(Holding::what).forEach(this::tellAll);
             if (!inTime) {
                 letGo(guarded.subList(to, guarded.size()), HELD_UP);
@@ -132,8 +132,26 @@ record Binder(
      * @return false if the time for that passed meanwhile
      */
     boolean extendLifetimes(SessionLease lease) {
-        List<Holding> due = holdings.due(clock.nanos(), plan.extendEvery(), plan.lifetime());
-        return due.isEmpty() || !mayTouch(lease) || put(due, lease, false);
+        List<LifetimeBatch> due = holdings.due(clock.nanos(), plan.extendEvery(), plan.lifetime());
+        if (due.isEmpty() || !mayTouch(lease)) {
+            return true;
+        }
+        Map<AddressOnLink, IOException> refused = extend(due);
+        if (!mayTouch(lease)) {
+            letGoUnlessStaying(LifetimeBatch.members(due), HELD_UP);
+            return false;
+        }
+        giveBackRefused(refused, false);
+        return true;
+    }
+
+    private Map<AddressOnLink, IOException> extend(List<LifetimeBatch> due) {
+        long now = clock.nanos();
+        Map<AddressOnLink, IOException> refused = new HashMap<>();
+        for (LifetimeBatch batch : due) {
+            refused.putAll(batch.extend(addresses, plan.lifetime(), now));
+        }
+        return refused;
     }
 
     /**
@@ -153,25 +171,21 @@ record Binder(
             return;
         }
         some.forEach(h -> holdings.kept(h, true));
-        prolongKept(some);
+        prolongKept(holdings.batchesOf(some));
     }
 
     /**
      * Extends the lifetimes of VIPs that are held without a lease, and so without a deadline. Those that the kernel
-     * refuses are released.
+     * refuses are released. A node without a lease holds no other VIPs, so the batches contain none.
      */
-    void prolongKept(List<Holding> some) {
-        if (some.isEmpty()) {
-            return;
-        }
+    void prolongKept(List<LifetimeBatch> batches) {
         long before = clock.nanos();
-        Map<AddressOnLink, IOException> refused = addresses.extendAll(Holding.addresses(some), plan.lifetime());
-        long now = clock.nanos();
-        if (now - before >= plan.lifetime().toNanos()) {
-            letGo(some, HELD_UP);
-            return;
+        Map<AddressOnLink, IOException> refused = extend(batches);
+        if (clock.nanos() - before >= plan.lifetime().toNanos()) {
+            letGo(LifetimeBatch.members(batches), HELD_UP);
+        } else {
+            giveBackRefused(refused, false);
         }
-        settle(some, refused, now, false);
     }
 
     /**
@@ -192,32 +206,24 @@ record Binder(
         return true;
     }
 
-    /** Binds or extends addresses. False if the time for that passed meanwhile. */
-    private boolean put(List<Holding> some, SessionLease lease, boolean anew) {
-        List<AddressOnLink> all = Holding.addresses(some);
-        Map<AddressOnLink, IOException> refused =
-                anew ? addresses.bindAll(all, plan.lifetime()) : addresses.extendAll(all, plan.lifetime());
-        long now = clock.nanos();
+    /** Binds addresses. False if the time for that passed meanwhile. */
+    private boolean put(List<Holding> some, SessionLease lease) {
+        Map<AddressOnLink, IOException> refused = addresses.bindAll(Holding.addresses(some), plan.lifetime());
         if (!mayTouch(lease)) {
-            if (anew) {
-                letGo(some, HELD_UP);
-            } else {
-                letGoUnlessStaying(some, HELD_UP);
-            }
+            letGo(some, HELD_UP);
             return false;
         }
-        settle(some, refused, now, anew);
+        giveBackRefused(refused, true);
         return true;
     }
 
     /** Releases the VIPs whose addresses the kernel refused to add or to extend. */
-    private void settle(List<Holding> some, Map<AddressOnLink, IOException> refused, long now, boolean anew) {
-        some.forEach(h -> holdings.lifetimeSet(h, now));
+    private void giveBackRefused(Map<AddressOnLink, IOException> refused, boolean anew) {
         if (refused.isEmpty()) {
             return;
         }
         List<Holding> failed = new ArrayList<>();
-        for (Holding holding : some) {
+        for (Holding holding : holdings.all()) {
             IOException why = firstOf(holding, refused);
             if (why != null) {
                 failed.add(holding);

@@ -6,16 +6,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** A VIP that is held, with the time at which the lifetime of its addresses was last set. */
+/** A VIP that is held. If it is bound again, that is another holding. */
 final class Holding {
     private final Held what;
     private final List<AddressOnLink> addresses;
-    private long setAt;
 
     Holding(Held what) {
         this.what = what;
         this.addresses = what.addresses();
-        this.setAt = what.boundAtNanos();
     }
 
     Held what() {
@@ -26,22 +24,10 @@ final class Holding {
         return addresses;
     }
 
-    /** The clock reading at which the lifetime was set last. */
-    long setAt() {
-        return setAt;
-    }
-
-    void setAt(long nanos) {
-        setAt = nanos;
-    }
-
     static List<AddressOnLink> addresses(Collection<Holding> all) {
         List<AddressOnLink> addresses = new ArrayList<>(all.size());
         for (Holding holding : all) {
-            // Not addAll, which copies each short list to an array first.
-            for (int i = 0; i < holding.addresses.size(); i++) {
-                addresses.add(holding.addresses.get(i));
-            }
+            addresses.addAll(holding.addresses);
         }
         return addresses;
     }

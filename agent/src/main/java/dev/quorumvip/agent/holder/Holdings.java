@@ -17,16 +17,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The VIPs that are held, by grant, by address, and by the age of their lifetime. */
+/** The VIPs that are held, by grant, by address, and in batches for extending their lifetimes. */
 final class Holdings {
-    /** Up to this many VIPs are extended together. Only more are spread over time. */
-    private static final int FEW = 50;
-
     private final SortedMap<GrantNumber, Holding> byGrant = new TreeMap<>();
     private final Map<AddressOnLink, Holding> byAddress = new HashMap<>();
-    /** The VIP whose lifetime was set longest ago comes first. */
-    private final Set<Holding> byAge = new LinkedHashSet<>();
-
+    private final Map<Holding, LifetimeBatch> batchOf = new HashMap<>();
+    private final List<LifetimeBatch> batches = new ArrayList<>();
     private final Set<Holding> kept = new LinkedHashSet<>();
 
     private @Nullable List<Held> list;
@@ -40,7 +36,7 @@ final class Holdings {
     }
 
     boolean has(Holding holding) {
-        return byAge.contains(holding);
+        return batchOf.containsKey(holding);
     }
 
     @Nullable
@@ -98,41 +94,49 @@ final class Holdings {
     void add(Holding holding) {
         byGrant.put(holding.what().vip().grant(), holding);
         holding.addresses().forEach(address -> byAddress.put(address, holding));
-        byAge.add(holding);
+        batchOf.put(holding, addToBatch(holding));
         list = null;
     }
 
     void remove(Holding holding) {
         byGrant.remove(holding.what().vip().grant());
         holding.addresses().forEach(address -> byAddress.remove(address, holding));
-        byAge.remove(holding);
+        LifetimeBatch batch = batchOf.remove(holding);
+        if (batch != null) {
+            batch.remove(holding);
+            if (batch.isEmpty()) {
+                batches.remove(batch);
+            }
+        }
         kept.remove(holding);
         list = null;
     }
 
-    /** Records that the lifetime of a VIP's addresses was set. */
-    void lifetimeSet(Holding holding, long now) {
-        holding.setAt(now);
-        byAge.remove(holding);
-        byAge.add(holding);
-    }
-
     /**
-     * The VIPs whose lifetime has to be extended now. If many are due together, half of them are returned now and the
-     * rest the next time, so that they spread over time. A VIP whose lifetime is half used up is always returned.
+     * The batches whose lifetimes have to be extended now. If many are due together, half of them are returned now and the
+     * rest the next time, so that they spread over time. A batch whose lifetime is half used up is always returned.
      */
-    List<Holding> due(long now, Duration every, Duration lifetime) {
-        long everyNanos = every.toNanos();
-        long latestNanos = lifetime.toNanos() / 2;
-        int most = Math.max(FEW, Math.ceilDiv(byAge.size(), 2));
-        List<Holding> due = new ArrayList<>();
-        for (Holding holding : byAge) {
-            long age = now - holding.setAt();
-            if (age < everyNanos || (due.size() >= most && age < latestNanos)) {
-                break;
+    List<LifetimeBatch> due(long now, Duration every, Duration lifetime) {
+        List<LifetimeBatch> due = new ArrayList<>();
+        for (LifetimeBatch batch : batches) {
+            if (batch.age(now) >= (2 * due.size() < batches.size() ? every.toNanos() : lifetime.toNanos() / 2)) {
+                due.add(batch);
             }
-            due.add(holding);
         }
         return due;
+    }
+
+    List<LifetimeBatch> batchesOf(List<Holding> some) {
+        return some.stream().map(batchOf::get).distinct().toList();
+    }
+
+    private LifetimeBatch addToBatch(Holding holding) {
+        for (LifetimeBatch batch : batches) {
+            if (batch.offer(holding)) {
+                return batch;
+            }
+        }
+        batches.add(new LifetimeBatch(holding));
+        return batches.getLast();
     }
 }

@@ -17,7 +17,7 @@ public final class NetlinkWriter {
     /** NLA_F_NESTED of linux/netlink.h, a flag in the type of an attribute that contains attributes. */
     private static final int NESTED = 1 << 15;
 
-    /** No ByteBuffer: with the first compiler it costs several times as much, and each address is written twice a second. */
+    /** No ByteBuffer: with the first compiler it costs several times as much, and each renewal writes some ten messages. */
     private byte[] out = new byte[CAPACITY];
 
     private int length;
@@ -97,9 +97,20 @@ public final class NetlinkWriter {
 
     /** An attribute that contains attributes. */
     public NetlinkWriter nested(int type, Content content) {
+        int start = beginNested(type);
+        content.writeTo(this);
+        return endNested(start);
+    }
+
+    /** The same without a lambda, which the first compiler allocates slowly. Pass the result to {@link #endNested}. */
+    public int beginNested(int type) {
         int start = length;
-        content.writeTo(header(type | NESTED, 0));
-        put(start, length - start, Short.BYTES, BIG_ENDIAN);
+        header(type | NESTED, 0);
+        return start;
+    }
+
+    public NetlinkWriter endNested(int start) {
+        put(out, start, length - start, Short.BYTES, BIG_ENDIAN);
         return this;
     }
 
@@ -116,8 +127,13 @@ public final class NetlinkWriter {
     }
 
     private void complete(int sequence) {
-        put(0, length, Integer.BYTES, BIG_ENDIAN);
-        put(SEQUENCE_AT, sequence, Integer.BYTES, BIG_ENDIAN);
+        put(out, 0, length, Integer.BYTES, BIG_ENDIAN);
+        setSequence(out, 0, sequence);
+    }
+
+    /** Changes the sequence number of the message that begins at this offset. */
+    static void setSequence(byte[] datagram, int offset, int sequence) {
+        put(datagram, offset + SEQUENCE_AT, sequence, Integer.BYTES, BIG_ENDIAN);
     }
 
     /** {@code struct nlattr}. Its length includes its own four bytes. */
@@ -126,11 +142,12 @@ public final class NetlinkWriter {
     }
 
     private NetlinkWriter number(long value, int bytes, boolean bigEndian) {
-        put(take(bytes), value, bytes, bigEndian);
+        int at = take(bytes); // may replace the array
+        put(out, at, value, bytes, bigEndian);
         return this;
     }
 
-    private void put(int at, long value, int bytes, boolean bigEndian) {
+    private static void put(byte[] out, int at, long value, int bytes, boolean bigEndian) {
         for (int i = 0; i < bytes; i++) {
             out[at + (bigEndian ? bytes - 1 - i : i)] = (byte) (value >>> (Byte.SIZE * i));
         }

@@ -31,13 +31,13 @@ final class Precedence {
 
     /** The scope with which a VIP should be added. */
     int scope(AddressOnLink vip) {
-        return vip.ip() instanceof Inet4Address && isWithoutOwn(vip.interfaceIndex())
+        return vip.ip() instanceof Inet4Address && withoutOwn.contains(vip.interfaceIndex())
                 ? Rtnetlink.RT_SCOPE_HOST
                 : Rtnetlink.RT_SCOPE_UNIVERSE;
     }
 
-    boolean isWithoutOwn(int interfaceIndex) {
-        return !withoutOwn.isEmpty() && withoutOwn.contains(interfaceIndex);
+    Set<Integer> withoutOwn() {
+        return withoutOwn;
     }
 
     /**

@@ -15,6 +15,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +57,8 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
     @Override
     public void extend(int interfaceIndex, InetAddress ip, int prefixLength, Duration validLifetime)
             throws IOException {
-        throwAny(extendAll(List.of(new AddressOnLink(interfaceIndex, ip, prefixLength)), validLifetime));
+        throwAny(extension(List.of(new AddressOnLink(interfaceIndex, ip, prefixLength)), validLifetime)
+                .run());
     }
 
     @Override
@@ -63,7 +66,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
         List<AddressOnLink> address = List.of(new AddressOnLink(interfaceIndex, ip, prefixLength));
         keepSecondaries(address);
         Map<AddressOnLink, IOException> refused =
-                channel.changeEach("unbind", address, RtnlAddressTable::removal, Set.of());
+                channel.changeAll("unbind", address, RtnlAddressTable::removal, Set.of());
         boolean gone = refused.values().stream()
                 .anyMatch(e -> e instanceof NetlinkException why && GONE.contains(why.errno()));
         if (!gone) {
@@ -75,7 +78,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
     @Override
     public Map<AddressOnLink, IOException> bindAll(Collection<AddressOnLink> all, Duration validLifetime) {
         Map<AddressOnLink, IOException> refused =
-                channel.changeEach("bind", all, addition(BIND, validLifetime), Set.of());
+                channel.changeAll("bind", all, addition(BIND, validLifetime), Set.of());
         List<AddressOnLink> existing = refused.entrySet().stream()
                 .filter(e -> e.getValue() instanceof NetlinkException why && why.errno() == Errno.EEXIST)
                 .map(Map.Entry::getKey)
@@ -97,19 +100,34 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
         } catch (IOException e) {
             return existing.stream().collect(Collectors.toMap(address -> address, address -> e));
         }
-        return channel.changeEach("bind", existing, addition(BIND, validLifetime), Set.of());
+        return channel.changeAll("bind", existing, addition(BIND, validLifetime), Set.of());
     }
 
     @Override
-    public Map<AddressOnLink, IOException> extendAll(Collection<AddressOnLink> all, Duration validLifetime) {
-        return channel.changeEach("extend", all, addition(EXTEND, validLifetime), Set.of());
+    public Extension extension(List<AddressOnLink> all, Duration validLifetime) {
+        Function<AddressOnLink, List<RtnlChannel.Change>> change = addition(EXTEND, validLifetime);
+        return new Extension() {
+            private Set<Integer> withoutOwn = precedence.withoutOwn();
+            private Supplier<Map<AddressOnLink, IOException>> request =
+                    channel.prepare("extend", all, change, Set.of());
+
+            @Override
+            public Map<AddressOnLink, IOException> run() {
+                // The kernel adds a missing address again, so the scopes in the request must be up to date.
+                if (!withoutOwn.equals(precedence.withoutOwn())) {
+                    withoutOwn = precedence.withoutOwn();
+                    request = channel.prepare("extend", all, change, Set.of());
+                }
+                return request.get();
+            }
+        };
     }
 
     @Override
     public Map<AddressOnLink, IOException> unbindAll(Collection<AddressOnLink> all) {
         keepSecondaries(all);
         List<RtnlChannel.Change> othersRoutes = othersRoutes(all);
-        Map<AddressOnLink, IOException> refused = channel.changeEach("unbind", all, RtnlAddressTable::removal, GONE);
+        Map<AddressOnLink, IOException> refused = channel.changeAll("unbind", all, RtnlAddressTable::removal, GONE);
         channel.changeAll(othersRoutes, number -> "restore a route"); // The kernel refuses those that still exist.
         return refused;
     }
@@ -141,15 +159,15 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
         return channel.exchange(request, "list addresses", AddressMessage::parse);
     }
 
-    private RtnlChannel.ChangeOf<AddressOnLink> addition(int newaddrFlags, Duration validLifetime) {
+    private Function<AddressOnLink, List<RtnlChannel.Change>> addition(int newaddrFlags, Duration validLifetime) {
         Duration lifetime = AddressTable.wholeSeconds(validLifetime);
-        return (address, flags) -> AddressMessage.ours(address, precedence.scope(address), lifetime)
-                .write(new NetlinkWriter(Rtnetlink.RTM_NEWADDR, newaddrFlags | flags));
+        return address -> List.of(flags -> AddressMessage.ours(address, precedence.scope(address), lifetime)
+                .write(new NetlinkWriter(Rtnetlink.RTM_NEWADDR, newaddrFlags | flags)));
     }
 
-    private static NetlinkWriter removal(AddressOnLink address, int flags) {
-        return AddressMessage.ours(address, Rtnetlink.RT_SCOPE_UNIVERSE, Duration.ZERO)
-                .writeKey(new NetlinkWriter(Rtnetlink.RTM_DELADDR, flags));
+    private static List<RtnlChannel.Change> removal(AddressOnLink address) {
+        return List.of(flags -> AddressMessage.ours(address, Rtnetlink.RT_SCOPE_UNIVERSE, Duration.ZERO)
+                .writeKey(new NetlinkWriter(Rtnetlink.RTM_DELADDR, flags)));
     }
 
     /**
@@ -180,7 +198,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
         for (int index : leaving.stream()
                 .filter(address -> address.ip() instanceof Inet4Address)
                 .map(AddressOnLink::interfaceIndex)
-                .filter(precedence::isWithoutOwn)
+                .filter(precedence.withoutOwn()::contains)
                 .collect(Collectors.toSet())) {
             try {
                 routes.addAll(othersRoutes(index));

@@ -2,7 +2,6 @@ package dev.quorumvip.agent.netlink;
 
 import dev.quorumvip.agent.packet.PacketFormatException;
 import dev.quorumvip.agent.packet.PacketReader;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -28,12 +27,6 @@ import org.jspecify.annotations.Nullable;
 final class RtnlChannel implements AutoCloseable {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_DUMPS = 10;
-
-    /**
-     * The most changes in one datagram. The kernel drops answers that do not fit into the socket's buffer, which has
-     * room for about 270 by default.
-     */
-    private static final int MAX_BATCH = 100;
 
     private final ReentrantLock turn = new ReentrantLock();
     private final NetlinkSocket socket;
@@ -116,12 +109,6 @@ final class RtnlChannel implements AutoCloseable {
         NetlinkWriter write(int flags);
     }
 
-    /** Writes the request for the change of an item, like {@link Change}. */
-    @FunctionalInterface
-    interface ChangeOf<T> {
-        NetlinkWriter write(T item, int flags);
-    }
-
     /**
      * Makes the changes that each item needs, in their order.
      *
@@ -131,6 +118,12 @@ final class RtnlChannel implements AutoCloseable {
      */
     <T> Map<T, IOException> changeAll(
             String verb, Collection<T> items, Function<T, List<Change>> changes, Set<Integer> done) {
+        return prepare(verb, items, changes, done).get();
+    }
+
+    /** Encodes the same changes once. The result makes them each time it is called. */
+    <T> Supplier<Map<T, IOException>> prepare(
+            String verb, Collection<T> items, Function<T, List<Change>> changes, Set<Integer> done) {
         List<T> itemOf = new ArrayList<>();
         List<Change> all = new ArrayList<>();
         for (T item : items) {
@@ -139,13 +132,9 @@ final class RtnlChannel implements AutoCloseable {
                 all.add(change);
             }
         }
-        return byItem(itemOf, changeAll(all, number -> verb + " " + itemOf.get(number)), done);
-    }
-
-    /** The same with one change for each item. It allocates less, which counts for what is done every second. */
-    <T> Map<T, IOException> changeEach(String verb, Collection<T> items, ChangeOf<T> change, Set<Integer> done) {
-        List<T> all = new ArrayList<>(items);
-        return byItem(all, changeEach(all, change, number -> verb + " " + all.get(number)), done);
+        List<RequestBatch> batches = RequestBatch.of(all);
+        IntFunction<String> what = number -> verb + " " + itemOf.get(number);
+        return () -> byItem(itemOf, send(batches, what), done);
     }
 
     private static <T> Map<T, IOException> byItem(
@@ -167,18 +156,20 @@ final class RtnlChannel implements AutoCloseable {
      * @return the errors, by the number of the change. If the answer is missing, it is ETIMEDOUT or similar
      */
     Map<Integer, NetlinkException> changeAll(List<Change> changes, IntFunction<String> what) {
-        return changeEach(changes, Change::write, what);
+        return send(RequestBatch.of(changes), what);
     }
 
-    private <T> Map<Integer, NetlinkException> changeEach(List<T> items, ChangeOf<T> change, IntFunction<String> what) {
+    private Map<Integer, NetlinkException> send(List<RequestBatch> batches, IntFunction<String> what) {
         Map<Integer, NetlinkException> refused = new TreeMap<>();
-        for (int from = 0; from < items.size(); from += MAX_BATCH) {
-            int end = Math.min(items.size(), from + MAX_BATCH);
+        int end = 0;
+        for (RequestBatch batch : batches) {
+            int from = end;
+            end += batch.size();
             @Nullable NetlinkException failure = null;
             turn.lock();
             try {
                 int first = nextSequences(end - from);
-                changeTogether(datagram(items.subList(from, end), change, first), first, from, end, what, refused);
+                changeTogether(batch.numberedFrom(first), first, from, end, what, refused);
             } catch (NetlinkException e) {
                 failure = e;
             } catch (PacketFormatException e) {
@@ -227,16 +218,6 @@ final class RtnlChannel implements AutoCloseable {
                 }
             }
         }
-    }
-
-    private static <T> byte[] datagram(List<T> items, ChangeOf<T> change, int firstSequence) {
-        ByteArrayOutputStream datagram = new ByteArrayOutputStream(items.size() * NetlinkWriter.CAPACITY);
-        for (int i = 0; i < items.size(); i++) {
-            // The kernel always reports errors, but a success only if the request asks for it.
-            int flags = Netlink.NLM_F_REQUEST | (i == items.size() - 1 ? Netlink.NLM_F_ACK : 0);
-            change.write(items.get(i), flags).appendTo(datagram, firstSequence + i);
-        }
-        return datagram.toByteArray();
     }
 
     /** Sends the changes with these numbers, and adds errors until the last one is answered. */

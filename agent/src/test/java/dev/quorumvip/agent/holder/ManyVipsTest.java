@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -167,6 +168,26 @@ class ManyVipsTest {
         bench.clock.advance(Duration.ofMillis(100));
         keep(bench.confirm());
         assertThat(bench.addresses.takeDone()).hasSize(MANY);
+    }
+
+    /** The kernel adds a missing address when it is extended. So an outdated request would bring back a released VIP. */
+    @Test
+    void extendsExactlyWhatIsHeldWhileVipsComeAndGo() {
+        Random random = new Random(1);
+        for (int change = 0; change < 40; change++) {
+            int from = random.nextInt(MANY);
+            List<AssignedVip> wanted = VIPS.subList(from, random.nextInt(from, MANY + 1));
+            bench.keeper.keep(wanted, bench.confirm().lease());
+            bench.addresses.takeDone();
+            for (int round = 0; round < 6; round++) {
+                bench.clock.advance(Duration.ofMillis(100));
+                bench.keeper.keep(wanted, bench.confirm().lease());
+            }
+            assertThat(new HashSet<>(bench.addresses.takeDone()))
+                    .hasSameSizeAs(wanted)
+                    .allMatch(done -> done.startsWith("extend"));
+            assertThat(bench.addresses.ours()).hasSameSizeAs(wanted);
+        }
     }
 
     @Test

@@ -102,6 +102,16 @@ class RtnlAddressTableTest extends AddressTableContract {
         assertThat(ipv4()).containsExactly("192.0.2.1");
     }
 
+    @Test
+    void anExtensionAddsAMissingAddressWithTheCurrentScope() throws Exception {
+        bindBoth();
+        var extension = table.extension(all(), LIFETIME);
+        keepBehindOwn();
+        net.ipNear("address del 192.0.2.10/32 dev eth0");
+        assertThat(extension.run()).isEmpty();
+        assertThat(net.ipNear("-4 address show dev eth0")).contains("192.0.2.10/32 scope host");
+    }
+
     /** The kernel forgets all routes of an interface that loses its last address. */
     @Test
     void keepsOtherRoutesWhenAVipIsAddedAgain() throws Exception {
