@@ -14,9 +14,7 @@ import dev.quorumvip.client.AgentCallException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
-import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -53,40 +51,58 @@ import picocli.CommandLine.Spec;
             CompletionCommand.class,
         })
 public final class QuorumVip implements Runnable {
-    private static final Map<String, Supplier<Object>> DAILY = Map.of(
-            "status", StatusCommand::new,
-            "vip", VipCommand::new,
-            "apply", ApplyCommand::new,
-            "members", MembersCommand::new,
-            "health", HealthCommand::new,
-            "node", NodeCommand::new,
-            "events", EventsCommand::new);
-
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     /** Runs the command line and exits with its code. */
-    public static void main(String[] args) {
+    public static void main(String[] args) throws InterruptedException {
         JnaLibrary.locate();
         List<String> words = List.of(args);
-        boolean starts = words.indexOf("start") == 0;
-        if (starts) {
-            SlowClasses.initialise();
+        if (words.equals(List.of("--version"))) {
+            System.out.println(new VersionLine().getVersion()[0]);
+            exitQuickly(CommandLine.ExitCode.OK);
         }
-        OptionalInt answered = starts
-                ? PlainStart.run(words.subList(1, words.size()), AgentConfigLoader.ofThisProcess(), QuorumVip::runAgent)
-                : PlainCommands.run(
-                        words, System.getenv(), () -> new ConnectionOptions().client(), System.out, System.err);
-        System.exit(answered.orElseGet(() -> {
-            CommandLine commandLine = commandLine(args);
+        if (OneCommand.knows(words)) {
+            exitQuickly(runDaily(args));
+        }
+        OptionalInt ended = OptionalInt.empty();
+        if (words.indexOf("start") == 0) {
+            SlowClasses.initialise();
+            ended = PlainStart.run(
+                    words.subList(1, words.size()), AgentConfigLoader.ofThisProcess(), QuorumVip::runAgent);
+        }
+        System.exit(ended.orElseGet(() -> {
+            CommandLine commandLine = commandLine();
             return commandLine.execute(ElectCommand.withTwoDashes(commandLine, args));
         }));
     }
 
+    /** Runs a command that asks an agent, and returns its exit code. */
+    static int runDaily(String... args) throws InterruptedException {
+        List<String> words = List.of(args);
+        Thread slowClasses = SlowClasses.initialiseFor(words);
+        OptionalInt answered = PlainCommands.run(
+                words, System.getenv(), () -> new ConnectionOptions().client(), System.out, System.err);
+        if (answered.isPresent()) {
+            return answered.getAsInt();
+        }
+        CommandLine commandLine = commandLine(args);
+        // Two threads that initialise Jackson's classes in different orders could deadlock.
+        slowClasses.join();
+        return commandLine.execute(args);
+    }
+
+    /** For commands without shutdown hooks. {@link System#exit} would open every jar to look for a logger. */
+    private static void exitQuickly(int code) {
+        System.out.flush();
+        System.err.flush();
+        Runtime.getRuntime().halt(code);
+    }
+
     /** As much of the command line as these arguments need, ready to execute. */
     static CommandLine commandLine(String... args) {
-        Supplier<Object> daily = args.length == 0 ? null : DAILY.get(args[0]);
-        return daily == null ? commandLine() : configured(new CommandLine(new OneCommand()).addSubcommand(daily.get()));
+        List<String> words = List.of(args);
+        return OneCommand.knows(words) ? configured(OneCommand.of(words)) : commandLine();
     }
 
     /** The whole command line, ready to execute. */

@@ -3,15 +3,17 @@ package dev.quorumvip.agent.cli;
 import dev.quorumvip.agent.consensus.LogFill;
 import dev.quorumvip.agent.netlink.ZeroPages;
 import dev.quorumvip.agent.state.LogCodec;
+import dev.quorumvip.api.Json;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
- * Initialises the classes that take longest when an agent starts, on a thread of its own, while another sets up logging
- * and reads the configuration.
+ * Initialises the classes that take longest on a thread of its own, while another reads the arguments and the configuration.
  */
 final class SlowClasses {
     /**
@@ -30,8 +32,23 @@ final class SlowClasses {
             "org.pcap4j.core.NativeMappings",
             "org.pcap4j.core.NativeMappings$PcapLibrary");
 
+    /** The commands of the group {@code vip} that send JSON. */
+    private static final Set<String> SEND_JSON = Set.of("set", "patch", "edit", "move");
+
     private SlowClasses() {}
 
+    /** For a daily command. Jackson's parser needs BigDecimal, and its mapper takes 60 ms more. */
+    static Thread initialiseFor(List<String> words) {
+        boolean sends = words.getFirst().equals("apply") || (words.size() > 1 && SEND_JSON.contains(words.get(1)));
+        return Thread.ofPlatform().daemon().name("slow-classes").start(() -> {
+            initialise(BigDecimal.class.getName());
+            if (sends) {
+                initialise(Json.class.getName());
+            }
+        });
+    }
+
+    /** For an agent. */
     static void initialise() {
         Thread.ofPlatform().daemon().name("slow-classes").start(() -> {
             NAMES.forEach(SlowClasses::initialise);

@@ -66,6 +66,31 @@ class QuorumVipTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "vip --help",
+                "vip sett",
+                "vip run",
+                "vip set --help",
+                "vip set web",
+                "vip set list",
+                "vip patch web",
+                "vip move web",
+                "vip list show",
+                "vip show --outptu",
+                "vip delete -V",
+                "members remove --help",
+                "members readdress --help",
+                "node drain",
+                "rebalance --help"
+            })
+    void oneCommandAnswersLikeTheWholeProgram(String line) {
+        String[] words = line.split(" ");
+
+        assertThat(Execution.of(words)).isEqualTo(Execution.run(QuorumVip.commandLine(), words));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"status", "vip list", "vip set", "vip delete", "members list", "members remove", "events"})
     void everyCommandExplainsItself(String line) {
         Execution help = Execution.of((line + " --help").split(" "));
