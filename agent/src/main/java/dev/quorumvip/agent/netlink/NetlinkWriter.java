@@ -97,19 +97,8 @@ public final class NetlinkWriter {
 
     /** An attribute that contains attributes. */
     public NetlinkWriter nested(int type, Content content) {
-        int start = beginNested(type);
-        content.writeTo(this);
-        return endNested(start);
-    }
-
-    /** The same without a lambda, which the first compiler allocates slowly. Pass the result to {@link #endNested}. */
-    public int beginNested(int type) {
         int start = length;
-        header(type | NESTED, 0);
-        return start;
-    }
-
-    public NetlinkWriter endNested(int start) {
+        content.writeTo(header(type | NESTED, 0));
         put(out, start, length - start, Short.BYTES, BIG_ENDIAN);
         return this;
     }

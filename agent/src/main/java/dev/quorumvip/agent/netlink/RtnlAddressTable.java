@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -107,14 +108,13 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
     public Extension extension(List<AddressOnLink> all, Duration validLifetime) {
         Function<AddressOnLink, List<RtnlChannel.Change>> change = addition(EXTEND, validLifetime);
         return new Extension() {
-            private Set<Integer> withoutOwn = precedence.withoutOwn();
-            private Supplier<Map<AddressOnLink, IOException>> request =
-                    channel.prepare("extend", all, change, Set.of());
+            private Set<Integer> withoutOwn = Set.of();
+            private @Nullable Supplier<Map<AddressOnLink, IOException>> request;
 
             @Override
             public Map<AddressOnLink, IOException> run() {
                 // The kernel adds a missing address again, so the scopes in the request must be up to date.
-                if (!withoutOwn.equals(precedence.withoutOwn())) {
+                if (request == null || !withoutOwn.equals(precedence.withoutOwn())) {
                     withoutOwn = precedence.withoutOwn();
                     request = channel.prepare("extend", all, change, Set.of());
                 }

@@ -128,20 +128,19 @@ final class NftChannel implements NftTransactions {
     }
 
     private static NetlinkWriter elements(NetlinkWriter message, List<Key> keys, long timeoutMillis) {
-        int list = message.beginNested(Nft.NFTA_SET_ELEM_LIST_ELEMENTS);
-        for (Key key : keys) {
-            int element = message.beginNested(Nft.NFTA_LIST_ELEM);
-            int value = message.beginNested(Nft.NFTA_SET_ELEM_KEY);
-            message.attribute(Nft.NFTA_DATA_VALUE, key.bytes()).endNested(value);
-            if (key.endsInterval()) {
-                message.attributeBe32(Nft.NFTA_SET_ELEM_FLAGS, Nft.NFT_SET_ELEM_INTERVAL_END);
+        return message.nested(Nft.NFTA_SET_ELEM_LIST_ELEMENTS, list -> {
+            for (Key key : keys) {
+                list.nested(Nft.NFTA_LIST_ELEM, element -> {
+                    element.nested(Nft.NFTA_SET_ELEM_KEY, k -> k.attribute(Nft.NFTA_DATA_VALUE, key.bytes()));
+                    if (key.endsInterval()) {
+                        element.attributeBe32(Nft.NFTA_SET_ELEM_FLAGS, Nft.NFT_SET_ELEM_INTERVAL_END);
+                    }
+                    if (timeoutMillis > 0) {
+                        element.attributeBe64(Nft.NFTA_SET_ELEM_TIMEOUT, timeoutMillis);
+                    }
+                });
             }
-            if (timeoutMillis > 0) {
-                message.attributeBe64(Nft.NFTA_SET_ELEM_TIMEOUT, timeoutMillis);
-            }
-            message.endNested(element);
-        }
-        return message.endNested(list);
+        });
     }
 
     /** The first attribute of every message is the table's name. */
