@@ -253,10 +253,7 @@ public final class AddressKeeper {
 
     /** Announces all VIPs that are held under the lease again, for example after a partition. */
     public void announceAgain() {
-        holdings.all().stream()
-                .filter(h -> !holdings.isKept(h))
-                .map(Holding::what)
-                .forEach(announcer::startAgain);
+        holdings.notKept().stream().map(Holding::what).forEach(announcer::startAgain);
     }
 
     /** Definitions have changed, and with them perhaps when announcements are due. */

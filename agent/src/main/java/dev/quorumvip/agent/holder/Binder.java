@@ -121,7 +121,7 @@ record Binder(
 
     /** A new lease in the kernel also has to open the gates of the VIPs that stayed bound when the last one ended. */
     private List<Holding> withAllLeased(List<Holding> some) {
-        return Stream.concat(some.stream(), holdings.all().stream().filter(h -> !holdings.isKept(h)))
+        return Stream.concat(some.stream(), holdings.notKept().stream())
                 .distinct()
                 .toList();
     }
@@ -176,9 +176,10 @@ record Binder(
 
     /**
      * Extends the lifetimes of VIPs that are held without a lease, and so without a deadline. Those that the kernel
-     * refuses are released. A node without a lease holds no other VIPs, so the batches contain none.
+     * refuses are released. VIPs that need a lease are removed first, because their batch would extend them too.
      */
     void prolongKept(List<LifetimeBatch> batches) {
+        letGo(holdings.notKept(), HELD_UP);
         long before = clock.nanos();
         Map<AddressOnLink, IOException> refused = extend(batches);
         if (clock.nanos() - before >= plan.lifetime().toNanos()) {

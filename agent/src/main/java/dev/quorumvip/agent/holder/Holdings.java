@@ -68,8 +68,9 @@ final class Holdings {
         return List.copyOf(kept);
     }
 
-    boolean isKept(Holding holding) {
-        return kept.contains(holding);
+    /** The VIPs that need a lease. */
+    List<Holding> notKept() {
+        return byGrant.values().stream().filter(h -> !kept.contains(h)).toList();
     }
 
     /** Records whether a VIP is kept without a lease. */

@@ -78,8 +78,7 @@ final class Keeping {
                 && grants.contains(held.vip().grant())
                 && rules.staysWithoutQuorum(held.vip().vip());
         binder.letGo(holdings.those(stays.negate()), "the lease has expired");
-        List<Holding> newly =
-                holdings.all().stream().filter(h -> !holdings.isKept(h)).toList();
+        List<Holding> newly = holdings.notKept();
         if (!newly.isEmpty()) {
             LOG.atWarn()
                     .addKeyValue("vip", Binder.names(newly))

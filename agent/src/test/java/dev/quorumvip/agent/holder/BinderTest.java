@@ -59,6 +59,17 @@ class BinderTest {
     }
 
     @Test
+    void extendsNoVipWithoutALeaseThatSharesABatchWithAKeptOne() {
+        HolderBench.confirm(lease, bench.clock.nanos());
+        assertThat(binder.bind(List.of(web, db), lease)).isTrue();
+
+        binder.keepWithoutLease(holdings.those(web::equals));
+
+        assertThat(holdings.list()).containsExactly(web);
+        assertThat(bench.addresses.ours()).containsExactly("192.0.2.10/32", "2001:db8:0:0:0:0:0:10/128");
+    }
+
+    @Test
     void bindsNoneOfThoseOfWhichOneIsRefused() {
         bench.addresses.refuse(SIX);
         HolderBench.confirm(lease, bench.clock.nanos());
