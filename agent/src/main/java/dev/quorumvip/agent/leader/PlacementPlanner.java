@@ -111,8 +111,8 @@ public final class PlacementPlanner {
     /** Whether the VIP has a holder that keeps it. In an idle cluster all VIPs do, and one pass over them is enough. */
     private boolean stays(Vip vip) {
         Optional<NodeId> node = vip.holder();
-        Member holder = node.isPresent() ? state.members().get(node.get()) : null;
-        return holder != null && !holder.leaving() && isContent(vip, holder);
+        Optional<Member> holder = node.isPresent() ? state.member(node.get()) : Optional.empty();
+        return holder.isPresent() && isContent(vip, holder.get());
     }
 
     /** Counts a moving VIP for its expected next holder. Otherwise more VIPs than necessary would be moved. */
@@ -212,6 +212,7 @@ public final class PlacementPlanner {
     private boolean isContent(Vip vip, Member holder) {
         Ability ability = outlook.doubts().ability(holder.id(), vip);
         return vip.target().isEmpty()
+                && !holder.leaving()
                 && !holder.drained()
                 && !outlook.doubts().isLossy(holder.id())
                 && state.rebalancing() == 0
