@@ -36,7 +36,10 @@ class_path() {
 is_recent() {
     [ -x "$1/bin/java" ] || return 1
     if [ -r "$1/release" ]; then
-        major=$(sed -n 's/^JAVA_VERSION="\([0-9][0-9]*\).*/\1/p' "$1/release")
+        major=
+        while IFS='="' read -r key _ version || [ -n "$key" ]; do
+            [ "$key" != JAVA_VERSION ] || major=${version%%[!0-9]*}
+        done < "$1/release"
     else
         major=$("$1/bin/java" -version 2>&1 | sed -n '1s/.*version "\([0-9][0-9]*\).*/\1/p')
     fi
