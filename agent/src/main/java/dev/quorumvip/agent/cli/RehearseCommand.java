@@ -6,30 +6,23 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /**
- * {@code quorumvip rehearse}: runs the daily commands in one process. The build has the JVM watch it, and write down the classes that
- * they need for the next time.
+ * {@code quorumvip rehearse}: runs the given daily commands in one process. The build has the JVM record the classes that they
+ * need, for the ahead-of-time cache.
  */
-@Command(name = "rehearse", hidden = true, description = "Run the daily commands.")
+@Command(name = "rehearse", hidden = true, description = "Run several daily commands in one process.")
 final class RehearseCommand implements Callable<Integer> {
-    private static final List<String> DAILY = List.of(
-            "status",
-            "vip list",
-            "vip list -o yaml",
-            "vip show one",
-            "vip set one 192.0.2.1/32",
-            "vip patch one --lock-delay 1s",
-            "members list",
-            "health",
-            "events");
+    @Parameters(arity = "1..*", paramLabel = "COMMAND", description = "such as 'vip list'")
+    private List<String> commands = List.of();
 
     @Option(names = "--http", required = true, paramLabel = "HOST:PORT", description = "the agent's HTTP address")
     private String agent = "";
 
     @Override
     public Integer call() throws InterruptedException {
-        for (String command : DAILY) {
+        for (String command : commands) {
             run(Stream.concat(Stream.of(command.split(" ")), Stream.of("--http", agent))
                     .toArray(String[]::new));
         }
