@@ -142,7 +142,12 @@ public final class AgentClient implements AutoCloseable {
 
     /** Has something done; what the agent says to it. */
     public byte[] post(String path, Object body) throws AgentCallException {
-        return send("POST", path, Json.bytes(body));
+        return postJson(path, Json.bytes(body));
+    }
+
+    /** Like {@link #post(String, Object)}, with a body that is JSON already. */
+    public byte[] postJson(String path, byte[] body) throws AgentCallException {
+        return send("POST", path, body);
     }
 
     /** Has something done that needs no more said; what the agent says to it. */

@@ -24,8 +24,7 @@ final class NodeCommand extends PrintingCommand {
                     String idOrName,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
-        connection.client().post(MembersCommand.path(idOrName) + "/drain");
-        print("node " + idOrName + " is being drained; 'quorumvip status' shows what it still holds");
+        print(Moves.drain(connection.client(), idOrName));
     }
 
     @Command(name = "undrain", description = "Let a node have virtual IPs again.")
@@ -34,7 +33,6 @@ final class NodeCommand extends PrintingCommand {
                     String idOrName,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
-        connection.client().post(MembersCommand.path(idOrName) + "/undrain");
-        print("node " + idOrName + " can be given virtual IPs again");
+        print(Moves.undrain(connection.client(), idOrName));
     }
 }

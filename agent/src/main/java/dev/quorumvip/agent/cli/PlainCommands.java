@@ -11,14 +11,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The questions that people and programs ask this machine's agent most, typed with no option but {@code -o json}. They are answered
- * without the library that reads command lines: that takes longer to get going than the agent to answer.
+ * The most common commands for this machine's agent, with no option but {@code -o json} or {@code --to}. They run without picocli,
+ * which takes longer to set up than the agent takes to answer.
  */
 final class PlainCommands {
     private PlainCommands() {}
 
     /**
-     * Answers, if these words are such a question and nothing in the environment says more.
+     * Runs the command, if it is one of these and nothing in the environment says more.
      *
      * @param agent made only if it is to be asked
      * @return the exit code; empty if this is for the whole command line
@@ -50,7 +50,7 @@ final class PlainCommands {
         }
     }
 
-    /** Null if it is no such question. */
+    /** Null if it is none of these commands. */
     private static @Nullable String answer(List<String> question, boolean json, Supplier<AgentClient> agent)
             throws AgentCallException {
         Instant now = Instant.now();
@@ -62,15 +62,30 @@ final class PlainCommands {
             case "members list" -> json ? Answers.json(agent.get(), MembersCommand.PATH) : Answers.members(agent.get());
             case "health" -> json ? Answers.json(agent.get(), Answers.HEALTH) : Answers.health(agent.get(), now);
             case "events" -> json ? Answers.json(agent.get(), Answers.EVENTS_SO_FAR) : Answers.events(agent.get());
-            default -> {
-                String name = question.isEmpty() ? "" : question.getLast();
-                if (!question.equals(List.of("vip", "show", name)) || name.startsWith("-")) {
-                    yield null;
-                }
-                yield json
-                        ? Answers.json(agent.get(), VipCommand.path(name))
-                        : Terminal.coloured(Answers.vip(agent.get(), name, now));
-            }
+            default -> answerAbout(question, json, agent);
         };
+    }
+
+    /** The commands with the name of a virtual IP or a node as their third word. */
+    private static @Nullable String answerAbout(List<String> words, boolean json, Supplier<AgentClient> agent)
+            throws AgentCallException {
+        boolean hasTarget = words.size() == 5 && words.get(3).equals("--to") && isName(words.get(4));
+        if ((words.size() != 3 && !hasTarget) || !isName(words.get(2))) {
+            return null;
+        }
+        String name = words.get(2);
+        return switch (words.get(0) + " " + words.get(1) + (hasTarget ? " --to" : "") + (json ? " -o json" : "")) {
+            case "vip show" -> Terminal.coloured(Answers.vip(agent.get(), name, Instant.now()));
+            case "vip show -o json" -> Answers.json(agent.get(), VipCommand.path(name));
+            case "vip move --to" -> Moves.move(agent.get(), name, words.get(4));
+            case "node drain" -> Moves.drain(agent.get(), name);
+            case "node undrain" -> Moves.undrain(agent.get(), name);
+            default -> null;
+        };
+    }
+
+    /** Neither an option nor a file with arguments. */
+    private static boolean isName(String word) {
+        return !word.startsWith("-") && !word.startsWith("@");
     }
 }

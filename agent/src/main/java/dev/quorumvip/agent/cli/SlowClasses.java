@@ -32,15 +32,15 @@ final class SlowClasses {
             "org.pcap4j.core.NativeMappings",
             "org.pcap4j.core.NativeMappings$PcapLibrary");
 
-    /** The commands of the group {@code vip} that send JSON. */
-    private static final Set<String> SEND_JSON = Set.of("set", "patch", "edit", "move");
+    /** The commands of the group {@code vip} that need Jackson's mapper. */
+    private static final Set<String> SEND_JSON = Set.of("set", "patch", "edit");
 
     private SlowClasses() {}
 
     /** For a daily command. Jackson's parser needs BigDecimal, and its mapper takes 60 ms more. */
     static Thread initialiseFor(List<String> words) {
         boolean sends = words.getFirst().equals("apply") || (words.size() > 1 && SEND_JSON.contains(words.get(1)));
-        return Thread.ofPlatform().daemon().name("slow-classes").start(() -> {
+        return inBackground(() -> {
             initialise(BigDecimal.class.getName());
             if (sends) {
                 initialise(Json.class.getName());
@@ -50,7 +50,7 @@ final class SlowClasses {
 
     /** For an agent. */
     static void initialise() {
-        Thread.ofPlatform().daemon().name("slow-classes").start(() -> {
+        inBackground(() -> {
             NAMES.forEach(SlowClasses::initialise);
             // 13: Ratis fills this buffer byte by byte.
             LogFill.buffer().ifPresent(ZeroPages::release);
@@ -61,6 +61,10 @@ final class SlowClasses {
             // 25: the first entries of the log.
             LogCodec.prepare();
         });
+    }
+
+    private static Thread inBackground(Runnable work) {
+        return Thread.ofPlatform().daemon().name("slow-classes").start(work);
     }
 
     private static void initialise(String name) {

@@ -3,7 +3,6 @@ package dev.quorumvip.agent.cli;
 import dev.quorumvip.agent.config.DefinitionFiles;
 import dev.quorumvip.api.Accepted;
 import dev.quorumvip.api.Json;
-import dev.quorumvip.api.MoveRequest;
 import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;
@@ -242,8 +241,7 @@ final class VipCommand extends PrintingCommand {
                     String to,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
-        connection.client().post(path(name) + "/move", new MoveRequest(to));
-        print("virtual IP " + name + " moves to " + to + "; 'quorumvip status' shows when it is there");
+        print(Moves.move(connection.client(), name, to));
     }
 
     @Command(name = "delete", description = "Delete a virtual IP, and wait until no node has it any more.")

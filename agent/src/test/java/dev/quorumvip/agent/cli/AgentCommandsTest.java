@@ -379,7 +379,47 @@ class AgentCommandsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "vip", "vip show --help", "status --watch", "members remove b", "-o json"})
+    @ValueSource(
+            strings = {
+                "vip move web --to node-2",
+                "vip move web --to no\"body",
+                "vip move none --to node-2",
+                "node drain node-2",
+                "node drain nobody",
+                "node undrain node-2"
+            })
+    void withoutOptionsAMoveEndsTheSame(String command) {
+        on("vip", "set", "web", "10.0.0.5/24");
+        assertThat(plainly(command, Map.of())).isEqualTo(on(command.split(" ")));
+    }
+
+    @Test
+    void rehearsalChangesNothingThatItIsNotToldTo() {
+        on("vip", "set", "one", "10.0.0.5/24");
+        String before = on("vip", "list", "-o", "yaml").out();
+
+        assertThat(on("rehearse").code()).isEqualTo(2);
+
+        assertThat(on("vip", "list", "-o", "yaml").out()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "vip",
+                "vip show --help",
+                "vip show @names",
+                "vip show web --to b",
+                "vip move web",
+                "vip move web --to --help",
+                "vip move web --to b -o json",
+                "node drain a b",
+                "node drain b -o json",
+                "status --watch",
+                "members remove b",
+                "-o json"
+            })
     void allElseIsForTheWholeCommandLine(String command) {
         assertThat(plainly(command, Map.of()).code()).isEqualTo(-1);
     }
