@@ -1,5 +1,5 @@
 /*
- * A voter: dev.quorumvip.agent.lease.VoterTable behind LeaseVoter. It answers whoever asks, and anybody may ask at
+ * A voter: dev.quorumvip.agent.quorum.lease.VoterTable behind LeaseVoter. It answers whoever asks, and anybody may ask at
  * any time: a leader, one that is none any more, a datagram that was late.
  */
 

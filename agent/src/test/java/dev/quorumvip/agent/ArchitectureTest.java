@@ -15,11 +15,12 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import dev.quorumvip.agent.consensus.Consensus;
-import dev.quorumvip.agent.consensus.Consensus.Applied;
-import dev.quorumvip.agent.consensus.Consensus.RaftMember;
+import dev.quorumvip.agent.app.node.Agent;
 import dev.quorumvip.agent.elect.ElectLifecycle;
-import dev.quorumvip.agent.node.Agent;
+import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.agent.runtime.log.Consensus.Applied;
+import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
+import dev.quorumvip.agent.storage.DataDirectory;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -31,20 +32,15 @@ import java.util.stream.Stream;
 class ArchitectureTest {
     /** Decides; everything it needs to know is handed to it. */
     private static final String[] CORE = {
-        "..agent.cluster..",
-        "..agent.definition..",
-        "..agent.state..",
-        "..agent.lease..",
-        "..agent.session..",
-        "..agent.eligibility..",
-        "..agent.leader..",
-        "..agent.protocol..",
-        "..agent.founding..",
-        "..agent.packet..",
-        "..agent.announcement..",
-        "..agent.health",
-        "..agent.conflict..",
-        "..agent.events..",
+        "..agent.model.cluster..",
+        "..agent.model.check..",
+        "..agent.model.definition..",
+        "..agent.model.state..",
+        "..agent.model.protocol..",
+        "..agent.model.events..",
+        "..agent.quorum..",
+        "..agent.placement..",
+        "..agent.serving.layer2..",
     };
 
     /**
@@ -73,23 +69,32 @@ class ArchitectureTest {
 
     /** Acts through ports and asks a clock that it was given. */
     private static final String[] PORTS_AND_THEIR_USERS = {
-        "..agent.address..", "..agent.clock..", "..agent.fence..", "..agent.holder..",
+        "..agent.model",
+        "..agent.serving",
+        "..agent.serving.address..",
+        "..agent.serving.fence..",
+        "..agent.serving.holder..",
     };
 
     private static final Set<String> CATCHES_ALL =
             Set.of(Throwable.class.getName(), Exception.class.getName(), RuntimeException.class.getName());
 
     @ArchTest
-    static final ArchRule jnaOnlyInNetlink = onlyIn("com.sun.jna..", "..agent.netlink..");
+    static final ArchRule jnaOnlyInLinux = onlyIn(
+            "com.sun.jna..",
+            "..agent.linux",
+            "..agent.linux.netlink..",
+            "..agent.linux.clock..",
+            "..agent.linux.process..");
 
     @ArchTest
-    static final ArchRule pcap4jOnlyInFrames = onlyIn("org.pcap4j..", "..agent.frames..");
+    static final ArchRule pcap4jOnlyInFrames = onlyIn("org.pcap4j..", "..agent.linux.frames..");
 
     @ArchTest
-    static final ArchRule ratisOnlyInConsensus = onlyIn("org.apache.ratis..", "..agent.consensus..");
+    static final ArchRule ratisOnlyInRaft = onlyIn("org.apache.ratis..", "..agent.raft..");
 
     @ArchTest
-    static final ArchRule httpServerOnlyInRest = onlyIn("com.sun.net.httpserver..", "..agent.rest..");
+    static final ArchRule httpServerOnlyInRest = onlyIn("com.sun.net.httpserver..", "..agent.net.rest..");
 
     @ArchTest
     static final ArchRule picocliOnlyInCli = onlyIn("picocli..", "..agent.cli..");
@@ -104,7 +109,7 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule micrometerOnlyWhereMetricsAreMadeAndShown = noClasses()
             .that()
-            .resideOutsideOfPackages("..agent.metrics..", "..agent.rest..")
+            .resideOutsideOfPackages("..agent.runtime.metrics..", "..agent.net.rest..")
             .and()
             .doNotBelongToAnyOf(Agent.class, ElectLifecycle.class)
             .should()
@@ -115,12 +120,12 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule jacksonOnlyWhereSomethingIsStoredOrServed = onlyIn(
             "com.fasterxml.jackson..",
-            "..agent.definition..",
-            "..agent.state..",
-            "..agent.json..",
-            "..agent.config..",
-            "..agent.rest..",
-            "..agent.health",
+            "..agent.model.definition..",
+            "..agent.model.state..",
+            "..agent.model.json..",
+            "..agent.app.config..",
+            "..agent.net.rest..",
+            "..agent.model.check..",
             "..agent.elect.config..",
             "..agent.elect.consul..");
 
@@ -179,19 +184,21 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "..agent.node..",
-                    "..agent.member..",
-                    "..agent.rest..",
+                    "..agent.app.node..",
+                    "..agent.app.member..",
+                    "..agent.app.warmup..",
+                    "..agent.net.rest..",
                     "..agent.cli..",
-                    "..agent.netlink..",
-                    "..agent.nftables..",
-                    "..agent.frames..",
+                    "..agent.linux",
+                    "..agent.linux.clock..",
+                    "..agent.linux.netlink..",
+                    "..agent.linux.nftables..",
+                    "..agent.linux.frames..",
                     "..agent.storage..",
-                    "..agent.disk..",
-                    "..agent.datagram..",
-                    "..agent.health.probe..",
-                    "..agent.metrics..",
-                    "..agent.config..");
+                    "..agent.net.datagram..",
+                    "..agent.linux.probe..",
+                    "..agent.runtime.metrics..",
+                    "..agent.app.config..");
 
     /** What decides is told the time and what the log says, and leaves it to others to act on the answer. */
     @ArchTest
@@ -201,7 +208,7 @@ class ArchitectureTest {
             .resideInAnyPackage(PORTS_AND_THEIR_USERS)
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("..agent.runtime..")
+            .resideInAPackage("..agent.runtime")
             .orShould()
             .dependOnClassesThat(inConsensusBut(RaftMember.class, Applied.class));
 
@@ -220,17 +227,18 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(
-                    "..agent.node..",
-                    "..agent.member..",
-                    "..agent.consensus..",
-                    "..agent.session..",
-                    "..agent.eligibility..",
-                    "..agent.leader..",
-                    "..agent.founding..",
-                    "..agent.conflict..",
-                    "..agent.events..",
-                    "..agent.health..",
-                    "..agent.datagram..",
+                    "..agent.app.node..",
+                    "..agent.app.member..",
+                    "..agent.app.warmup..",
+                    "..agent.raft..",
+                    "..agent.runtime.log..",
+                    "..agent.quorum.session..",
+                    "..agent.placement..",
+                    "..agent.quorum.membership..",
+                    "..agent.quorum.founding..",
+                    "..agent.serving.layer2.conflict..",
+                    "..agent.model.events..",
+                    "..agent.net.datagram..",
                     "..agent.storage..",
                     "..agent.cli..");
 
@@ -266,29 +274,37 @@ class ArchitectureTest {
     static final ArchRule adaptersAreChosenByNodeElectAndCliAlone = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "..agent.node..",
-                    "..agent.member..",
+                    "..agent.app.node..",
+                    "..agent.app.member..",
+                    "..agent.app.warmup..",
+                    "..agent.linux.process..",
                     "..agent.elect",
                     "..agent.cli..",
-                    "..agent.netlink..",
-                    "..agent.nftables..",
-                    "..agent.frames..",
+                    "..agent.linux",
+                    "..agent.linux.clock..",
+                    "..agent.linux.netlink..",
+                    "..agent.linux.nftables..",
+                    "..agent.linux.frames..",
                     "..agent.storage..",
-                    "..agent.datagram..",
-                    "..agent.health.probe..",
-                    "..agent.metrics..",
-                    "..agent.rest..")
+                    "..agent.net.datagram..",
+                    "..agent.linux.probe..",
+                    "..agent.runtime.metrics..",
+                    "..agent.net.rest..")
             .should()
             .dependOnClassesThat()
+            .areAssignableTo(DataDirectory.class)
+            .orShould()
+            .dependOnClassesThat()
             .resideInAnyPackage(
-                    "..agent.netlink..",
-                    "..agent.nftables..",
-                    "..agent.frames..",
-                    "..agent.storage..",
-                    "..agent.datagram..",
-                    "..agent.health.probe..",
-                    "..agent.metrics..",
-                    "..agent.rest..");
+                    "..agent.linux",
+                    "..agent.linux.clock..",
+                    "..agent.linux.netlink..",
+                    "..agent.linux.nftables..",
+                    "..agent.linux.frames..",
+                    "..agent.net.datagram..",
+                    "..agent.linux.probe..",
+                    "..agent.runtime.metrics..",
+                    "..agent.net.rest..");
 
     @ArchTest
     static final ArchRule packagesFormNoCycle =

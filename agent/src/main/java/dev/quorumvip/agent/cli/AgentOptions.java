@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.config.ConfigFlags;
-import dev.quorumvip.agent.config.ConfigKey;
-import dev.quorumvip.agent.config.EnvironmentFile;
+import dev.quorumvip.agent.app.config.ConfigFlags;
+import dev.quorumvip.agent.app.config.ConfigKey;
+import dev.quorumvip.agent.app.config.EnvironmentFile;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.config.ConfigDraft;
-import dev.quorumvip.agent.config.YamlFile;
-import dev.quorumvip.agent.config.YamlValue;
+import dev.quorumvip.agent.app.config.ConfigDraft;
+import dev.quorumvip.agent.app.config.YamlFile;
+import dev.quorumvip.agent.app.config.YamlValue;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

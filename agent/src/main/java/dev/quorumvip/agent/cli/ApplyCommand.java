@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.config.DefinitionFiles;
+import dev.quorumvip.agent.app.config.DefinitionFiles;
 import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;

@@ -1,15 +1,15 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.config.AgentConfigLoader;
-import dev.quorumvip.agent.config.ConfigFlags;
-import dev.quorumvip.agent.config.ConfigInspection;
-import dev.quorumvip.agent.holder.Leftovers;
-import dev.quorumvip.agent.netlink.RtnlAddressTable;
-import dev.quorumvip.agent.netlink.RtnlLinkTable;
-import dev.quorumvip.agent.netlink.RtnlRouteTable;
-import dev.quorumvip.agent.nftables.NftFence;
-import dev.quorumvip.agent.nftables.NftPortFilter;
-import dev.quorumvip.agent.nftables.NftSourceNat;
+import dev.quorumvip.agent.app.config.AgentConfigLoader;
+import dev.quorumvip.agent.app.config.ConfigFlags;
+import dev.quorumvip.agent.app.config.ConfigInspection;
+import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
+import dev.quorumvip.agent.linux.netlink.RtnlLinkTable;
+import dev.quorumvip.agent.linux.netlink.RtnlRouteTable;
+import dev.quorumvip.agent.linux.nftables.NftFence;
+import dev.quorumvip.agent.linux.nftables.NftPortFilter;
+import dev.quorumvip.agent.linux.nftables.NftSourceNat;
+import dev.quorumvip.agent.serving.holder.Leftovers;
 import dev.quorumvip.agent.storage.DataDirectory;
 import java.io.IOException;
 import java.util.List;

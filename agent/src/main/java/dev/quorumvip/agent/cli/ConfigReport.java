@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.config.AgentConfigException;
-import dev.quorumvip.agent.config.ConfigProblem;
+import dev.quorumvip.agent.app.config.AgentConfigException;
+import dev.quorumvip.agent.app.config.ConfigProblem;
 import java.io.PrintWriter;
 import java.util.List;
 import org.slf4j.Logger;

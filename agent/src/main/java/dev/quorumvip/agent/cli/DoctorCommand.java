@@ -1,11 +1,11 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.app.config.AgentConfigLoader;
+import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.cli.doctor.Check;
 import dev.quorumvip.agent.cli.doctor.Checks;
 import dev.quorumvip.agent.cli.doctor.Finding;
 import dev.quorumvip.agent.cli.doctor.Finding.Level;
-import dev.quorumvip.agent.config.AgentConfigLoader;
-import dev.quorumvip.agent.config.ConfigInspection;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;

@@ -2,7 +2,7 @@ package dev.quorumvip.agent.cli;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.quorumvip.agent.config.AgentConfigException;
+import dev.quorumvip.agent.app.config.AgentConfigException;
 import dev.quorumvip.agent.elect.config.ElectConfig;
 import dev.quorumvip.agent.elect.config.ElectConfigLoader;
 import dev.quorumvip.agent.elect.config.LoadedElectConfig;

@@ -4,7 +4,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.core.joran.spi.ConsoleTarget;
 import ch.qos.logback.core.spi.ContextAwareBase;
-import dev.quorumvip.agent.config.LogFormat;
+import dev.quorumvip.agent.app.config.LogFormat;
 import org.slf4j.event.Level;
 
 /**

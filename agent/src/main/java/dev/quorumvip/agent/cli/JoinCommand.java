@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.config.ClusterSecret;
-import dev.quorumvip.agent.config.PeerAddress;
+import dev.quorumvip.agent.app.config.ClusterSecret;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.PeerAddress;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.Endpoint;
 import java.io.IOException;

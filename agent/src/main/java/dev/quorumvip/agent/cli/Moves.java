@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.json.StrictJson;
+import dev.quorumvip.agent.model.json.StrictJson;
 import dev.quorumvip.api.MoveRequest;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.MemberList;
 import dev.quorumvip.api.MemberStatus;

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.cluster.VipAddress;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.api.IpText;
 import java.io.IOException;
 import java.net.DatagramSocket;

@@ -1,12 +1,12 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.config.AgentConfig;
-import dev.quorumvip.agent.config.AgentConfigException;
-import dev.quorumvip.agent.config.AgentConfigLoader;
-import dev.quorumvip.agent.config.ConfigFlags;
-import dev.quorumvip.agent.config.ConfigKey;
-import dev.quorumvip.agent.config.EnvironmentFile;
-import dev.quorumvip.agent.config.LoadedConfig;
+import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.config.AgentConfigException;
+import dev.quorumvip.agent.app.config.AgentConfigLoader;
+import dev.quorumvip.agent.app.config.ConfigFlags;
+import dev.quorumvip.agent.app.config.ConfigKey;
+import dev.quorumvip.agent.app.config.EnvironmentFile;
+import dev.quorumvip.agent.app.config.LoadedConfig;
 import dev.quorumvip.agent.storage.StorageException;
 import java.util.EnumMap;
 import java.util.HashMap;

@@ -1,14 +1,14 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.config.AgentConfigLoader;
+import dev.quorumvip.agent.app.node.AgentLifecycle;
 import dev.quorumvip.agent.cli.completion.CompletionCommand;
 import dev.quorumvip.agent.cli.keepalived.ImportCommand;
 import dev.quorumvip.agent.cli.manifest.ManifestCommand;
-import dev.quorumvip.agent.config.AgentConfig;
-import dev.quorumvip.agent.config.AgentConfigLoader;
 import dev.quorumvip.agent.elect.ElectLifecycle;
-import dev.quorumvip.agent.netlink.JnaLibrary;
-import dev.quorumvip.agent.netlink.StopSignals;
-import dev.quorumvip.agent.node.AgentLifecycle;
+import dev.quorumvip.agent.linux.JnaLibrary;
+import dev.quorumvip.agent.linux.process.StopSignals;
 import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.client.AgentCallException;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.storage.DataDirectory.Whereabouts;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.Endpoint;

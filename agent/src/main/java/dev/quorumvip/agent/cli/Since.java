@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.clock.DurationText;
+import dev.quorumvip.agent.model.DurationText;
 import dev.quorumvip.api.ClusterEvent;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.consensus.LogFill;
-import dev.quorumvip.agent.netlink.ZeroPages;
-import dev.quorumvip.agent.state.LogCodec;
+import dev.quorumvip.agent.linux.netlink.ZeroPages;
+import dev.quorumvip.agent.model.state.LogCodec;
+import dev.quorumvip.agent.raft.LogFill;
 import dev.quorumvip.api.Json;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -24,11 +24,11 @@ final class SlowClasses {
             // 15: Duration multiplies and divides with it.
             "java.math.BigDecimal",
             // 35: JNA, and the C library.
-            "dev.quorumvip.agent.netlink.Libc",
+            "dev.quorumvip.agent.linux.Libc",
             // 8: belongs to a provider of cryptography, which the JDK asks for the keys of datagrams.
             "sun.security.util.CurveDB",
             // 30: libpcap.
-            "dev.quorumvip.agent.frames.PcapFramePorts",
+            "dev.quorumvip.agent.linux.frames.PcapFramePorts",
             "org.pcap4j.core.NativeMappings",
             "org.pcap4j.core.NativeMappings$PcapLibrary");
 

@@ -1,9 +1,9 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.config.AgentConfig;
-import dev.quorumvip.agent.config.AgentConfigException;
-import dev.quorumvip.agent.config.AgentConfigLoader;
-import dev.quorumvip.agent.config.LoadedConfig;
+import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.config.AgentConfigException;
+import dev.quorumvip.agent.app.config.AgentConfigLoader;
+import dev.quorumvip.agent.app.config.LoadedConfig;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;

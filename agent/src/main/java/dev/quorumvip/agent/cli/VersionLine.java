@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.version.AgentVersion;
+import dev.quorumvip.agent.model.AgentVersion;
 import picocli.CommandLine.IVersionProvider;
 
 /** What {@code --version} prints. */

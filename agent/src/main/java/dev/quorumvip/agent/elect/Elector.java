@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.elect;
 
-import dev.quorumvip.agent.clock.MonotonicClock;
 import dev.quorumvip.agent.elect.config.ElectConfig;
 import dev.quorumvip.agent.elect.consul.ConsulClient;
 import dev.quorumvip.agent.elect.consul.ConsulException;
@@ -9,8 +8,9 @@ import dev.quorumvip.agent.elect.election.ElectionEvent;
 import dev.quorumvip.agent.elect.election.ElectionMachine;
 import dev.quorumvip.agent.elect.election.ElectionRules;
 import dev.quorumvip.agent.elect.hold.VipHold;
-import dev.quorumvip.agent.metrics.ElectMetrics;
-import dev.quorumvip.agent.rest.Probes;
+import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.net.rest.Probes;
+import dev.quorumvip.agent.runtime.metrics.ElectMetrics;
 import dev.quorumvip.api.Readiness;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.runtime;
 
-import dev.quorumvip.agent.clock.MonotonicClock;
+import dev.quorumvip.agent.model.MonotonicClock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

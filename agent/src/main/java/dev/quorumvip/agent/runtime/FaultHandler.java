@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.runtime;
 
-import dev.quorumvip.agent.address.AddressTable;
-import dev.quorumvip.agent.address.BoundAddress;
+import dev.quorumvip.agent.serving.address.AddressTable;
+import dev.quorumvip.agent.serving.address.BoundAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

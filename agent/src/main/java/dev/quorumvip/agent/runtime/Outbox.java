@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.runtime;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.protocol.Message;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.protocol.Message;
 import java.util.Collection;
 
 /** Sends datagrams to other agents; never waits and never fails. */

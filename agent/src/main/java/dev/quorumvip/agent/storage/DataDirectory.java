@@ -1,8 +1,7 @@
 package dev.quorumvip.agent.storage;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.disk.WholeFile;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.storage.StorageException.What;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.storage;
 
-import dev.quorumvip.agent.disk.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,9 +1,9 @@
 package dev.quorumvip.agent.storage;
 
-import dev.quorumvip.agent.json.JsonTree;
-import dev.quorumvip.agent.json.StrictJson;
-import dev.quorumvip.agent.json.ValueForm;
-import dev.quorumvip.agent.json.WrongJsonException;
+import dev.quorumvip.agent.model.json.JsonTree;
+import dev.quorumvip.agent.model.json.StrictJson;
+import dev.quorumvip.agent.model.json.ValueForm;
+import dev.quorumvip.agent.model.json.WrongJsonException;
 import dev.quorumvip.agent.storage.RecordFormat.Content;
 import dev.quorumvip.agent.storage.RecordFormat.CorruptRecordException;
 import dev.quorumvip.agent.storage.StorageException.What;

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.storage;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

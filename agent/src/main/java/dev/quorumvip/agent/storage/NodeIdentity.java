@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.storage;
 
-import dev.quorumvip.agent.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.NodeId;
 import java.time.Instant;
 import java.util.random.RandomGenerator;
 

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.storage;
 
-import dev.quorumvip.agent.disk.Obstacle;
 import dev.quorumvip.agent.storage.StorageException.What;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

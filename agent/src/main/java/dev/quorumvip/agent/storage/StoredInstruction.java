@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.storage;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.founding.Instruction;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.quorum.founding.Instruction;
 import java.util.List;
 
 /**

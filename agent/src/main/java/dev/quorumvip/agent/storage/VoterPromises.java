@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.storage;
 
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.cluster.VoterSetVersion;
-import dev.quorumvip.agent.lease.PromisedRecord;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VoterSetVersion;
+import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;

@@ -2,14 +2,14 @@ package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.cluster.VipAddress;
-import dev.quorumvip.agent.definition.DefinitionWriter;
-import dev.quorumvip.agent.definition.InterfaceChoice;
-import dev.quorumvip.agent.definition.Owner;
-import dev.quorumvip.agent.definition.VipDefinition;
-import dev.quorumvip.agent.rest.FakeControlPlane;
-import dev.quorumvip.agent.rest.FakeControlPlane.Mood;
-import dev.quorumvip.agent.rest.RunningServer;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.DefinitionWriter;
+import dev.quorumvip.agent.model.definition.InterfaceChoice;
+import dev.quorumvip.agent.model.definition.Owner;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.net.rest.FakeControlPlane;
+import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
+import dev.quorumvip.agent.net.rest.RunningServer;
 import dev.quorumvip.agent.testkit.Ports;
 import dev.quorumvip.api.AnnouncementSpec;
 import dev.quorumvip.api.PreemptionSpec;

@@ -2,11 +2,11 @@ package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.cli.doctor.Check;
 import dev.quorumvip.agent.cli.doctor.Checks;
 import dev.quorumvip.agent.cli.doctor.Finding;
 import dev.quorumvip.agent.cli.doctor.Finding.Level;
-import dev.quorumvip.agent.config.AgentConfigLoader;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

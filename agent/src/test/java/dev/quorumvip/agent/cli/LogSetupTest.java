@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorumvip.agent.config.LogFormat;
-import dev.quorumvip.agent.member.WarmUp;
+import dev.quorumvip.agent.app.config.LogFormat;
+import dev.quorumvip.agent.app.warmup.WarmUp;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

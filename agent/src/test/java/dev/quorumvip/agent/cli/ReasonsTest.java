@@ -2,10 +2,10 @@ package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.cluster.VipAddress;
-import dev.quorumvip.agent.definition.DefinitionWriter;
-import dev.quorumvip.agent.definition.VipDefinition;
-import dev.quorumvip.agent.state.TransitionReason;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.DefinitionWriter;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.api.InabilityStatus;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.Role;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class ReasonsTest {
     @Test
     void thePageInTheBrowserSaysTheSame() throws Exception {
-        try (InputStream in = ReasonsTest.class.getResourceAsStream("/dev/quorumvip/agent/rest/page/words.js")) {
+        try (InputStream in = ReasonsTest.class.getResourceAsStream("/dev/quorumvip/agent/net/rest/page/words.js")) {
             String words = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             assertThat(Arrays.stream(TransitionReason.values()).map(Enum::name))
                     .allSatisfy(reason -> assertThat(words).contains(reason + ": '" + Reasons.ofMove(reason) + "'"));

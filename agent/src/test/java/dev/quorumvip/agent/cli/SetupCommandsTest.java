@@ -2,8 +2,8 @@ package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.rest.RunningServer;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.net.rest.RunningServer;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.MachineMarks;
 import dev.quorumvip.agent.storage.Membership;

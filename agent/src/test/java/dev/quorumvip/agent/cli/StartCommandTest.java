@@ -2,10 +2,10 @@ package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.config.AgentConfig;
-import dev.quorumvip.agent.config.AgentConfigLoader;
-import dev.quorumvip.agent.config.ConfigKey;
-import dev.quorumvip.agent.lease.FailoverProfile;
+import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.config.AgentConfigLoader;
+import dev.quorumvip.agent.app.config.ConfigKey;
+import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.agent.storage.StorageException.What;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.rest.RunningServer;
+import dev.quorumvip.agent.net.rest.RunningServer;
 import dev.quorumvip.tls.TlsFiles;
 import dev.quorumvip.tls.TlsRole;
 import dev.quorumvip.tls.testing.Issued;

@@ -2,8 +2,8 @@ package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.definition.DefinitionWriter;
-import dev.quorumvip.agent.rest.RunningServer;
+import dev.quorumvip.agent.model.definition.DefinitionWriter;
+import dev.quorumvip.agent.net.rest.RunningServer;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.VipSpec;
 import java.io.IOException;

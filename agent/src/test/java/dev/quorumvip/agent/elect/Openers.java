@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.elect;
 
-import dev.quorumvip.agent.config.LogFormat;
+import dev.quorumvip.agent.app.config.LogFormat;
 import dev.quorumvip.agent.elect.config.ConsulTlsFiles;
 import dev.quorumvip.agent.elect.config.ElectConfig;
 import dev.quorumvip.agent.elect.config.TokenSource;

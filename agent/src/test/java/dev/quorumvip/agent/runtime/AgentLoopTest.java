@@ -3,7 +3,7 @@ package dev.quorumvip.agent.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.quorumvip.agent.clock.SettableClock;
+import dev.quorumvip.agent.model.SettableClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.quorumvip.agent.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.address.AddressOnLink;
-import dev.quorumvip.agent.address.SimulatedAddressTable;
+import dev.quorumvip.agent.serving.address.AddressOnLink;
+import dev.quorumvip.agent.serving.address.SimulatedAddressTable;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;

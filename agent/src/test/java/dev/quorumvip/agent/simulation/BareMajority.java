@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.cluster.VoterSet;
-import dev.quorumvip.agent.state.ClusterState;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.state.ClusterState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.cluster.GrantNumber;
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.cluster.VipAddress;
-import dev.quorumvip.agent.protocol.CloseVerdict;
-import dev.quorumvip.agent.protocol.Message;
-import dev.quorumvip.agent.protocol.Message.AssignedVip;
-import dev.quorumvip.agent.protocol.Message.Knowledge;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.protocol.CloseVerdict;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
+import dev.quorumvip.agent.model.protocol.Message.Knowledge;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

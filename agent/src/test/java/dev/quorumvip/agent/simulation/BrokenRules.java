@@ -1,14 +1,14 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.cluster.VoterSet;
-import dev.quorumvip.agent.state.ClusterState;
-import dev.quorumvip.agent.state.Command;
-import dev.quorumvip.agent.state.Member;
-import dev.quorumvip.agent.state.Outcome;
-import dev.quorumvip.agent.state.RefusalCause;
-import dev.quorumvip.agent.state.TransitionReason;
-import dev.quorumvip.agent.state.Vip;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.model.state.Outcome;
+import dev.quorumvip.agent.model.state.RefusalCause;
+import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.agent.model.state.Vip;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,10 +1,10 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.cluster.VipAddress;
-import dev.quorumvip.agent.definition.Owner;
-import dev.quorumvip.agent.definition.VipDefinition;
-import dev.quorumvip.agent.state.Command;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.Owner;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.state.Command;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

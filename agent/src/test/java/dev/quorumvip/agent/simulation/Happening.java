@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.state.Command;
-import dev.quorumvip.agent.state.TransitionReason;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.TransitionReason;
 import java.util.Optional;
 
 /** What befalls a simulated cluster. A storm that lacks one of these would prove less than it says. */

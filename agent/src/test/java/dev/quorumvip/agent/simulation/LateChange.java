@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.state.Command;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.state.Command;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedMap;

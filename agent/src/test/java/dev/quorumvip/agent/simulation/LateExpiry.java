@@ -1,15 +1,15 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.cluster.SessionId;
-import dev.quorumvip.agent.cluster.VoterSet;
-import dev.quorumvip.agent.cluster.VoterSetVersion;
-import dev.quorumvip.agent.consensus.Consensus.RaftMember;
-import dev.quorumvip.agent.state.ClusterState;
-import dev.quorumvip.agent.state.Command;
-import dev.quorumvip.agent.state.Member;
-import dev.quorumvip.agent.state.TransitionReason;
-import dev.quorumvip.agent.state.Vip;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.cluster.VoterSetVersion;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.agent.model.state.Vip;
+import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.cluster.VoterSet;
-import dev.quorumvip.agent.state.ClusterState;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.state.ClusterState;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.cluster.VoterSet;
-import dev.quorumvip.agent.state.Command;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.state.Command;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;

@@ -1,14 +1,14 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.cluster.VipAddress;
-import dev.quorumvip.agent.definition.NoneHealthyPolicy;
-import dev.quorumvip.agent.definition.QuorumLossPolicy;
-import dev.quorumvip.agent.state.Assignment;
-import dev.quorumvip.agent.state.ClusterState;
-import dev.quorumvip.agent.state.Member;
-import dev.quorumvip.agent.state.Vip;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.NoneHealthyPolicy;
+import dev.quorumvip.agent.model.definition.QuorumLossPolicy;
+import dev.quorumvip.agent.model.state.Assignment;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.model.state.Vip;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.eligibility.EligibilityReporter;
-import dev.quorumvip.agent.health.HealthCheck;
-import dev.quorumvip.agent.health.VipChange;
-import dev.quorumvip.agent.health.VipHealth;
+import dev.quorumvip.agent.model.check.HealthCheck;
+import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
+import dev.quorumvip.agent.placement.health.VipChange;
+import dev.quorumvip.agent.placement.health.VipHealth;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

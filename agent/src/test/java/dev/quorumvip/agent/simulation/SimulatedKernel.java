@@ -1,15 +1,15 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.address.AddressOnLink;
-import dev.quorumvip.agent.address.AddressTable;
-import dev.quorumvip.agent.address.BoundAddress;
-import dev.quorumvip.agent.address.Link;
-import dev.quorumvip.agent.address.LinkTable;
-import dev.quorumvip.agent.address.MacAddress;
-import dev.quorumvip.agent.clock.MonotonicClock;
-import dev.quorumvip.agent.fence.FencePlan;
-import dev.quorumvip.agent.nftables.NftFence;
-import dev.quorumvip.agent.nftables.SimulatedNft;
+import dev.quorumvip.agent.linux.nftables.NftFence;
+import dev.quorumvip.agent.linux.nftables.SimulatedNft;
+import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.cluster.MacAddress;
+import dev.quorumvip.agent.serving.address.AddressOnLink;
+import dev.quorumvip.agent.serving.address.AddressTable;
+import dev.quorumvip.agent.serving.address.BoundAddress;
+import dev.quorumvip.agent.serving.address.Link;
+import dev.quorumvip.agent.serving.address.LinkTable;
+import dev.quorumvip.agent.serving.fence.FencePlan;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.state.ClusterState;
-import dev.quorumvip.agent.state.Command;
-import dev.quorumvip.agent.state.Outcome;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;

@@ -1,12 +1,12 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.address.BoundAddress;
-import dev.quorumvip.agent.address.NetworkEvent;
-import dev.quorumvip.agent.clock.MonotonicClock;
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.cluster.VoterSet;
-import dev.quorumvip.agent.protocol.Message;
+import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.serving.address.BoundAddress;
+import dev.quorumvip.agent.serving.address.NetworkEvent;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,13 +1,13 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.consensus.Consensus;
-import dev.quorumvip.agent.consensus.Consensus.Applied;
-import dev.quorumvip.agent.consensus.Consensus.RaftMember;
-import dev.quorumvip.agent.consensus.ReplicatedLogContract;
-import dev.quorumvip.agent.state.ClusterState;
-import dev.quorumvip.agent.state.Command;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.raft.ReplicatedLogContract;
+import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.agent.runtime.log.Consensus.Applied;
+import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.consensus.Consensus;
-import dev.quorumvip.agent.consensus.NoQuorumException;
-import dev.quorumvip.agent.state.Command;
-import dev.quorumvip.agent.state.Outcome;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Outcome;
+import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.agent.runtime.log.NoQuorumException;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;

@@ -1,16 +1,16 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.cluster.VipAddress;
-import dev.quorumvip.agent.cluster.VoterSet;
-import dev.quorumvip.agent.consensus.Consensus.RaftMember;
-import dev.quorumvip.agent.definition.QuorumLossPolicy;
-import dev.quorumvip.agent.definition.VipDefinition;
-import dev.quorumvip.agent.metrics.AgentMetrics;
-import dev.quorumvip.agent.state.ClusterState;
-import dev.quorumvip.agent.state.Command;
-import dev.quorumvip.agent.state.Vip;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.definition.QuorumLossPolicy;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Vip;
+import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
+import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.cluster.VoterSet;
-import dev.quorumvip.agent.state.ClusterState;
-import dev.quorumvip.agent.state.Command;
-import dev.quorumvip.agent.state.Member;
-import dev.quorumvip.agent.state.TransitionReason;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.model.state.TransitionReason;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;

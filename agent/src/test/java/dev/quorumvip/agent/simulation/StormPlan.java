@@ -1,9 +1,9 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.fence.FencePlan;
-import dev.quorumvip.agent.lease.ClockRate;
-import dev.quorumvip.agent.lease.FailoverProfile;
-import dev.quorumvip.agent.lease.LeaseTiming;
+import dev.quorumvip.agent.quorum.lease.ClockRate;
+import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.agent.quorum.lease.LeaseTiming;
+import dev.quorumvip.agent.serving.fence.FencePlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

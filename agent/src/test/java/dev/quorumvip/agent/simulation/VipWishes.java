@@ -1,14 +1,14 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.cluster.VipAddress;
-import dev.quorumvip.agent.definition.NoneHealthyPolicy;
-import dev.quorumvip.agent.definition.Preemption;
-import dev.quorumvip.agent.definition.VipDefinition;
-import dev.quorumvip.agent.health.CheckTiming;
-import dev.quorumvip.agent.health.HealthCheck;
-import dev.quorumvip.agent.health.TcpCheck;
-import dev.quorumvip.agent.state.Member;
-import dev.quorumvip.agent.state.Vip;
+import dev.quorumvip.agent.model.check.CheckTiming;
+import dev.quorumvip.agent.model.check.HealthCheck;
+import dev.quorumvip.agent.model.check.TcpCheck;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.NoneHealthyPolicy;
+import dev.quorumvip.agent.model.definition.Preemption;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.model.state.Vip;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.quorumvip.agent.disk.TinyFileSystem;
 import dev.quorumvip.agent.storage.StorageException.What;
 import java.io.IOException;
 import java.net.InetAddress;

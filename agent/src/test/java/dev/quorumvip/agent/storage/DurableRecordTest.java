@@ -3,8 +3,7 @@ package dev.quorumvip.agent.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.disk.TinyFileSystem;
+import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.storage.StorageException.What;
 import java.io.IOException;
 import java.net.InetAddress;

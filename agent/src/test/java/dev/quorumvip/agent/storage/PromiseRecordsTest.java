@@ -3,9 +3,9 @@ package dev.quorumvip.agent.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.cluster.VoterSetVersion;
-import dev.quorumvip.agent.lease.PromisedRecord;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VoterSetVersion;
+import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Map;

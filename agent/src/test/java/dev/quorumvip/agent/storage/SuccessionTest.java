@@ -3,9 +3,9 @@ package dev.quorumvip.agent.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.founding.Instruction;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.quorum.founding.Instruction;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

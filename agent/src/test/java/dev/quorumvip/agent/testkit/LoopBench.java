@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.testkit;
 
-import dev.quorumvip.agent.clock.SettableClock;
+import dev.quorumvip.agent.model.SettableClock;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import java.time.Duration;
 import java.util.Queue;

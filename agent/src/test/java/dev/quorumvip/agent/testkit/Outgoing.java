@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.testkit;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.protocol.Message;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.runtime.Outbox;
 import java.util.ArrayList;
 import java.util.List;

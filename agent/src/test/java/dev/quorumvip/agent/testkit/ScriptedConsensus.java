@@ -1,12 +1,12 @@
 package dev.quorumvip.agent.testkit;
 
-import dev.quorumvip.agent.cluster.NodeId;
-import dev.quorumvip.agent.consensus.Consensus;
-import dev.quorumvip.agent.consensus.NoQuorumException;
-import dev.quorumvip.agent.state.ClusterState;
-import dev.quorumvip.agent.state.Command;
-import dev.quorumvip.agent.state.Outcome;
-import dev.quorumvip.agent.state.RefusalCause;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Outcome;
+import dev.quorumvip.agent.model.state.RefusalCause;
+import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.agent.runtime.log.NoQuorumException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.quorumvip.agent.testkit;
 
-import dev.quorumvip.agent.founding.FoundingRecord;
-import dev.quorumvip.agent.founding.Instruction;
-import dev.quorumvip.agent.holder.Held;
-import dev.quorumvip.agent.lease.PromisedRecord;
-import dev.quorumvip.agent.member.Journal;
+import dev.quorumvip.agent.app.member.Journal;
+import dev.quorumvip.agent.quorum.founding.FoundingRecord;
+import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.quorum.lease.PromisedRecord;
+import dev.quorumvip.agent.serving.Held;
 import dev.quorumvip.agent.storage.Membership;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -3,9 +3,9 @@ package dev.quorumvip.e2e.documentation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.cli.QuorumVip;
-import dev.quorumvip.agent.config.ConfigKey;
-import dev.quorumvip.agent.definition.DefinitionReader;
+import dev.quorumvip.agent.model.definition.DefinitionReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -36,7 +36,7 @@ record Interfaces(Path home) {
     /** The REST contract. */
     SortedSet<String> rest() throws IOException {
         return shape(new ObjectMapper()
-                .readTree(home.resolve("agent/src/main/resources/dev/quorumvip/agent/rest/openapi.json")
+                .readTree(home.resolve("agent/src/main/resources/dev/quorumvip/agent/net/rest/openapi.json")
                         .toFile()));
     }
 

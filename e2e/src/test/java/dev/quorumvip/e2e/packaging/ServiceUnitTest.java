@@ -2,7 +2,7 @@ package dev.quorumvip.e2e.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.config.ConfigKey;
+import dev.quorumvip.agent.app.config.ConfigKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package dev.quorumvip.agent.cli.doctor;
 
-import dev.quorumvip.agent.address.AddressTable;
-import dev.quorumvip.agent.address.BoundAddress;
-import dev.quorumvip.agent.address.Link;
-import dev.quorumvip.agent.address.LinkTable;
-import dev.quorumvip.agent.address.NextHop;
-import dev.quorumvip.agent.address.RouteTable;
-import dev.quorumvip.agent.netlink.RtnlAddressTable;
-import dev.quorumvip.agent.netlink.RtnlLinkTable;
-import dev.quorumvip.agent.netlink.RtnlRouteTable;
+import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
+import dev.quorumvip.agent.linux.netlink.RtnlLinkTable;
+import dev.quorumvip.agent.linux.netlink.RtnlRouteTable;
+import dev.quorumvip.agent.serving.address.AddressTable;
+import dev.quorumvip.agent.serving.address.BoundAddress;
+import dev.quorumvip.agent.serving.address.Link;
+import dev.quorumvip.agent.serving.address.LinkTable;
+import dev.quorumvip.agent.serving.address.NextHop;
+import dev.quorumvip.agent.serving.address.RouteTable;
 import dev.quorumvip.api.IpText;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,9 +1,9 @@
 package dev.quorumvip.agent.cli.doctor;
 
-import dev.quorumvip.agent.config.ConfigInspection;
-import dev.quorumvip.agent.config.ConfigKey;
-import dev.quorumvip.agent.config.ConfigProblem;
-import dev.quorumvip.agent.config.HostPort;
+import dev.quorumvip.agent.app.config.ConfigInspection;
+import dev.quorumvip.agent.app.config.ConfigKey;
+import dev.quorumvip.agent.app.config.ConfigProblem;
+import dev.quorumvip.agent.app.config.HostPort;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli.doctor;
 
-import dev.quorumvip.agent.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Socket;

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli.doctor;
 
-import dev.quorumvip.agent.config.HostPort;
+import dev.quorumvip.agent.app.config.HostPort;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.StorageException;
 import java.io.IOException;

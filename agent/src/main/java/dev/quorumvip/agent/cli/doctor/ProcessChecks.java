@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli.doctor;
 
-import dev.quorumvip.agent.nftables.NftFence;
+import dev.quorumvip.agent.linux.nftables.NftFence;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.SymbolLookup;

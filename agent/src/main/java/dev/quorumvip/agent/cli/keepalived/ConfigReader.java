@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.cli.keepalived;
 
-import dev.quorumvip.agent.config.SavedText;
-import dev.quorumvip.agent.config.UnreadableTextException;
+import dev.quorumvip.agent.app.config.SavedText;
+import dev.quorumvip.agent.app.config.UnreadableTextException;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

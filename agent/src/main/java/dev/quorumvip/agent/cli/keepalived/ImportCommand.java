@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.cli.keepalived;
 
+import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.cli.manifest.ManifestFile;
-import dev.quorumvip.agent.cluster.NodeName;
-import dev.quorumvip.agent.config.AgentConfigLoader;
+import dev.quorumvip.agent.model.cluster.NodeName;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

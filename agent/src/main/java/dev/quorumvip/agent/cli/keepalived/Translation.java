@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli.keepalived;
 
-import dev.quorumvip.agent.config.ConfigDraft;
+import dev.quorumvip.agent.app.config.ConfigDraft;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.cli.manifest;
 
-import dev.quorumvip.agent.cluster.VipAddress;
-import dev.quorumvip.agent.config.ConfigDraft;
-import dev.quorumvip.agent.definition.VipName;
+import dev.quorumvip.agent.app.config.ConfigDraft;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.VipName;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package dev.quorumvip.agent.cli.manifest;
 
-import dev.quorumvip.agent.config.AgentConfigLoader;
-import dev.quorumvip.agent.config.ConfigDraft;
-import dev.quorumvip.agent.config.ConfigFlags;
-import dev.quorumvip.agent.config.ConfigInspection;
-import dev.quorumvip.agent.config.ConfigKey;
-import dev.quorumvip.agent.version.AgentVersion;
+import dev.quorumvip.agent.app.config.AgentConfigLoader;
+import dev.quorumvip.agent.app.config.ConfigDraft;
+import dev.quorumvip.agent.app.config.ConfigFlags;
+import dev.quorumvip.agent.app.config.ConfigInspection;
+import dev.quorumvip.agent.app.config.ConfigKey;
+import dev.quorumvip.agent.model.AgentVersion;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -1,9 +1,9 @@
 package dev.quorumvip.agent.elect.config;
 
-import dev.quorumvip.agent.cluster.VipAddress;
-import dev.quorumvip.agent.config.ConfigSource;
-import dev.quorumvip.agent.config.KernelFenceMode;
-import dev.quorumvip.agent.definition.InterfaceChoice;
+import dev.quorumvip.agent.app.config.ConfigSource;
+import dev.quorumvip.agent.app.config.KernelFenceMode;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.quorumvip.agent.elect.config;
 
-import dev.quorumvip.agent.cluster.VipAddress;
-import dev.quorumvip.agent.config.HostPort;
-import dev.quorumvip.agent.config.KernelFenceMode;
-import dev.quorumvip.agent.config.LogFormat;
+import dev.quorumvip.agent.app.config.HostPort;
+import dev.quorumvip.agent.app.config.KernelFenceMode;
+import dev.quorumvip.agent.app.config.LogFormat;
+import dev.quorumvip.agent.model.cluster.VipAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

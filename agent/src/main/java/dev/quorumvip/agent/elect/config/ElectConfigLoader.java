@@ -1,10 +1,10 @@
 package dev.quorumvip.agent.elect.config;
 
-import dev.quorumvip.agent.config.AgentConfigException;
-import dev.quorumvip.agent.config.ConfigSource;
-import dev.quorumvip.agent.config.EnvironmentFile;
-import dev.quorumvip.agent.config.HostPort;
-import dev.quorumvip.agent.config.LogFormat;
+import dev.quorumvip.agent.app.config.AgentConfigException;
+import dev.quorumvip.agent.app.config.ConfigSource;
+import dev.quorumvip.agent.app.config.EnvironmentFile;
+import dev.quorumvip.agent.app.config.HostPort;
+import dev.quorumvip.agent.app.config.LogFormat;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.elect.config;
 
-import dev.quorumvip.agent.config.ConfigProblem;
-import dev.quorumvip.agent.config.ConfigSource;
+import dev.quorumvip.agent.app.config.ConfigProblem;
+import dev.quorumvip.agent.app.config.ConfigSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.elect.config;
 
-import dev.quorumvip.agent.config.ConfigSource;
+import dev.quorumvip.agent.app.config.ConfigSource;
 import java.util.Optional;
 
 /**

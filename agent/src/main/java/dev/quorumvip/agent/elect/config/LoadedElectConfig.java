@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.elect.config;
 
-import dev.quorumvip.agent.config.ConfigProblem;
+import dev.quorumvip.agent.app.config.ConfigProblem;
 import java.util.List;
 
 /** A valid configuration, and what should be corrected all the same. */

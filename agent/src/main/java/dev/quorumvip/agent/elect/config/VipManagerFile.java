@@ -3,10 +3,10 @@ package dev.quorumvip.agent.elect.config;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorumvip.agent.config.ConfigSource;
-import dev.quorumvip.agent.config.UnreadableTextException;
-import dev.quorumvip.agent.config.YamlFile;
-import dev.quorumvip.agent.config.YamlValue;
+import dev.quorumvip.agent.app.config.ConfigSource;
+import dev.quorumvip.agent.app.config.UnreadableTextException;
+import dev.quorumvip.agent.app.config.YamlFile;
+import dev.quorumvip.agent.app.config.YamlValue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;

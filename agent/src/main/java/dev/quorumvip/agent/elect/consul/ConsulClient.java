@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.elect.consul;
 
-import dev.quorumvip.agent.clock.MonotonicClock;
+import dev.quorumvip.agent.model.MonotonicClock;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

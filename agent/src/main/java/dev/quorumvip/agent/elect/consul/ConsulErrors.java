@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.elect.consul;
 
-import dev.quorumvip.agent.program.OneLine;
+import dev.quorumvip.agent.linux.process.OneLine;
 import java.net.URI;
 import java.util.regex.Pattern;
 

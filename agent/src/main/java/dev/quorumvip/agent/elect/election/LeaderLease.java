@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.elect.election;
 
-import dev.quorumvip.agent.lease.ClockRate;
+import dev.quorumvip.agent.quorum.lease.ClockRate;
 import java.util.Optional;
 
 /**

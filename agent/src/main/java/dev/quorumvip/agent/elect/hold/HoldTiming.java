@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.elect.hold;
 
-import dev.quorumvip.agent.fence.FencePlan;
-import dev.quorumvip.agent.lease.ClockRate;
-import dev.quorumvip.agent.lease.LeaseTiming;
+import dev.quorumvip.agent.quorum.lease.ClockRate;
+import dev.quorumvip.agent.quorum.lease.LeaseTiming;
+import dev.quorumvip.agent.serving.fence.FencePlan;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.elect.hold;
 
-import dev.quorumvip.agent.address.BoundAddress;
-import dev.quorumvip.agent.cluster.VipAddress;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.serving.address.BoundAddress;
 import java.util.List;
 import java.util.Optional;
 

@@ -2,11 +2,11 @@ package dev.quorumvip.agent.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.address.SimulatedAddressTable;
-import dev.quorumvip.agent.address.SimulatedLinkTable;
-import dev.quorumvip.agent.address.SimulatedRouteTable;
-import dev.quorumvip.agent.address.VipRoute;
-import dev.quorumvip.agent.clock.SettableClock;
+import dev.quorumvip.agent.model.SettableClock;
+import dev.quorumvip.agent.serving.address.SimulatedAddressTable;
+import dev.quorumvip.agent.serving.address.SimulatedLinkTable;
+import dev.quorumvip.agent.serving.address.SimulatedRouteTable;
+import dev.quorumvip.agent.serving.address.VipRoute;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package dev.quorumvip.agent.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.app.config.HostPort;
 import dev.quorumvip.agent.cli.doctor.Finding.Level;
 import dev.quorumvip.agent.cli.doctor.PortCheck.Protocol;
-import dev.quorumvip.agent.cluster.ClusterAddress;
-import dev.quorumvip.agent.config.HostPort;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.testkit.Ports;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package dev.quorumvip.agent.cli.keepalived;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.config.AgentConfigLoader;
-import dev.quorumvip.agent.config.ConfigFlags;
-import dev.quorumvip.agent.config.DefinitionFiles;
+import dev.quorumvip.agent.app.config.AgentConfigLoader;
+import dev.quorumvip.agent.app.config.ConfigFlags;
+import dev.quorumvip.agent.app.config.DefinitionFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

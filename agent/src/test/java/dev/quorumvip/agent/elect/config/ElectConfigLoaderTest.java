@@ -3,8 +3,8 @@ package dev.quorumvip.agent.elect.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.quorumvip.agent.config.AgentConfigException;
-import dev.quorumvip.agent.config.ConfigProblem;
+import dev.quorumvip.agent.app.config.AgentConfigException;
+import dev.quorumvip.agent.app.config.ConfigProblem;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.quorumvip.agent.elect.hold;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.lease.ClockRate;
+import dev.quorumvip.agent.quorum.lease.ClockRate;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

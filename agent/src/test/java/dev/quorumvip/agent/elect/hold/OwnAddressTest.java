@@ -2,8 +2,8 @@ package dev.quorumvip.agent.elect.hold;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.address.BoundAddress;
-import dev.quorumvip.agent.cluster.VipAddress;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.serving.address.BoundAddress;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;

@@ -1,0 +1,55 @@
+package dev.quorumvip.agent.app.config;
+
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.serving.hook.Hook;
+import dev.quorumvip.tls.TlsFiles;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What could be understood of a configuration that need be neither complete nor right. Settings are as in {@link AgentConfig},
+ * and empty if they were not given or are wrong.
+ *
+ * @param bindHttp the default if not given
+ * @param iface empty for a witness as well
+ * @param witness whether it has no interface, and so holds nothing
+ * @param peers the entries of {@code join} and {@code initial-peers} without this agent itself
+ * @param missing required settings that nobody gave
+ * @param problems everything wrong with what was given
+ * @param warnings everything that works but should be looked at
+ * @param complete the whole, if nothing is missing or wrong
+ */
+public record ConfigInspection(
+        Optional<Path> dataDir,
+        Optional<ClusterAddress> bindCluster,
+        Optional<HostPort> bindHttp,
+        Optional<String> iface,
+        boolean witness,
+        Optional<TlsFiles> tls,
+        SortedMap<String, Hook> hooks,
+        List<ClusterAddress> peers,
+        List<ConfigKey> missing,
+        List<ConfigProblem> problems,
+        List<ConfigProblem> warnings,
+        Optional<AgentConfig> complete) {
+
+    public ConfigInspection {
+        hooks = Collections.unmodifiableSortedMap(new TreeMap<>(hooks));
+        peers = List.copyOf(peers);
+        missing = List.copyOf(missing);
+        problems = inOrderOfKeys(problems);
+        warnings = inOrderOfKeys(warnings);
+    }
+
+    static List<ConfigProblem> inOrderOfKeys(List<ConfigProblem> problems) {
+        List<String> order = ConfigKey.yamlNames();
+        return problems.stream()
+                .sorted(Comparator.comparingInt(problem -> order.indexOf(problem.key())))
+                .toList();
+    }
+}

@@ -1,0 +1,155 @@
+package dev.quorumvip.agent.app.config;
+
+import dev.quorumvip.agent.model.DurationText;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.agent.quorum.lease.LeaseTiming;
+import dev.quorumvip.agent.quorum.membership.LevelWatch;
+import dev.quorumvip.agent.quorum.membership.VoterRules;
+import dev.quorumvip.agent.serving.address.DefaultInterface;
+import dev.quorumvip.tls.TlsFiles;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.event.Level;
+
+/** Reads each setting by its syntax, and makes the configuration of them if there are enough and all are right. */
+final class Values {
+    private static final HostPort DEFAULT_BIND_HTTP = new HostPort("127.0.0.1", 9900);
+
+    private Values() {}
+
+    static ConfigInspection read(SettingReader reader, Supplier<String> defaultNodeName) {
+        Optional<Path> dataDir = reader.one(ConfigKey.DATA_DIR, ValueSyntax::directory);
+        PeerRules peers = new PeerRules(reader);
+        Optional<ClusterAddress> bindCluster = peers.findOwn();
+        Optional<HostPort> bindHttp =
+                reader.unlessGiven(ConfigKey.BIND_HTTP, Optional.of(DEFAULT_BIND_HTTP), HostPort::parse);
+        Optional<DefaultInterface> iface =
+                reader.one(ConfigKey.IFACE, text -> InterfaceSetting.parse(text, bindCluster));
+        peers.checkAddresses(bindCluster, bindHttp);
+        List<ClusterAddress> join = peers.readJoin(bindCluster);
+        List<ClusterAddress> initialPeers = peers.readInitialPeers(bindCluster);
+        boolean awaitFounding = peers.readAwaitFounding();
+        Optional<FailoverProfile> profile = reader.unlessGiven(
+                ConfigKey.FAILOVER_PROFILE,
+                Optional.of(FailoverProfile.DEFAULT),
+                text -> ValueSyntax.oneOf(FailoverProfile.class, text));
+        Optional<LeaseTiming> timing = TimingRules.read(reader, profile);
+        timing.ifPresent(now -> TimingRules.checkVips(reader, now));
+        Optional<String> nodeName = nodeName(reader, defaultNodeName);
+        SortedMap<String, String> labels = labels(reader);
+        String zoneLabel = reader.one(ConfigKey.ZONE_LABEL, ValueSyntax::labelKey, VoterRules.DEFAULT_ZONE_LABEL);
+        int maxVoters = reader.one(ConfigKey.MAX_VOTERS, ValueSyntax::voters, VoterRules.USUAL_VOTERS);
+        Duration downgradeWindow =
+                reader.one(ConfigKey.DOWNGRADE_WINDOW, DurationText::parse, LevelWatch.DEFAULT_DOWNGRADE_WINDOW);
+        boolean allowExecChecks = reader.one(ConfigKey.ALLOW_EXEC_CHECKS, ValueSyntax::flag, false);
+        Optional<ClusterSecret> secret = clusterSecret(reader);
+        Optional<TlsFiles> tls = TlsRules.read(reader);
+        KernelFenceMode kernelFence = reader.word(ConfigKey.KERNEL_FENCE, KernelFenceMode.AUTO);
+        int rtPriority = reader.one(ConfigKey.RT_PRIORITY, ValueSyntax::realTimePriority, AgentConfig.NO_RT_PRIORITY);
+        LogFormat logFormat = reader.word(ConfigKey.LOG_FORMAT, LogFormat.TEXT);
+        Level logLevel = reader.word(ConfigKey.LOG_LEVEL, Level.INFO);
+        List<ConfigKey> missing = Arrays.stream(ConfigKey.values())
+                .filter(key -> key.required() && !reader.isGiven(key))
+                .filter(key -> key != ConfigKey.BIND_CLUSTER
+                        || (bindCluster.isEmpty() && !reader.isGiven(ConfigKey.INITIAL_PEERS)))
+                .toList();
+        Optional<AgentConfig> complete =
+                !missing.isEmpty() || !reader.problems().isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new AgentConfig(
+                                dataDir.orElseThrow(),
+                                bindCluster.orElseThrow(),
+                                bindHttp.orElseThrow(),
+                                iface.orElseThrow(),
+                                join,
+                                initialPeers,
+                                awaitFounding,
+                                nodeName.orElseThrow(),
+                                labels,
+                                zoneLabel,
+                                maxVoters,
+                                downgradeWindow,
+                                allowExecChecks,
+                                reader.vips(),
+                                reader.hooks(),
+                                secret,
+                                tls,
+                                profile.orElseThrow(),
+                                timing.orElseThrow(),
+                                kernelFence,
+                                rtPriority,
+                                logFormat,
+                                logLevel));
+        return new ConfigInspection(
+                dataDir,
+                bindCluster,
+                bindHttp,
+                iface.filter(known -> !known.isNone()).map(DefaultInterface::name),
+                iface.filter(DefaultInterface::isNone).isPresent(),
+                tls,
+                reader.hooks(),
+                Stream.concat(join.stream(), initialPeers.stream())
+                        .filter(peer -> !bindCluster.filter(peer::equals).isPresent())
+                        .distinct()
+                        .toList(),
+                missing,
+                reader.problems(),
+                reader.warnings(),
+                complete);
+    }
+
+    private static Optional<String> nodeName(SettingReader reader, Supplier<String> otherwise) {
+        if (reader.isGiven(ConfigKey.NODE_NAME)) {
+            return reader.one(ConfigKey.NODE_NAME, ValueSyntax::nodeName);
+        }
+        try {
+            return Optional.of(ValueSyntax.nodeName(otherwise.get()));
+        } catch (IllegalArgumentException e) {
+            reader.problem(ConfigKey.NODE_NAME, "the host name " + e.getMessage() + "; give a name with --node-name");
+            return Optional.empty();
+        }
+    }
+
+    private static SortedMap<String, String> labels(SettingReader reader) {
+        SortedMap<String, String> labels = new TreeMap<>();
+        for (Map.Entry<String, String> label : reader.list(ConfigKey.LABELS, ValueSyntax::label)) {
+            if (labels.put(label.getKey(), label.getValue()) != null) {
+                reader.problem(ConfigKey.LABELS, "gives " + label.getKey() + " two values");
+            }
+        }
+        return labels;
+    }
+
+    private static Optional<ClusterSecret> clusterSecret(SettingReader reader) {
+        ConfigKey key = ConfigKey.CLUSTER_SECRET_FILE;
+        if (!reader.isGiven(key)) {
+            reader.warn(
+                    key,
+                    "no secret was given: anybody who can send to this agent's cluster port can take its VIPs;"
+                            + " give every agent the same secret file with " + key.flag());
+            return Optional.empty();
+        }
+        return reader.one(key, text -> {
+            Path file = ValueSyntax.path(text);
+            ClusterSecret secret = ClusterSecret.read(file);
+            reader.checkSecrecy(key, text);
+            if (ClusterSecret.hasMoreBytesThanLetters(file)) {
+                reader.warn(
+                        key,
+                        text
+                                + " is saved as UTF-16 or with a byte-order mark, which is part of the secret then: agents whose"
+                                + " file is plain text do not hear this one. Save it as plain text on every node");
+            }
+            return secret;
+        });
+    }
+}

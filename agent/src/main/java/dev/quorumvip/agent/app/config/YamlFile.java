@@ -1,0 +1,173 @@
+package dev.quorumvip.agent.app.config;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.Mark;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
+import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
+import org.yaml.snakeyaml.nodes.Tag;
+
+/** Reads files in YAML, or in JSON, which is YAML too. SnakeYAML resolves aliases and merge keys. */
+public final class YamlFile {
+    /** Aliases of aliases can make a short file endless. */
+    private static final int MOST_VALUES = 100_000;
+
+    private static final Pattern NO_BREAK_SPACE = Pattern.compile("(?m)^[^#\\n]*\\u00a0");
+    private static final YAMLMapper TYPES = new YAMLMapper();
+
+    private final Merges merges = new Merges();
+    private int values;
+
+    private YamlFile() {}
+
+    /**
+     * The one document in the file; empty if it says nothing.
+     *
+     * @throws UnreadableTextException if it is not YAML, with the line and the cause
+     */
+    public static Optional<YamlValue> read(Path file) throws IOException {
+        return parse(SavedText.read(file));
+    }
+
+    static Optional<YamlValue> parse(String text) throws UnreadableTextException {
+        String readable = text;
+        while (true) {
+            try {
+                @Nullable Node root = new Yaml(options()).compose(new StringReader(readable));
+                return root == null ? Optional.empty() : Optional.of(new YamlFile().value(root, lineOf(root)));
+            } catch (MarkedYAMLException e) {
+                Optional<String> retry = withoutTab(readable, e.getProblemMark());
+                if (retry.isEmpty()) {
+                    throw unreadable(text, e);
+                }
+                readable = retry.get();
+            } catch (YAMLException e) {
+                throw notYaml(
+                        1, String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+            }
+        }
+    }
+
+    private YamlValue value(Node node, int line) throws UnreadableTextException {
+        if (node.isTwoStepsConstruction()) {
+            throw notYaml(line, "an alias refers to what contains it");
+        }
+        if (++values > MOST_VALUES) {
+            throw notYaml(line, "there are more than " + MOST_VALUES + " values, those of aliases included");
+        }
+        switch (node) {
+            case MappingNode mapping -> {
+                merges.resolve(mapping);
+                Map<String, YamlValue> fields = new LinkedHashMap<>();
+                for (NodeTuple field : mapping.getValue()) {
+                    if (!(field.getKeyNode() instanceof ScalarNode key)) {
+                        throw notYaml(lineOf(field.getKeyNode()), "a key must be a text");
+                    }
+                    fields.put(key.getValue(), value(field.getValueNode(), lineOf(key)));
+                }
+                return new YamlValue.Mapping(line, fields);
+            }
+            case SequenceNode sequence -> {
+                List<YamlValue> entries = new ArrayList<>();
+                for (Node entry : sequence.getValue()) {
+                    entries.add(value(entry, lineOf(entry)));
+                }
+                return new YamlValue.Sequence(line, entries);
+            }
+            default -> {
+                ScalarNode scalar = (ScalarNode) node;
+                String text = scalar.isPlain() ? SavedText.trim(scalar.getValue()) : scalar.getValue();
+                return new YamlValue.Scalar(line, text, typed(scalar, text));
+            }
+        }
+    }
+
+    /** A number may be written in several ways, and not all that looks like one is. */
+    private static JsonNode typed(ScalarNode scalar, String text) {
+        if (scalar.getTag().equals(Tag.NULL)) {
+            return NullNode.getInstance();
+        }
+        if (scalar.getTag().equals(Tag.STR)) {
+            return TextNode.valueOf(text);
+        }
+        try {
+            return TYPES.readTree(text);
+        } catch (JsonProcessingException e) {
+            return TextNode.valueOf(text);
+        }
+    }
+
+    private static int lineOf(Node node) {
+        return node.getStartMark().getLine() + 1;
+    }
+
+    private static UnreadableTextException notYaml(int line, String why) {
+        return new UnreadableTextException(line, "is not YAML that can be read: " + why);
+    }
+
+    private static UnreadableTextException unreadable(String text, MarkedYAMLException why) {
+        Matcher copied = NO_BREAK_SPACE.matcher(text);
+        if (copied.find()) {
+            return new UnreadableTextException(
+                    SavedText.lineAt(text, copied.end()),
+                    "has a no-break space, as text from a web page has: type a space in its place");
+        }
+        @Nullable Mark mark = why.getProblemMark();
+        String context = why.getContext() == null ? "" : why.getContext() + ", ";
+        return notYaml(mark == null ? 1 : mark.getLine() + 1, context + why.getProblem());
+    }
+
+    /** SnakeYAML takes no tab before a value. In YAML that is white space, as long as it does not indent a line. */
+    private static Optional<String> withoutTab(String text, @Nullable Mark problem) {
+        int at = problem == null ? text.length() : text.offsetByCodePoints(0, problem.getIndex());
+        if (at == text.length() || text.charAt(at) != '\t') {
+            return Optional.empty();
+        }
+        int lineStart = 1 + Math.max(text.lastIndexOf('\n', at), text.lastIndexOf('\r', at));
+        boolean indents = text.substring(lineStart, at).isBlank();
+        boolean isJson = text.stripLeading().startsWith("{");
+        return indents && !isJson
+                ? Optional.empty()
+                : Optional.of(text.substring(0, at) + ' ' + text.substring(at + 1));
+    }
+
+    private static LoaderOptions options() {
+        LoaderOptions options = new LoaderOptions();
+        options.setMaxAliasesForCollections(MOST_VALUES);
+        return options;
+    }
+
+    /** Has SnakeYAML put into a mapping what its merge keys refer to. */
+    private static final class Merges extends SafeConstructor {
+        Merges() {
+            super(options());
+            setAllowDuplicateKeys(false);
+        }
+
+        void resolve(MappingNode mapping) {
+            flattenMapping(mapping);
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package dev.quorumvip.agent.app.config;
+
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.DefinitionReader;
+import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
+import dev.quorumvip.agent.model.definition.FieldProblem;
+import dev.quorumvip.agent.model.definition.ObjectFields;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.definition.VipName;
+import dev.quorumvip.agent.serving.hook.Hook;
+import dev.quorumvip.agent.serving.hook.HookState;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+
+/**
+ * The settings of a YAML file: one mapping from kebab-case keys to scalars or, for the list settings, to lists of
+ * scalars; the VIPs to begin with; and hooks.
+ */
+final class YamlSettings {
+    /** The VIPs that a new cluster begins with: a mapping from names to definitions as REST takes them. */
+    static final String VIPS = "vips";
+
+    /** What this machine runs when VIPs come and go: a mapping from their names to programs. */
+    private static final String HOOKS = "hooks";
+
+    private static final String NOTIFY = "notify";
+    private static final String TIMEOUT = "timeout";
+    private static final Set<String> HOOK_FIELDS =
+            new LinkedHashSet<>(List.of("master", "backup", "fault", "stop", NOTIFY, TIMEOUT));
+    private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(10);
+
+    private final Path file;
+    private final Map<ConfigKey, RawSetting> settings;
+    private final List<ConfigProblem> problems;
+    private final SortedMap<String, VipDefinition> vips = new TreeMap<>();
+    private final SortedMap<String, Hook> hooks = new TreeMap<>();
+    private final Map<InetAddress, String> taken = new HashMap<>();
+
+    /**
+     * @param settings takes what the file says
+     * @param problems takes whatever is wrong with it
+     */
+    YamlSettings(Path file, Map<ConfigKey, RawSetting> settings, List<ConfigProblem> problems) {
+        this.file = file;
+        this.settings = settings;
+        this.problems = problems;
+    }
+
+    SortedMap<String, VipDefinition> vips() {
+        return vips;
+    }
+
+    SortedMap<String, Hook> hooks() {
+        return hooks;
+    }
+
+    void read() {
+        try {
+            Optional<YamlValue> document = YamlFile.read(file);
+            if (document.isEmpty()) {
+                return; // An empty file says nothing, and that is allowed.
+            }
+            if (document.get() instanceof YamlValue.Mapping(int line, Map<String, YamlValue> fields)) {
+                fields.forEach(this::readEntry);
+            } else {
+                problem("config", document.get().line(), "must be a mapping, with lines such as 'iface: eth0'");
+            }
+        } catch (UnreadableTextException e) {
+            problem("config", e.line(), e.reason());
+        } catch (IOException e) {
+            problems.add(new ConfigProblem("config", new ConfigSource.YamlFile(file), "cannot be read: " + e));
+        }
+    }
+
+    private void readEntry(String written, YamlValue value) {
+        String name = written.toLowerCase(Locale.ROOT);
+        if (name.equals(VIPS)) {
+            readNamed(VIPS, value, "their definitions", this::addVip);
+            return;
+        }
+        if (name.equals(HOOKS)) {
+            readNamed(HOOKS, value, "what is run for them", this::addHook);
+            return;
+        }
+        Optional<ConfigKey> key = ConfigKey.ofFlag("--" + name);
+        if (key.isEmpty()) {
+            problem(written, value.line(), "is not a known key" + NearestName.suggestion(name, ConfigKey.yamlNames()));
+            return;
+        }
+        ConfigSource source = new ConfigSource.YamlLine(file, value.line());
+        Optional<RawSetting> setting = value instanceof YamlValue.Sequence(int line, List<YamlValue> entries)
+                ? texts(name, entries).map(texts -> new RawSetting(texts, true, source))
+                : text(name, value).map(text -> RawSetting.of(text, source));
+        setting.ifPresent(given -> settings.put(key.get(), given));
+    }
+
+    private void readNamed(String key, YamlValue value, String what, BiConsumer<String, YamlValue> add) {
+        if (value instanceof YamlValue.Mapping(int line, Map<String, YamlValue> given)) {
+            given.forEach((vip, inner) -> {
+                String path = key + "." + vip;
+                VipName.problemOf(path, vip).ifPresent(problem -> problem(path, inner.line(), problem.message()));
+                add.accept(vip, inner);
+            });
+        } else {
+            problem(key, value.line(), "must be a mapping from names of VIPs to " + what);
+        }
+    }
+
+    private void addVip(String name, YamlValue value) {
+        String key = VIPS + "." + name;
+        switch (DefinitionReader.read(value.json())) {
+            case Reading.Wrong(List<FieldProblem> wrong) -> problems(key, value, wrong);
+            case Reading.Read(VipDefinition definition) -> {
+                for (VipAddress address : definition.addresses()) {
+                    String other = taken.putIfAbsent(address.ip(), name);
+                    if (other != null) {
+                        problem(key, value.line(), address + " is an address of '" + other + "' too");
+                    }
+                }
+                vips.put(name, definition);
+            }
+        }
+    }
+
+    private void addHook(String vip, YamlValue value) {
+        String key = HOOKS + "." + vip;
+        if (!(value instanceof YamlValue.Mapping)) {
+            problem(key, value.line(), "must be a mapping with " + String.join(", ", HOOK_FIELDS));
+            return;
+        }
+        List<FieldProblem> wrong = new ArrayList<>();
+        ObjectFields fields = ObjectFields.of(value.json(), "", HOOK_FIELDS, wrong);
+        Map<HookState, List<String>> programs = new EnumMap<>(HookState.class);
+        for (HookState state : HookState.values()) {
+            String name = state.name().toLowerCase(Locale.ROOT);
+            if (fields.has(name)) {
+                programs.put(state, fields.program(name));
+            }
+        }
+        List<String> notify = fields.has(NOTIFY) ? fields.program(NOTIFY) : List.of();
+        Duration timeout = fields.duration(TIMEOUT, Duration.ofMillis(100), LONGEST_TIMEOUT)
+                .orElse(Hook.DEFAULT_TIMEOUT);
+        problems(key, value, wrong);
+        if (wrong.isEmpty()) {
+            hooks.put(vip, new Hook(programs, notify, timeout));
+        }
+    }
+
+    /** Empty if one of them is wrong. */
+    private Optional<List<String>> texts(String name, List<YamlValue> entries) {
+        List<String> texts =
+                entries.stream().flatMap(entry -> text(name, entry).stream()).toList();
+        return texts.size() == entries.size() ? Optional.of(texts) : Optional.empty();
+    }
+
+    private Optional<String> text(String name, YamlValue value) {
+        if (!(value instanceof YamlValue.Scalar scalar)) {
+            problem(name, value.line(), "must be a plain value or a list of plain values");
+            return Optional.empty();
+        }
+        if (scalar.json().isNull()) {
+            problem(name, value.line(), "has no value: give one, or leave the key out");
+            return Optional.empty();
+        }
+        return Optional.of(scalar.text());
+    }
+
+    private void problems(String key, YamlValue value, List<FieldProblem> wrong) {
+        wrong.forEach(problem -> problem(key + "." + problem.field(), value.line(), problem.message()));
+    }
+
+    private void problem(String key, int line, String reason) {
+        problems.add(new ConfigProblem(key, new ConfigSource.YamlLine(file, line), reason));
+    }
+}

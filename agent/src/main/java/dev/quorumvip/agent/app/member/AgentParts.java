@@ -1,0 +1,64 @@
+package dev.quorumvip.agent.app.member;
+
+import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
+import dev.quorumvip.agent.quorum.lease.LeaseTiming;
+import dev.quorumvip.agent.quorum.lease.LeaseVoter;
+import dev.quorumvip.agent.quorum.membership.VoterRules;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Outbox;
+import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
+import dev.quorumvip.agent.serving.address.AddressTable;
+import dev.quorumvip.agent.serving.address.DefaultInterface;
+import dev.quorumvip.agent.serving.address.LinkTable;
+import dev.quorumvip.agent.serving.address.RouteTable;
+import dev.quorumvip.agent.serving.fence.PortFilter;
+import dev.quorumvip.agent.serving.fence.SourceNat;
+import dev.quorumvip.agent.serving.hook.HookWatch;
+import dev.quorumvip.agent.serving.layer2.Announcer;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.SortedMap;
+
+/**
+ * What all parts of the agent share: the interfaces to network, kernel, disk and clock, and some settings.
+ *
+ * @param address this node's cluster port
+ * @param nodeDefault the interface for VIPs whose definition names none
+ * @param ports limits the ports of VIPs
+ * @param sourceNat has what others send through this node leave with its VIPs
+ * @param labels this node's labels, by which VIPs select nodes
+ * @param voterRules how many members, and which, become voters while this node leads
+ * @param downgradeWindow while this node leads, the feature level does not rise for this long after any member has
+ *     restarted
+ * @param checks runs this node's health checks
+ * @param hooks runs the user's programs when this node gets or loses a VIP
+ */
+public record AgentParts(
+        NodeId self,
+        ClusterAddress address,
+        AgentLoop loop,
+        MonotonicClock clock,
+        InstantSource wallClock,
+        Outbox outbox,
+        Consensus consensus,
+        Journal journal,
+        LeaseVoter leaseVoter,
+        AddressTable addresses,
+        LinkTable links,
+        RouteTable routes,
+        Announcer announcer,
+        Fence fence,
+        PortFilter ports,
+        SourceNat sourceNat,
+        LeaseTiming timing,
+        DefaultInterface nodeDefault,
+        SortedMap<String, String> labels,
+        VoterRules voterRules,
+        Duration downgradeWindow,
+        EligibilityReporter.Checks checks,
+        HookWatch hooks,
+        AgentMetrics metrics) {}

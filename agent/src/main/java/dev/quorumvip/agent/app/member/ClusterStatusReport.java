@@ -1,0 +1,323 @@
+package dev.quorumvip.agent.app.member;
+
+import dev.quorumvip.agent.model.cluster.MacAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.DefinitionWriter;
+import dev.quorumvip.agent.model.events.ClusterEvents;
+import dev.quorumvip.agent.model.protocol.Message.Holding;
+import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
+import dev.quorumvip.agent.model.protocol.Message.Stray;
+import dev.quorumvip.agent.model.state.Assignment;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.model.state.Transition;
+import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.agent.model.state.TransitionTiming;
+import dev.quorumvip.agent.model.state.Vip;
+import dev.quorumvip.agent.model.state.VipConflict;
+import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.quorum.membership.PeerView;
+import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.holder.StrayAddress;
+import dev.quorumvip.api.AddressConflictStatus;
+import dev.quorumvip.api.FeatureLevelStatus;
+import dev.quorumvip.api.HolderStatus;
+import dev.quorumvip.api.InabilityStatus;
+import dev.quorumvip.api.IpText;
+import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.RebalanceStatus;
+import dev.quorumvip.api.Role;
+import dev.quorumvip.api.SessionState;
+import dev.quorumvip.api.SightingStatus;
+import dev.quorumvip.api.VipState;
+import dev.quorumvip.api.VipStatus;
+import dev.quorumvip.api.VipTransition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports where each VIP is and the state of each member, as far as this node can be sure.
+ *
+ * <p>The log tells who may hold a VIP; the holder's renewals tell that it does. Both count only while a majority of
+ * voters answers this node and its log is up to date.
+ *
+ * @param heardSpan a node heard within it counts as alive
+ */
+public record ClusterStatusReport(NodeId self, Consensus consensus, Duration heardSpan) {
+    /**
+     * The cluster as one node sees it. Non-voters ask the leader for it. The two may run different releases.
+     *
+     * @param featureLevel null from a leader of the first release
+     * @param logIndex the last entry of the log that it contains; 0 from a leader of the first release
+     */
+    public record View(
+            List<VipStatus> vips,
+            List<MemberStatus> members,
+            RebalanceStatus rebalancing,
+            @Nullable FeatureLevelStatus featureLevel,
+            long logIndex) {
+        /** The leader's view, as the node with this id reports it. */
+        public View seenBy(long node) {
+            return new View(
+                    vips.stream().map(VipStatus::withoutSightings).toList(),
+                    members.stream()
+                            .map(m -> with(m, m.session(), m.live(), m.id() == node))
+                            .toList(),
+                    rebalancing,
+                    featureLevel,
+                    logIndex);
+        }
+
+        /** The same view, in which the named VIPs are marked as kept without a quorum. */
+        public View keeping(Set<String> kept) {
+            return kept.isEmpty()
+                    ? this
+                    : new View(
+                            vips.stream()
+                                    .map(v -> kept.contains(v.name()) ? v.withKeptWithoutQuorum() : v)
+                                    .toList(),
+                            members,
+                            rebalancing,
+                            featureLevel,
+                            logIndex);
+        }
+    }
+
+    /** The view before this node has heard of the cluster. */
+    public static final View NOTHING = new View(List.of(), List.of(), RebalanceStatus.OFF, null, 0);
+
+    /** Whether this node's own replica can answer for the cluster; otherwise a voter must be asked. */
+    public boolean canAnswer(ClusterMember cluster) {
+        ClusterState state = consensus.applied().state();
+        return state.isVoter(self)
+                && state.voters()
+                        .filter(v ->
+                                v.version().equals(cluster.session().voters().version()))
+                        .isPresent();
+    }
+
+    /** The view of this node's own replica; from the loop's thread. */
+    public View view(ClusterMember cluster, long now) {
+        Consensus.Applied applied = consensus.applied();
+        ClusterState state = applied.state();
+        boolean confirmed = confirmed(cluster, now);
+        return new View(
+                state.vips().values().stream()
+                        .map(v -> vip(v, state, cluster, confirmed, now))
+                        .toList(),
+                members(cluster, now),
+                new RebalanceStatus(state.rebalancing(), state.keptEven()),
+                cluster.featureLevel(),
+                applied.index());
+    }
+
+    /** The view's members alone, which are few. */
+    public List<MemberStatus> members(ClusterMember cluster, long now) {
+        ClusterState state = consensus.applied().state();
+        boolean confirmed = confirmed(cluster, now);
+        return state.members().values().stream()
+                .map(m -> member(m, state, cluster, confirmed, now))
+                .toList();
+    }
+
+    /** The view's VIP of this name alone. */
+    public Optional<VipStatus> vip(String name, ClusterMember cluster, long now) {
+        ClusterState state = consensus.applied().state();
+        boolean confirmed = confirmed(cluster, now);
+        return state.vip(name).map(v -> vip(v, state, cluster, confirmed, now));
+    }
+
+    /** The view of a cluster that cannot be reached: all states in it are unknown. */
+    public static View unknown(View former) {
+        return new View(
+                former.vips.stream()
+                        .map(v -> new VipStatus(
+                                v.name(),
+                                v.revision(),
+                                v.addresses(),
+                                v.spec(),
+                                VipState.UNKNOWN,
+                                null,
+                                false,
+                                List.of(),
+                                v.addressConflict(),
+                                List.of(),
+                                v.lastTransition(),
+                                v.transitions()))
+                        .toList(),
+                former.members.stream()
+                        .map(m -> with(m, SessionState.UNKNOWN, null, m.self()))
+                        .toList(),
+                former.rebalancing,
+                former.featureLevel,
+                former.logIndex);
+    }
+
+    private static MemberStatus with(MemberStatus m, SessionState session, @Nullable Boolean live, boolean self) {
+        return new MemberStatus(
+                m.id(), m.name(), m.address(), m.role(), m.labels(), m.macs(), m.drained(), session, live, self);
+    }
+
+    /** Whether a majority answers this node and its log keeps up with theirs. */
+    public boolean confirmed(ClusterMember cluster, long now) {
+        SessionLease lease = cluster.session().lease();
+        return lease != null && lease.validAt(now) && !cluster.session().lagsAt(now);
+    }
+
+    private VipStatus vip(Vip vip, ClusterState state, ClusterMember cluster, boolean confirmed, long now) {
+        @Nullable HolderStatus holder = null;
+        VipState where = VipState.UNKNOWN;
+        if (confirmed) {
+            where = VipState.UNASSIGNED;
+            if (vip.assignment().isPresent()) {
+                Assignment assignment = vip.assignment().get();
+                Optional<Holding> seen = seen(assignment, cluster, now);
+                where = assignment.revoked()
+                        ? VipState.RELEASING
+                        : seen.isPresent() ? VipState.HELD : VipState.ASSIGNED;
+                holder = vip.deleted() ? null : holder(assignment, seen, state);
+            }
+        }
+        return new VipStatus(
+                vip.name(),
+                vip.number().value(),
+                vip.definition().addresses().stream().map(VipAddress::toString).toList(),
+                DefinitionWriter.write(vip.definition()),
+                where,
+                holder,
+                false,
+                confirmed ? unable(vip, state, cluster, now) : List.of(),
+                vip.conflict()
+                        .map(c -> conflict(c, state, cluster.peers(), now))
+                        .orElse(null),
+                seen(vip, state, cluster, now),
+                vip.lastTransition().map(t -> transition(t, state)).orElse(null),
+                vip.transitions());
+    }
+
+    private static List<InabilityStatus> unable(Vip vip, ClusterState state, ClusterMember cluster, long now) {
+        if (!vip.definition().needsEligibility() && vip.assignment().isPresent()) {
+            return List.of();
+        }
+        return state.members().values().stream()
+                .flatMap(member -> whyUnable(member.id(), vip, cluster, now).stream()
+                        .map(why -> new InabilityStatus(member.name(), why)))
+                .toList();
+    }
+
+    /** By the node's own report; or, if no node has the VIP, because this one has just failed to hold it. */
+    private static Optional<String> whyUnable(NodeId node, Vip vip, ClusterMember cluster, long now) {
+        Optional<String> reported = vip.definition().needsEligibility()
+                ? cluster.peerAbilities().inability(node, vip.number()).map(Enum::name)
+                : Optional.empty();
+        return reported.or(() -> vip.assignment().isPresent()
+                ? Optional.empty()
+                : cluster.failures().passedOverFor(node, vip, now).flatMap(ClusterStatusReport::inability));
+    }
+
+    private static Optional<String> inability(TransitionReason failure) {
+        return switch (failure) {
+            case BIND_FAILED -> Optional.of(failure.name());
+            case INTERFACE_LOST -> Optional.of(InabilityReason.NO_INTERFACE.name());
+            case UNHEALTHY -> Optional.of(InabilityReason.UNHEALTHY.name());
+            default -> Optional.empty(); // A conflict has a field of its own.
+        };
+    }
+
+    private static AddressConflictStatus conflict(VipConflict conflict, ClusterState state, PeerView peers, long now) {
+        Optional<Member> member = state.members().values().stream()
+                .filter(m -> m.macs().contains(conflict.mac()))
+                .findFirst();
+        Optional<Stray> stray = member.flatMap(m -> peers.stray(m.id(), conflict.address(), now));
+        return new AddressConflictStatus(
+                IpText.of(conflict.address()),
+                conflict.mac().toString(),
+                conflict.kind().name(),
+                name(conflict.reporter(), state),
+                Instant.ofEpochMilli(conflict.sinceEpochMillis()),
+                member.map(Member::name).orElse(null),
+                stray.map(Stray::interfaceName).orElse(null),
+                stray.map(s -> StrayAddress.remedy(s.address(), s.interfaceName()))
+                        .orElse(null));
+    }
+
+    /** What the segment has answered about the VIP's addresses, judged by who holds it now: it may have moved since. */
+    private List<SightingStatus> seen(Vip vip, ClusterState state, ClusterMember cluster, long now) {
+        Set<MacAddress> holder = vip.holder()
+                .flatMap(state::member)
+                .map(member -> Set.copyOf(member.macs()))
+                .orElse(Set.of());
+        Instant wallNow = cluster.wallNow();
+        return vip.definition().addresses().stream()
+                .flatMap(address -> cluster.segment().sighting(vip.name(), address.ip()).stream())
+                .map(seen -> new SightingStatus(
+                        IpText.of(seen.address()),
+                        seen.macs().stream().map(MacAddress::toString).sorted().toList(),
+                        seen.with(holder).verdict().name(),
+                        wallNow.minusNanos(now - seen.sinceNanos()),
+                        wallNow.minusNanos(now - seen.askedNanos())))
+                .toList();
+    }
+
+    private Optional<Holding> seen(Assignment assignment, ClusterMember cluster, long now) {
+        NodeId node = assignment.session().node();
+        if (node.equals(self)) {
+            return cluster.held(assignment.grant()).map(ClusterStatusReport::holding);
+        }
+        return cluster.peers().recent(node, heardSpan, now).flatMap(h -> h.holding(assignment.grant()));
+    }
+
+    public static Holding holding(Held held) {
+        return new Holding(
+                held.vip().grant(), held.link().mac().bits(), held.link().name(), held.boundAtMillis());
+    }
+
+    private static HolderStatus holder(Assignment assignment, Optional<Holding> seen, ClusterState state) {
+        NodeId node = assignment.session().node();
+        return new HolderStatus(
+                node.value(),
+                name(node, state),
+                seen.map(Holding::interfaceName).orElse(null),
+                seen.map(h -> new MacAddress(h.mac()).toString()).orElse(null),
+                seen.map(h -> Instant.ofEpochMilli(h.sinceMillis())).orElse(null));
+    }
+
+    private static VipTransition transition(Transition transition, ClusterState state) {
+        return new VipTransition(
+                transition.from().map(n -> name(n, state)).orElse(null),
+                name(transition.to(), state),
+                transition.reason().name(),
+                Instant.ofEpochMilli(transition.atEpochMillis()),
+                transition.timing().map(TransitionTiming::outageMillis).orElse(null),
+                transition.timing().map(ClusterEvents::times).orElse(null));
+    }
+
+    private MemberStatus member(Member member, ClusterState state, ClusterMember cluster, boolean confirmed, long now) {
+        boolean isSelf = member.id().equals(self);
+        boolean voter = state.isVoter(member.id());
+        boolean live =
+                isSelf || cluster.peers().recent(member.id(), heardSpan, now).isPresent();
+        Role spare = live && !member.leaving() ? Role.STAND_BY : Role.SPARE;
+        return new MemberStatus(
+                member.id().value(),
+                member.name(),
+                member.address().toString(),
+                voter ? Role.VOTER : spare,
+                member.labels(),
+                member.macs().stream().map(MacAddress::toString).toList(),
+                member.drained(),
+                !confirmed ? SessionState.UNKNOWN : member.open() ? SessionState.OPEN : SessionState.NONE,
+                confirmed ? (Boolean) live : null,
+                isSelf);
+    }
+
+    private static String name(NodeId node, ClusterState state) {
+        return state.member(node).map(Member::name).orElse("removed node " + node);
+    }
+}

@@ -1,0 +1,129 @@
+package dev.quorumvip.agent.app.member;
+
+import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.config.KernelFenceMode;
+import dev.quorumvip.agent.linux.netlink.NetlinkException;
+import dev.quorumvip.agent.linux.nftables.NftFence;
+import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.quorum.lease.LeaseTiming;
+import dev.quorumvip.agent.runtime.AgentStartException;
+import dev.quorumvip.agent.serving.fence.FencePlan;
+import dev.quorumvip.agent.serving.fence.KernelFence;
+import dev.quorumvip.agent.serving.fence.NoKernelFence;
+import dev.quorumvip.api.FenceLayer;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes a VIP out of service at the end of its lease, even if the agent is dead or stopped.
+ *
+ * @param gates the packet filter in the kernel, which knows the lease's deadline
+ * @param plan the times that the lease protocol has to keep with this fence
+ * @param gap why the packet filter is not used; empty if it is
+ */
+public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Fence.class);
+
+    /** A fence without the packet filter. It is as safe, but failover takes longer. */
+    public static Fence byAddressLifetime(LeaseTiming timing, String why) {
+        return new Fence(new NoKernelFence(), FencePlan.byAddressLifetime(timing), Optional.of(why));
+    }
+
+    public static Fence byKernelFence(KernelFence gates, LeaseTiming timing) {
+        return new Fence(gates, FencePlan.byKernelFence(timing), Optional.empty());
+    }
+
+    /**
+     * Sets up the fence that the configuration asks for. Call it only after the addresses of an earlier run were
+     * removed.
+     *
+     * @throws AgentStartException if the kernel fence is required and cannot be armed
+     */
+    public static Fence arm(AgentConfig config, MonotonicClock clock) throws AgentStartException {
+        if (config.iface().isNone()) {
+            return byAddressLifetime(config.timing(), "a witness holds nothing");
+        }
+        if (config.kernelFence() == KernelFenceMode.OFF) {
+            removeLeftover(config);
+            return byAddressLifetime(config.timing(), "switched off by --kernel-fence off");
+        }
+        try {
+            return byKernelFence(NftFence.open(tableOf(config), clock), config.timing());
+        } catch (NetlinkException e) {
+            if (config.kernelFence() == KernelFenceMode.REQUIRED) {
+                throw new AgentStartException(
+                        "the kernel fence is required (--kernel-fence) and cannot be armed: " + e.getMessage()
+                                + " (it needs CAP_NET_ADMIN, and a kernel with nf_tables for arp, ip and ip6, and nft_fib)",
+                        e);
+            }
+            removeLeftover(config);
+            Fence fence = byAddressLifetime(config.timing(), String.valueOf(e.getMessage()));
+            LOG.atWarn()
+                    .addKeyValue("reason", e.getMessage())
+                    .addKeyValue("promise_ms", fence.plan.promise().toMillis())
+                    .log("the kernel fence cannot be armed: failover takes longer");
+            return fence;
+        }
+    }
+
+    /** Another packet filter of the same kind, which no address uses: to warm up its code. Empty if this fence has none. */
+    public Optional<KernelFence> spare(AgentConfig config, MonotonicClock clock) {
+        if (gap.isPresent()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(NftFence.open(tableOf(config) + "_warm_up", clock));
+        } catch (NetlinkException e) {
+            LOG.atWarn().addKeyValue("reason", e.getMessage()).log("the first handover will be slower");
+            return Optional.empty();
+        }
+    }
+
+    private static void removeLeftover(AgentConfig config) {
+        try {
+            NftFence.removeLeftover(tableOf(config));
+        } catch (NetlinkException e) {
+            // An agent without the permission to remove the table cannot have made one, and cannot bind addresses
+            // either.
+            LOG.atWarn()
+                    .addKeyValue("table", tableOf(config))
+                    .addKeyValue("reason", e.getMessage())
+                    .log("cannot look for the nftables table of a former run, which would block this node's VIPs");
+        }
+    }
+
+    /**
+     * Names the table after the cluster port, which no other agent on this machine has and which stays the same after a
+     * restart.
+     */
+    public static String tableOf(AgentConfig config) {
+        return "quorumvip_" + config.bindCluster().port();
+    }
+
+    /** The layers of the fence; the fastest comes first. */
+    public List<FenceLayer> layers() {
+        return List.of(
+                new FenceLayer("timer", true, "the agent removes the address at the lease's deadline"),
+                gap.map(gap -> new FenceLayer("nftables", false, gap))
+                        .orElseGet(
+                                () -> new FenceLayer(
+                                        "nftables",
+                                        true,
+                                        "the kernel drops the address's traffic after the lease's deadline, even if the agent is dead or stopped")),
+                new FenceLayer(
+                        "address-lifetime",
+                        true,
+                        "the kernel takes the address off " + plan.lifetime().toMillis() + " to "
+                                + FencePlan.offWithin(plan.lifetime()).toMillis()
+                                + " ms after the last renewal, with the agent dead or stopped"),
+                new FenceLayer("start", true, "the agent removes what is left when it starts again"));
+    }
+
+    /** Removes the packet filter's rules, except those for addresses that could not be removed. */
+    @Override
+    public void close() {
+        gates.close();
+    }
+}

@@ -1,0 +1,21 @@
+package dev.quorumvip.agent.app.member;
+
+import dev.quorumvip.agent.quorum.founding.FoundingStore;
+import dev.quorumvip.agent.quorum.lease.PromiseStore;
+import dev.quorumvip.agent.quorum.session.EpochSource;
+import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.storage.Membership;
+import java.util.Collection;
+
+/**
+ * The records that the agent keeps on disk. They are written in the order in which they were requested, on a separate
+ * thread, because a disk may be slow; {@code then} runs on the agent's loop once the record is on disk. If a write
+ * fails, the agent ends.
+ */
+public interface Journal extends PromiseStore, EpochSource, FoundingStore {
+    /** Records which cluster this node belongs to, and its members' last known addresses. */
+    void membership(Membership membership, Runnable then);
+
+    /** Records which virtual IPs are on this node's interfaces. */
+    void bound(Collection<Held> held);
+}

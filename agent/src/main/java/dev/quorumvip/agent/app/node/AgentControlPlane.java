@@ -1,0 +1,308 @@
+package dev.quorumvip.agent.app.node;
+
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.LaterField;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Outcome;
+import dev.quorumvip.agent.model.state.RefusalCause;
+import dev.quorumvip.agent.net.rest.ConflictException;
+import dev.quorumvip.agent.net.rest.ControlPlane;
+import dev.quorumvip.agent.net.rest.DeleteClaim;
+import dev.quorumvip.agent.net.rest.InvalidRequestException;
+import dev.quorumvip.agent.net.rest.MemberLookup;
+import dev.quorumvip.agent.net.rest.NoQuorumException;
+import dev.quorumvip.agent.net.rest.UnknownNameException;
+import dev.quorumvip.agent.placement.eligibility.Timings;
+import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.quorum.founding.InstructionHandler.Refusal;
+import dev.quorumvip.agent.quorum.lease.LeaseTiming;
+import dev.quorumvip.agent.raft.GatheredProposals;
+import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.api.FeatureLevelStatus;
+import dev.quorumvip.api.IpText;
+import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.ProblemReason;
+import dev.quorumvip.api.RebalancePolicy;
+import dev.quorumvip.api.VipSpec;
+import dev.quorumvip.api.VipStatus;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Proposes to the log what REST requests change. {@link LoopControlPlane} answers the questions. */
+abstract class AgentControlPlane implements ControlPlane {
+    private static final Logger LOG = LoggerFactory.getLogger(AgentControlPlane.class);
+
+    /** A little less than the server's time limit for a request, so that the client gets an answer with the reason. */
+    private static final Duration PATIENCE = Duration.ofMillis(2_800);
+
+    private final Consensus consensus;
+    private final GatheredProposals proposals;
+    private final LeaseTiming timing;
+
+    /** @param timing the times of this node's leases */
+    AgentControlPlane(Consensus consensus, LeaseTiming timing) {
+        this.consensus = consensus;
+        this.proposals = new GatheredProposals(consensus);
+        this.timing = timing;
+    }
+
+    /**
+     * The cluster's feature level; empty if a leader of the first release was asked.
+     *
+     * @throws NoQuorumException if neither this node's replica nor the leader can tell
+     */
+    abstract Optional<FeatureLevelStatus> featureLevel() throws NoQuorumException;
+
+    /**
+     * Accepts an instruction to found or join a cluster. Returns the refusal, or empty once the instruction is on
+     * disk.
+     *
+     * @throws NoQuorumException when it was not written in time
+     */
+    abstract Optional<Refusal> follow(Instruction instruction) throws NoQuorumException;
+
+    /** Warnings about the subnets of a virtual IP's addresses, as far as this node knows the others' addresses. */
+    abstract List<String> strangeSubnets(String vip, List<VipAddress> addresses);
+
+    @Override
+    public List<String> putVip(String name, VipDefinition definition, boolean takeOver)
+            throws NoQuorumException, ConflictException, InvalidRequestException {
+        if (!Timings.suit(definition, timing)) {
+            throw new InvalidRequestException(
+                    "failoverProfile",
+                    ProblemReason.INVALID_VALUE,
+                    "this agent runs with a lease of "
+                            + timing.leaseDuration().toMillis() + " ms, renewed each "
+                            + timing.renewInterval().toMillis()
+                            + " ms, which is that of all virtual IPs on it; the agents' --failover-profile says which");
+        }
+        checkLevel(definition);
+        Optional<RefusalCause> refusal =
+                propose(takeOver ? new Command.TakeVip(name, definition) : new Command.SetVip(name, definition));
+        if (refusal.isPresent()) {
+            throw refusedToSet(name, definition, refusal.get());
+        }
+        List<String> warnings = new ArrayList<>(definition.warnings());
+        warnings.addAll(strangeSubnets(name, definition.addresses()));
+        warnings.forEach(w -> LOG.atWarn().addKeyValue("vip", name).log(w));
+        return warnings;
+    }
+
+    /** Refuses a definition with fields that not all members support. */
+    private void checkLevel(VipDefinition definition) throws NoQuorumException, ConflictException {
+        if (definition.laterFields().isEmpty()) {
+            return;
+        }
+        FeatureLevelStatus cluster = featureLevel().orElse(null);
+        for (LaterField field : definition.laterFields()) {
+            if (cluster == null || cluster.level() < field.level().value()) {
+                throw new ConflictException(
+                        field.name(), ProblemReason.FEATURE_LEVEL, FeatureLevelText.refusal(field, cluster));
+            }
+        }
+    }
+
+    private ConflictException refusedToSet(String name, VipDefinition definition, RefusalCause cause)
+            throws NoQuorumException {
+        return switch (cause) {
+            case NOT_FOUNDED -> throw new NoQuorumException("the cluster is not founded yet");
+            case OWNED -> owned(name, Optional.empty());
+            case STALE_OWNER ->
+                new ConflictException(
+                        "ownerGeneration",
+                        ProblemReason.STALE,
+                        "a newer version of virtual IP '" + name + "' was set by its owner" + generation(name));
+            default -> {
+                String addresses = definition.addresses().stream()
+                        .map(address -> IpText.of(address.ip()))
+                        .collect(Collectors.joining(" or "));
+                yield new ConflictException(
+                        "address",
+                        ProblemReason.ADDRESS_IN_USE,
+                        "another virtual IP has " + addresses + ", or has not let go of it yet");
+            }
+        };
+    }
+
+    /** @param wanted the owner that the request names */
+    private ConflictException owned(String name, Optional<String> wanted) {
+        String whose = spec(name)
+                .map(VipSpec::owner)
+                .map(owner -> "belongs to owner '" + owner + "'")
+                .orElseGet(() -> wanted.map(owner -> "does not belong to owner '" + owner + "'")
+                        .orElse("belongs to an owner"));
+        return new ConflictException(
+                "owner",
+                ProblemReason.OWNED,
+                "virtual IP '" + name + "' " + whose + ", who would undo this: change it there, or use takeOver=true");
+    }
+
+    private String generation(String name) {
+        return spec(name)
+                .map(VipSpec::ownerGeneration)
+                .map(generation -> ", generation " + generation)
+                .orElse("");
+    }
+
+    /** The VIP's current definition, for error messages only: it may have changed since the refusal. */
+    private Optional<VipSpec> spec(String name) {
+        try {
+            return vip(name).map(VipStatus::spec);
+        } catch (NoQuorumException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void moveVip(String name, String idOrName)
+            throws UnknownNameException, NoQuorumException, ConflictException {
+        MemberStatus member = MemberLookup.find(members(), idOrName);
+        Optional<RefusalCause> refusal = propose(new Command.MoveVip(name, new NodeId(member.id())));
+        if (refusal.isEmpty()) {
+            return;
+        }
+        switch (refusal.get()) {
+            case UNKNOWN_VIP -> throw new UnknownNameException("virtual IP", name);
+            case UNKNOWN_MEMBER -> throw new UnknownNameException("member", idOrName);
+            case MEMBER_DRAINED -> throw refused("'" + idOrName + "' is drained; 'quorumvip node undrain' ends that");
+            case MEMBER_LEAVING -> throw refused("'" + idOrName + "' is leaving the cluster");
+            case NOT_SELECTED ->
+                throw refused("'" + idOrName + "' lacks a label that the virtual IP's nodeSelector asks for");
+            default -> throw new NoQuorumException("the cluster is not founded yet");
+        }
+    }
+
+    private static ConflictException refused(String why) {
+        return new ConflictException("to", ProblemReason.CONFLICT, why);
+    }
+
+    @Override
+    public void rebalance(RebalancePolicy policy, int together) throws NoQuorumException {
+        foundedOrElse(propose(
+                switch (policy) {
+                    case ONCE -> new Command.Rebalance(together);
+                    case ALWAYS -> new Command.KeepEven(together);
+                    case NEVER -> new Command.KeepEven(0);
+                }));
+    }
+
+    @Override
+    public void drainMember(String idOrName, boolean drained) throws UnknownNameException, NoQuorumException {
+        MemberStatus member = MemberLookup.find(members(), idOrName);
+        Optional<RefusalCause> refusal = propose(new Command.DrainMember(new NodeId(member.id()), drained));
+        if (refusal.filter(r -> r == RefusalCause.UNKNOWN_MEMBER).isPresent()) {
+            throw new UnknownNameException("member", idOrName);
+        }
+        foundedOrElse(refusal);
+    }
+
+    private static void foundedOrElse(Optional<RefusalCause> refusal) throws NoQuorumException {
+        if (refusal.isPresent()) {
+            throw new NoQuorumException("the cluster is not founded yet");
+        }
+    }
+
+    @Override
+    public boolean deleteVip(String name, DeleteClaim claim) throws NoQuorumException, ConflictException {
+        Optional<RefusalCause> refusal = propose(
+                switch (claim) {
+                    case DeleteClaim.Unowned() -> new Command.DeleteVip(name);
+                    case DeleteClaim.OwnedBy(String owner) -> new Command.DeleteOwnedVip(name, owner);
+                    case DeleteClaim.Anybodys() -> new Command.DeleteTakenVip(name);
+                });
+        if (refusal.filter(r -> r == RefusalCause.OWNED).isPresent()) {
+            throw owned(
+                    name, claim instanceof DeleteClaim.OwnedBy(String owner) ? Optional.of(owner) : Optional.empty());
+        }
+        foundedOrElse(refusal.filter(r -> r != RefusalCause.UNKNOWN_VIP));
+        return refusal.isEmpty();
+    }
+
+    @Override
+    public void labelMember(String idOrName, SortedMap<String, String> labels)
+            throws UnknownNameException, NoQuorumException {
+        MemberStatus member = MemberLookup.find(members(), idOrName);
+        Optional<RefusalCause> refusal = propose(new Command.LabelMember(new NodeId(member.id()), labels));
+        if (refusal.filter(r -> r == RefusalCause.UNKNOWN_MEMBER).isPresent()) {
+            throw new UnknownNameException("member", idOrName);
+        }
+        foundedOrElse(refusal);
+    }
+
+    @Override
+    public void instruct(Instruction instruction) throws InvalidRequestException, ConflictException, NoQuorumException {
+        Optional<Refusal> refusal = follow(instruction);
+        if (refusal.isEmpty()) {
+            return;
+        }
+        String field = instruction instanceof Instruction.Found ? "initialPeers" : "join";
+        ProblemReason reason = refusal.get().reason();
+        if (reason == ProblemReason.INVALID_VALUE) {
+            throw new InvalidRequestException(field, reason, refusal.get().message());
+        }
+        throw new ConflictException(field, reason, refusal.get().message());
+    }
+
+    @Override
+    public void removeMember(String idOrName) throws UnknownNameException, NoQuorumException, ConflictException {
+        MemberStatus member = MemberLookup.findOnly(members(), idOrName);
+        Optional<RefusalCause> refusal = propose(new Command.StartRemoval(new NodeId(member.id())));
+        if (refusal.isEmpty()) {
+            return;
+        }
+        if (refusal.get() == RefusalCause.UNKNOWN_MEMBER) {
+            throw new UnknownNameException("member", idOrName);
+        }
+        throw new ConflictException(
+                "id", ProblemReason.MEMBER_NEEDED, "'" + idOrName + "' is the last member: a cluster has at least one");
+    }
+
+    @Override
+    public Set<InetAddress> nodeAddresses() throws NoQuorumException {
+        return members().stream()
+                .map(m -> ClusterAddress.parse(m.address()).ip())
+                .collect(Collectors.toSet());
+    }
+
+    /** Commits one command. Returns the reason if the log refuses it. */
+    private Optional<RefusalCause> propose(Command command) throws NoQuorumException {
+        try {
+            Outcome outcome = commit(command);
+            return outcome instanceof Outcome.Refused(RefusalCause cause) ? Optional.of(cause) : Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new NoQuorumException("the agent is stopping");
+        } catch (TimeoutException e) {
+            throw new NoQuorumException("no majority of the voters answered in time; the change may still take effect");
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            throw new NoQuorumException(String.valueOf(cause.getMessage()));
+        }
+    }
+
+    private Outcome commit(Command command) throws InterruptedException, ExecutionException, TimeoutException {
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        consensus.awaitStart(PATIENCE.dividedBy(2));
+        CompletableFuture<Outcome> proposed = proposals.propose(command);
+        try {
+            return proposed.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
+        } finally {
+            proposed.cancel(false);
+        }
+    }
+}

@@ -1,0 +1,73 @@
+package dev.quorumvip.agent.app.node;
+
+import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.linux.process.ServiceManager;
+import dev.quorumvip.agent.runtime.AgentStartException;
+import dev.quorumvip.agent.runtime.FaultHandler;
+import dev.quorumvip.agent.storage.StorageException;
+import java.io.IOException;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.IntConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs an agent as a process of its own, until SIGTERM, SIGINT or an internal error. */
+public final class AgentLifecycle {
+    private static final Logger LOG = LoggerFactory.getLogger(AgentLifecycle.class);
+
+    private AgentLifecycle() {}
+
+    /**
+     * Runs the agent in the foreground. A signal to stop ends the process with status 0, and an internal error with
+     * {@link FaultHandler#EXIT_STATUS} or {@link AgentStartException#NOT_THIS_NODE}.
+     *
+     * @param halt ends the process, without shutdown hooks
+     * @return the exit status of an agent that could not start; the reason was logged
+     */
+    public static int run(AgentConfig config, IntConsumer halt) {
+        Agent agent = new Agent(config, halt);
+        Thread stopper = new Thread(() -> stop(agent, halt), "stop");
+        Runtime.getRuntime().addShutdownHook(stopper);
+        int status = FaultHandler.EXIT_STATUS;
+        try {
+            agent.start();
+            ready();
+            new CountDownLatch(1).await();
+        } catch (AgentStartException | StorageException e) {
+            LOG.atError().addKeyValue("reason", e.getMessage()).log("the agent cannot start");
+            agent.close();
+            forget(stopper);
+            status = e instanceof AgentStartException known ? known.exitStatus() : status;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return status;
+    }
+
+    /** Tells the service manager that the agent is ready. If that fails, the agent continues. */
+    private static void ready() {
+        try {
+            ServiceManager.ready(System.getenv());
+        } catch (IOException e) {
+            LOG.atWarn()
+                    .addKeyValue("reason", e.getMessage())
+                    .log("the service manager cannot be told that the agent is ready");
+        }
+    }
+
+    /** Removes the shutdown hook, which would close the agent again and log that it was told to stop. */
+    private static void forget(Thread stopper) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(stopper);
+        } catch (IllegalStateException e) {
+            LOG.debug("told to stop while the start failed");
+        }
+    }
+
+    private static void stop(Agent agent, IntConsumer halt) {
+        LOG.info("told to stop: giving back what this node holds");
+        agent.close();
+        // Without this the JVM would end with status 143, as if the signal had killed it.
+        halt.accept(0);
+    }
+}

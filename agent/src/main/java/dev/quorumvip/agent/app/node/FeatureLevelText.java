@@ -1,0 +1,37 @@
+package dev.quorumvip.agent.app.node;
+
+import dev.quorumvip.agent.model.definition.LaterField;
+import dev.quorumvip.api.FeatureLevelStatus;
+import dev.quorumvip.api.LaggingMember;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Messages about the feature level. Each says what the user can do. */
+final class FeatureLevelText {
+    private FeatureLevelText() {}
+
+    /** @param cluster null if the leader runs the first release, which has no feature levels */
+    static String refusal(LaterField field, @Nullable FeatureLevelStatus cluster) {
+        String needs = "'" + field.name() + "' needs feature level " + field.level() + ", and the cluster has "
+                + (cluster == null ? 1 : cluster.level()) + ": ";
+        if (cluster == null) {
+            return needs + "its leader runs an older release; upgrade that";
+        }
+        if (cluster.keptDownBy().isEmpty()) {
+            return needs + "all members can read it, and the level rises " + when(cluster);
+        }
+        return needs
+                + cluster.keptDownBy().stream().map(FeatureLevelText::hindrance).collect(Collectors.joining("; "));
+    }
+
+    private static String hindrance(LaggingMember member) {
+        return member.reason().equals("SILENT")
+                ? "member " + member.name() + " does not answer: start it again, or remove it"
+                : "member " + member.name() + " runs an older release: upgrade it";
+    }
+
+    private static String when(FeatureLevelStatus cluster) {
+        Long millis = cluster.risesInMillis();
+        return millis == null ? "soon" : "in " + (millis / 1000 + 1) + " s";
+    }
+}

@@ -1,0 +1,150 @@
+package dev.quorumvip.agent.app.node;
+
+import dev.quorumvip.agent.app.member.AgentParts;
+import dev.quorumvip.agent.app.member.ClusterStatusReport;
+import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.events.EventLog;
+import dev.quorumvip.agent.net.rest.NoQuorumException;
+import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.quorum.founding.InstructionHandler.Refusal;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.api.ClusterStanding;
+import dev.quorumvip.api.FeatureLevelStatus;
+import dev.quorumvip.api.HealthReport;
+import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.NodeStatus;
+import dev.quorumvip.api.Readiness;
+import dev.quorumvip.api.VipStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * Answers questions about the agent and the cluster on any thread. It gets the answers from the agent's loop, or from
+ * the leader if this node has no current replica.
+ */
+final class LoopControlPlane extends AgentControlPlane {
+    private final AgentLoop loop;
+    private final NodeStatusReport report;
+    private final Views views;
+    private final Supplier<HealthReport> health;
+    private final EventLog events;
+    private final NodeLifecycle residence;
+
+    LoopControlPlane(
+            AgentParts parts,
+            NodeStatusReport report,
+            Supplier<HealthReport> health,
+            EventLog events,
+            NodeLifecycle residence) {
+        super(parts.consensus(), parts.timing());
+        this.loop = parts.loop();
+        this.report = report;
+        this.health = health;
+        this.events = events;
+        this.residence = residence;
+        this.views = new Views(parts.self().value(), parts.consensus(), loop);
+    }
+
+    @Override
+    public NodeStatus status() {
+        View view = known().orElse(ClusterStatusReport.NOTHING);
+        return answer(() -> report.status(view));
+    }
+
+    @Override
+    public ClusterStanding standing() {
+        return answer(report::standing);
+    }
+
+    private <T> T answer(Supplier<T> question) {
+        return Views.waitFor(loop.ask(question), () -> {
+            throw new IllegalStateException("the agent's loop does not answer");
+        });
+    }
+
+    @Override
+    public List<VipStatus> vips() throws NoQuorumException {
+        return known().orElseThrow(LoopControlPlane::cannotTell).vips();
+    }
+
+    @Override
+    Optional<FeatureLevelStatus> featureLevel() throws NoQuorumException {
+        Optional<FeatureLevelStatus> own = Views.waitFor(loop.ask(report::ownFeatureLevel), Optional::empty);
+        if (own.isPresent()) {
+            return own;
+        }
+        return Optional.ofNullable(
+                views.fromLeader().orElseThrow(LoopControlPlane::cannotTell).featureLevel());
+    }
+
+    @Override
+    public List<MemberStatus> members() throws NoQuorumException {
+        return Views.waitFor(loop.ask(report::ownMembers), Optional::<List<MemberStatus>>empty)
+                .or(() -> views.fromLeader().map(View::members))
+                .orElseThrow(LoopControlPlane::cannotTell);
+    }
+
+    @Override
+    @SuppressWarnings("OptionalMapToOptional") // nobody can tell, or there is no such VIP
+    public Optional<VipStatus> vip(String name) throws NoQuorumException {
+        return Views.waitFor(loop.ask(() -> report.ownVip(name)), Optional::<Optional<VipStatus>>empty)
+                .or(() -> views.fromLeader()
+                        .map(view -> view.vips().stream()
+                                .filter(vip -> vip.name().equals(name))
+                                .findFirst()))
+                .orElseThrow(LoopControlPlane::cannotTell);
+    }
+
+    private static NoQuorumException cannotTell() {
+        return new NoQuorumException("this node cannot tell: its copy of the cluster's log is"
+                + " not up to date, and the leader does not answer");
+    }
+
+    @Override
+    public EventLog events() throws NoQuorumException {
+        if (Views.waitFor(loop.ask(report::followsLog), () -> false)) {
+            return events;
+        }
+        throw new NoQuorumException(
+                "this node has no copy of the cluster's log that is up to date, which only voters have: ask one of them");
+    }
+
+    @Override
+    Optional<Refusal> follow(Instruction instruction) throws NoQuorumException {
+        CompletableFuture<Optional<Refusal>> told = loop.askForLater(() -> residence.instruct(instruction));
+        return Views.waitFor(told.thenApply(Optional::of), Optional::<Optional<Refusal>>empty)
+                .orElseThrow(() -> new NoQuorumException("this node is starting, or its disk is slow: ask again"));
+    }
+
+    private Optional<View> known() {
+        Optional<View> own = Views.waitFor(loop.ask(report::ownView), Optional::empty);
+        Set<String> kept = Views.waitFor(loop.ask(report::kept), Set::of);
+        return own.or(views::fromLeader).map(view -> view.keeping(kept));
+    }
+
+    @Override
+    List<String> strangeSubnets(String vip, List<VipAddress> addresses) {
+        return Views.waitFor(loop.ask(() -> report.strangeSubnets(vip, addresses)), List::of);
+    }
+
+    @Override
+    public Readiness ready() {
+        return Views.waitFor(
+                loop.ask(report::readiness), () -> Readiness.no(List.of("the agent's loop does not answer")));
+    }
+
+    /** Does not need the loop, because health checks have their own threads. */
+    @Override
+    public HealthReport health() {
+        return health.get();
+    }
+
+    @Override
+    public boolean live() {
+        return Views.waitFor(loop.ask(() -> true), () -> false);
+    }
+}

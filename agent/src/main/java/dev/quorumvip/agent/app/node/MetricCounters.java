@@ -1,0 +1,30 @@
+package dev.quorumvip.agent.app.node;
+
+import dev.quorumvip.agent.model.protocol.MessageType;
+import dev.quorumvip.agent.net.datagram.DatagramCounters;
+import dev.quorumvip.agent.net.datagram.DropReason;
+import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
+import java.util.Locale;
+
+/** Counts datagrams in the agent's metrics. */
+record MetricCounters(AgentMetrics metrics) implements DatagramCounters {
+    @Override
+    public void sent(MessageType type) {
+        metrics.datagramSent(type.label());
+    }
+
+    @Override
+    public void sendFailed(MessageType type) {
+        metrics.datagramDropped("send_failed");
+    }
+
+    @Override
+    public void received(MessageType type) {
+        metrics.datagramReceived(type.label());
+    }
+
+    @Override
+    public void dropped(DropReason reason) {
+        metrics.datagramDropped(reason.name().toLowerCase(Locale.ROOT));
+    }
+}

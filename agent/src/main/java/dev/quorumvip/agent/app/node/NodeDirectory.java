@@ -1,0 +1,175 @@
+package dev.quorumvip.agent.app.node;
+
+import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.MacAddress;
+import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.runtime.AgentStartException;
+import dev.quorumvip.agent.storage.DataDirectory;
+import dev.quorumvip.agent.storage.FoundingPromise;
+import dev.quorumvip.agent.storage.MachineMarks;
+import dev.quorumvip.agent.storage.Membership;
+import dev.quorumvip.agent.storage.StoredInstruction;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens the data directory and decides whether its node continues or a new one starts in it. */
+final class NodeDirectory {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeDirectory.class);
+
+    private NodeDirectory() {}
+
+    /** Finds out whether another machine on the network has this node's address. */
+    @FunctionalInterface
+    interface Segment {
+        Optional<MacAddress> otherOwner();
+    }
+
+    /**
+     * Opens the directory. If this is the machine and the address at which its node ran before, the node continues.
+     * Otherwise the directory may be a copy while the original still runs. Peers know a node by its address, so it
+     * cannot return at another one. A node that is in no cluster yet, or that waits for instructions, then starts as a
+     * new node. So does one that was removed from its cluster, if it waits for instructions.
+     *
+     * @param here the marks that identify this machine
+     * @throws AgentStartException if this agent may not be the node of the directory, or the configuration contradicts
+     *     what the node has begun already
+     */
+    static DataDirectory open(
+            AgentConfig config, MachineMarks here, Segment segment, RandomGenerator random, InstantSource clock)
+            throws AgentStartException {
+        DataDirectory data = DataDirectory.open(config.dataDir(), random, clock);
+        try {
+            Optional<String> over = whyOver(config, data, here);
+            if (over.isPresent()) {
+                LOG.atWarn()
+                        .addKeyValue("former", data.identity().nodeId())
+                        .addKeyValue("address", config.bindCluster())
+                        .log("{}: continuing as a new node", over.get());
+                data.giveUp();
+                data.close();
+                data = DataDirectory.open(config.dataDir(), random, clock);
+            } else {
+                refuseOther(config, data, here, segment);
+            }
+            data.settleAt(config.bindCluster());
+            data.runsOn(here, config.bindCluster());
+            checkWayIn(config, data);
+            return data;
+        } catch (RuntimeException | AgentStartException e) {
+            data.close();
+            throw e;
+        }
+    }
+
+    /** The instruction that the node was given before a restart. */
+    static Optional<Instruction> told(DataDirectory data) {
+        return data.instruction().value().map(StoredInstruction::toInstruction);
+    }
+
+    /** The reason to start a new node in this directory; empty if the former one is still needed. */
+    private static Optional<String> whyOver(AgentConfig config, DataDirectory data, MachineMarks here) {
+        if (config.awaitFounding() && isRemoved(data)) {
+            return Optional.of("this node was removed from its cluster");
+        }
+        boolean moved = hasMoved(config, data);
+        if (config.awaitFounding() && moved) {
+            return Optional.of("this node's cluster address has changed");
+        }
+        boolean committed = data.membership().value().isPresent()
+                || data.instruction().value().isPresent()
+                || hasPromised(data);
+        return !committed && (moved || !data.knows(here))
+                ? Optional.of("this node is in no cluster yet, and its data directory came from elsewhere")
+                : Optional.empty();
+    }
+
+    private static void refuseOther(AgentConfig config, DataDirectory data, MachineMarks here, Segment segment)
+            throws AgentStartException {
+        if (isRemoved(data)) {
+            throw AgentStartException.notThisNode(
+                    "node " + data.identity().id() + " was removed from its cluster", data.path());
+        }
+        if (hasMoved(config, data)) {
+            throw AgentStartException.notThisNode(
+                    "the data directory is that of node " + data.identity().id() + " at "
+                            + data.lastAddress().or(data::birthplace).orElseThrow() + ", and this agent is to run at "
+                            + config.bindCluster()
+                            + ": the directory was copied, or this machine has another address now",
+                    data.path());
+        }
+        if (data.knows(here)) {
+            return;
+        }
+        Optional<MacAddress> other = segment.otherOwner();
+        if (other.isPresent()) {
+            throw AgentStartException.notThisNode(
+                    "another machine, " + other.get() + ", has this node's address "
+                            + config.bindCluster().ip().getHostAddress()
+                            + ": if this one is a copy of it, give it an address of its own",
+                    data.path());
+        }
+        LOG.atWarn()
+                .addKeyValue("node", data.identity().id())
+                .log(
+                        "the data directory was on another machine, or this machine was changed; no other agent has its address");
+    }
+
+    /**
+     * Whether the node had another address before. Earlier releases recorded only the address at which it was first
+     * started, and it may have joined its cluster at another. For a voter, the recorded voters' addresses decide; for
+     * others, the cluster will find out.
+     */
+    private static boolean hasMoved(AgentConfig config, DataDirectory data) {
+        ClusterAddress here = config.bindCluster();
+        if (data.lastAddress().isPresent()) {
+            return !data.lastAddress().get().equals(here);
+        }
+        Optional<List<String>> voters = data.membership().value().map(Membership::contacts);
+        boolean voted = voters.filter(all -> all.contains(here.toString())).isPresent();
+        boolean sure = config.awaitFounding()
+                || voters.isEmpty()
+                || data.birthplace()
+                        .filter(birthplace -> voters.get().contains(birthplace.toString()))
+                        .isPresent();
+        return data.hasMovedTo(here) && !voted && sure;
+    }
+
+    private static boolean isRemoved(DataDirectory data) {
+        return data.membership().value().filter(Membership::removed).isPresent();
+    }
+
+    private static boolean hasPromised(DataDirectory data) {
+        return !data.foundingPromise().value().orElse(FoundingPromise.NONE).equals(FoundingPromise.NONE);
+    }
+
+    /** Refuses a configuration that contradicts a founding that has begun, which could lead to a second cluster. */
+    private static void checkWayIn(AgentConfig config, DataDirectory data) throws AgentStartException {
+        if (data.membership().value().isPresent()) {
+            return;
+        }
+        Optional<Instruction> told = told(data);
+        if (config.awaitFounding() && told.isEmpty() && hasPromised(data)) {
+            throw new AgentStartException(
+                    "this node takes part in a founding by --initial-peers: start it with those again, or empty its data"
+                            + " directory");
+        }
+        if (!config.awaitFounding()
+                && told.filter(before -> !agrees(config, before)).isPresent()) {
+            throw new AgentStartException(
+                    "this node was told by POST /v1/cluster how to get into a cluster, and its configuration says"
+                            + " otherwise: start it with --await-founding, or empty its data directory");
+        }
+    }
+
+    private static boolean agrees(AgentConfig config, Instruction told) {
+        Optional<Instruction> configured = config.initialPeers().isEmpty()
+                ? config.join().isEmpty() ? Optional.empty() : Optional.of(new Instruction.Join(config.join()))
+                : Optional.of(new Instruction.Found(config.initialPeers()));
+        return configured.flatMap(way -> way.after(told)).isPresent();
+    }
+}

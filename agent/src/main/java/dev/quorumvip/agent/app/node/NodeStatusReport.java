@@ -1,0 +1,284 @@
+package dev.quorumvip.agent.app.node;
+
+import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.member.AgentParts;
+import dev.quorumvip.agent.app.member.ClusterMember;
+import dev.quorumvip.agent.app.member.ClusterStatusReport;
+import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
+import dev.quorumvip.agent.model.AgentVersion;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.quorum.lease.ClockRate;
+import dev.quorumvip.agent.quorum.lease.LeaseTiming;
+import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
+import dev.quorumvip.api.ClusterStanding;
+import dev.quorumvip.api.FeatureLevelStatus;
+import dev.quorumvip.api.LeaderStatus;
+import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.MembershipState;
+import dev.quorumvip.api.NodeIdentity;
+import dev.quorumvip.api.NodeStatus;
+import dev.quorumvip.api.QuorumState;
+import dev.quorumvip.api.QuorumStatus;
+import dev.quorumvip.api.Readiness;
+import dev.quorumvip.api.SessionState;
+import dev.quorumvip.api.SessionStatus;
+import dev.quorumvip.api.TimingStatus;
+import dev.quorumvip.api.VipStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Reports this node's own status. Call it on the agent's loop. */
+final class NodeStatusReport {
+    private final AgentParts parts;
+    private final AgentConfig config;
+    private final Instant startedAt;
+    private final NodeLifecycle residence;
+    private final ClusterStatusReport report;
+
+    NodeStatusReport(AgentParts parts, AgentConfig config, Instant startedAt, NodeLifecycle residence) {
+        this.parts = parts;
+        this.config = config;
+        this.startedAt = startedAt;
+        this.residence = residence;
+        // A node counts as alive if its last renewal is not older than two leases.
+        Duration heardSpan = parts.timing().leaseDuration().multipliedBy(2);
+        this.report = new ClusterStatusReport(parts.self(), parts.consensus(), heardSpan);
+    }
+
+    /** What this node's own replica says, current or not, for nodes that ask the leader. */
+    View view() {
+        ClusterMember cluster = residence
+                .cluster()
+                .orElseThrow(() -> new IllegalStateException("this node does not know the cluster's voters yet"));
+        return report.view(cluster, parts.loop().now());
+    }
+
+    /** The cluster's state from this node's own replica; empty if that is not current. */
+    Optional<View> ownView() {
+        return informed().map(c -> report.view(c, parts.loop().now()));
+    }
+
+    /** The names of the VIPs that this node keeps without a quorum. */
+    Set<String> kept() {
+        return residence.cluster().map(ClusterMember::kept).orElse(List.of()).stream()
+                .map(held -> held.vip().vip())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The members of {@link #ownView}. */
+    Optional<List<MemberStatus>> ownMembers() {
+        return informed().map(c -> report.members(c, parts.loop().now()));
+    }
+
+    /** The feature level of {@link #ownView}. */
+    Optional<FeatureLevelStatus> ownFeatureLevel() {
+        return informed().map(ClusterMember::featureLevel);
+    }
+
+    /** The VIP of this name in {@link #ownView}; the outer one is empty if that is. */
+    @SuppressWarnings("OptionalMapToOptional")
+    Optional<Optional<VipStatus>> ownVip(String name) {
+        return informed().map(c -> report.vip(name, c, parts.loop().now()));
+    }
+
+    /** Warnings about the subnets of a virtual IP's addresses; none if this node does not know the members. */
+    List<String> strangeSubnets(String vip, List<VipAddress> addresses) {
+        return ownMembers()
+                .map(members -> strangeSubnets(Map.of(vip, addresses), members))
+                .orElse(List.of());
+    }
+
+    /** A witness gives no warnings: it may be in another network and does not know the others' subnets. */
+    private List<String> strangeSubnets(Map<String, List<VipAddress>> vips, List<MemberStatus> members) {
+        return config.iface().isNone() ? List.of() : StrangeSubnets.warnings(vips, members, parts.addresses());
+    }
+
+    /** Whether this node's own replica follows the cluster's log. */
+    boolean followsLog() {
+        return informed().isPresent();
+    }
+
+    private Optional<ClusterMember> informed() {
+        return residence.cluster().filter(report::canAnswer);
+    }
+
+    /** This node's standing in its cluster. Names are included as far as its own replica has them. */
+    ClusterStanding standing() {
+        Optional<ClusterMember> cluster = residence.cluster();
+        return new ClusterStanding(
+                identity(),
+                residence.clusterId().map(Object::toString).orElse(null),
+                residence.state(),
+                quorum(cluster),
+                leader(cluster, ownMembers().orElse(List.of())),
+                timing(),
+                cluster.map(in -> parts.consensus().applied().state().level().value())
+                        .orElse(null));
+    }
+
+    NodeStatus status(View view) {
+        Optional<ClusterMember> cluster = residence.cluster();
+        return new NodeStatus(
+                identity(),
+                residence.clusterId().map(Object::toString).orElse(null),
+                residence.state(),
+                quorum(cluster),
+                leader(cluster, view.members()),
+                cluster.map(c -> c.session().voters().version().value()).orElse(0L),
+                session(cluster),
+                timing(),
+                parts.fence().layers(),
+                view.rebalancing(),
+                view.vips(),
+                view.members(),
+                warnings(cluster, view),
+                view.featureLevel());
+    }
+
+    private NodeIdentity identity() {
+        return new NodeIdentity(
+                parts.self().value(), config.nodeName(), parts.address().toString(), AgentVersion.text(), startedAt);
+    }
+
+    Readiness readiness() {
+        List<String> reasons = new ArrayList<>();
+        Optional<ClusterMember> cluster = residence.cluster();
+        if (cluster.isEmpty()) {
+            reasons.add(
+                    residence.state() == MembershipState.REMOVED
+                            ? "this node was removed from its cluster"
+                            : "this node is in no cluster yet: it " + residence.waitingFor());
+        } else {
+            if (!report.confirmed(cluster.get(), parts.loop().now())) {
+                reasons.add("no majority of the voters answers this node");
+            }
+            if (!residence.raftRuns()) {
+                reasons.add("this node's Raft peer is being started");
+            } else if (cluster.get().session().catchesUp()) {
+                reasons.add("this node votes, and still reads the log");
+            }
+            if (misses(cluster.get())) {
+                reasons.add("interface " + config.iface() + " is missing, down or without carrier");
+            }
+        }
+        return reasons.isEmpty() ? Readiness.yes() : Readiness.no(reasons);
+    }
+
+    /** Whether this node's interface cannot be used. A witness has none and needs none. */
+    private boolean misses(ClusterMember cluster) {
+        return !config.iface().isNone() && !cluster.interfaceUsable();
+    }
+
+    private QuorumStatus quorum(Optional<ClusterMember> cluster) {
+        @Nullable SessionLease lease = cluster.map(c -> c.session().lease()).orElse(null);
+        long now = parts.loop().now();
+        long since = lease == null ? Long.MAX_VALUE : lease.sinceConfirmedSend(now);
+        if (cluster.isEmpty() || lease == null || since == Long.MAX_VALUE) {
+            return new QuorumStatus(QuorumState.UNKNOWN, null);
+        }
+        return new QuorumStatus(
+                report.confirmed(cluster.get(), now) ? QuorumState.CONFIRMED : QuorumState.LOST,
+                TimeUnit.NANOSECONDS.toMillis(since));
+    }
+
+    private @Nullable LeaderStatus leader(Optional<ClusterMember> cluster, List<MemberStatus> members) {
+        Leadership leadership = parts.consensus().leadership();
+        Optional<NodeId> leader = Optional.ofNullable(leadership.leader())
+                .or(() -> cluster.flatMap(c -> c.session().leader()));
+        return leader.map(id -> new LeaderStatus(id.value(), nameOf(id, members), leadership.term()))
+                .orElse(null);
+    }
+
+    private static String nameOf(NodeId id, List<MemberStatus> members) {
+        return members.stream()
+                .filter(m -> m.id() == id.value())
+                .map(MemberStatus::name)
+                .findFirst()
+                .orElse("node " + id);
+    }
+
+    private @Nullable SessionStatus session(Optional<ClusterMember> cluster) {
+        return cluster.map(c -> {
+                    SessionLease lease = c.session().lease();
+                    long now = parts.loop().now();
+                    return lease == null
+                            ? new SessionStatus(0, SessionState.OPENING, 0)
+                            : new SessionStatus(
+                                    c.session().epoch(),
+                                    SessionState.OPEN,
+                                    TimeUnit.NANOSECONDS.toMillis(lease.remainingAt(now)));
+                })
+                .orElse(null);
+    }
+
+    private TimingStatus timing() {
+        LeaseTiming timing = parts.timing();
+        boolean asProfiled = timing.equals(config.failoverProfile().timing());
+        return new TimingStatus(
+                asProfiled ? config.failoverProfile().name().toLowerCase(Locale.ROOT) : "custom",
+                timing.leaseDuration().toMillis(),
+                timing.renewInterval().toMillis(),
+                TimeUnit.NANOSECONDS.toMillis(
+                        ClockRate.stretch(parts.fence().plan().promise().toNanos())));
+    }
+
+    private List<String> warnings(Optional<ClusterMember> cluster, View view) {
+        List<String> warnings = new ArrayList<>();
+        if (config.clusterSecret().isEmpty()) {
+            warnings.add("there is no cluster secret: give every node the same --cluster-secret-file");
+        }
+        view.members().stream()
+                .filter(member -> member.self() && !member.name().equals(config.nodeName()))
+                .forEach(member -> warnings.add("the cluster calls this node '" + member.name() + "', and not '"
+                        + config.nodeName()
+                        + "' as its configuration does: another member has that name, or runs an older"
+                        + " release"));
+        if (cluster.isPresent() && misses(cluster.get())) {
+            warnings.add(
+                    "interface " + config.iface() + " is missing, down or without carrier: this node can hold no VIP");
+        }
+        cluster.map(ClusterMember::answersAstray).ifPresent(warnings::addAll);
+        parts.ports()
+                .problem()
+                .ifPresent(why ->
+                        warnings.add("other machines reach all ports of virtual IPs on this node, because limiting them"
+                                + " failed: " + why));
+        parts.sourceNat()
+                .problem()
+                .ifPresent(why ->
+                        warnings.add("connections through this node do not leave with virtual IPs as their source,"
+                                + " because translating failed: " + why));
+        kept().forEach(
+                        vip -> warnings.add(
+                                "virtual IP " + vip
+                                        + " is kept though no majority of the voters answers (onQuorumLoss: keep): another node may have it too"));
+        warnings.addAll(strangeSubnets(
+                view.vips().stream().collect(Collectors.toMap(VipStatus::name, NodeStatusReport::addresses)),
+                view.members()));
+        if (cluster.isEmpty() && residence.state() != MembershipState.REMOVED) {
+            warnings.add("this node is in no cluster yet: it " + residence.waitingFor());
+        }
+        view.members().stream()
+                .filter(m -> Boolean.FALSE.equals(m.live()))
+                .forEach(m -> warnings.add("member " + m.name() + " at " + m.address()
+                        + " does not answer: start it again, or remove it with 'quorumvip members remove " + m.name()
+                        + "'"));
+        return warnings;
+    }
+
+    private static List<VipAddress> addresses(VipStatus vip) {
+        return vip.addresses().stream().map(VipAddress::parse).toList();
+    }
+}

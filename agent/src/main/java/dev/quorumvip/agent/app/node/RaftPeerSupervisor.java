@@ -1,0 +1,246 @@
+package dev.quorumvip.agent.app.node;
+
+import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.member.AgentParts;
+import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
+import dev.quorumvip.agent.linux.netlink.SmallSegments;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.events.ClusterEvents;
+import dev.quorumvip.agent.model.events.EventLog;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.quorum.founding.FirstEntries;
+import dev.quorumvip.agent.raft.RatisConfig;
+import dev.quorumvip.agent.raft.RatisConsensus;
+import dev.quorumvip.agent.raft.SwitchedConsensus;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.FaultHandler;
+import dev.quorumvip.agent.runtime.SharedAnswers;
+import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
+import dev.quorumvip.agent.runtime.log.ConsensusFailure;
+import dev.quorumvip.agent.storage.Membership;
+import dev.quorumvip.api.ClusterEvent;
+import dev.quorumvip.tls.TlsIdentity;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts, replaces and stops this node's Raft peer. That may take seconds, so it happens on a separate thread.
+ *
+ * <p>Call its methods from the agent's loop.
+ */
+final class RaftPeerSupervisor {
+    private static final Logger LOG = LoggerFactory.getLogger(RaftPeerSupervisor.class);
+
+    /** How long the leader has to remove a peer that is no voter any more, before the peer starts anew by itself. */
+    private static final Duration LEAVE_WITHIN = Duration.ofSeconds(3);
+
+    /** How long a peer that is replaced waits for the leader's answers. Without them, clients get 503. */
+    private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(1);
+
+    /** How long a start is left alone by what only people read. */
+    private static final Duration SETTLING = Duration.ofSeconds(2);
+
+    private final AgentParts parts;
+    private final AgentConfig config;
+    private final Path directory;
+    private final Optional<TlsIdentity> tls;
+    private final SwitchedConsensus consensus;
+    private final AgentLoop loop;
+    private final FaultHandler faults;
+    private final EventLog events;
+    private final Supplier<View> view;
+    private final SharedAnswers<byte[]> views = new SharedAnswers<>();
+    private final Runnable changed;
+    private final Runnable leftGroup;
+    private final AgentLoop.Signal moved;
+    private final RaftPeerStarter starter;
+    private SortedMap<NodeId, RaftMember> voters = new TreeMap<>();
+    private boolean watching;
+
+    /**
+     * @param view this node's own view of the cluster, for nodes that ask while it leads
+     * @param changed called when new log entries were applied, or the leader has changed
+     * @param leftGroup called when this peer has been removed from the Raft group
+     */
+    RaftPeerSupervisor(
+            AgentParts parts,
+            AgentConfig config,
+            Path directory,
+            Optional<TlsIdentity> tls,
+            SwitchedConsensus consensus,
+            FaultHandler faults,
+            EventLog events,
+            Supplier<View> view,
+            Runnable changed,
+            Runnable leftGroup) {
+        this.parts = parts;
+        this.config = config;
+        this.directory = directory;
+        this.tls = tls;
+        this.consensus = consensus;
+        this.loop = parts.loop();
+        this.faults = faults;
+        this.events = events;
+        this.view = view;
+        this.changed = changed;
+        this.leftGroup = leftGroup;
+        this.moved = loop.signal(changed);
+        this.starter = new RaftPeerStarter(
+                Executors.newSingleThreadExecutor(
+                        Thread.ofPlatform().name("raft-start").daemon().factory()),
+                loop::deliver,
+                ANSWERS_WITHIN,
+                failure -> faults.fault("the Raft peer cannot start", failure));
+    }
+
+    /** Starts a peer with this incarnation number. It replaces the former one, even if that is still starting. */
+    void start(Membership membership) {
+        consensus.expectNext();
+        consensus.use(null);
+        RatisConfig peerConfig = new RatisConfig(
+                parts.self(),
+                parts.address(),
+                membership.clusterId(),
+                directory,
+                membership.raftIncarnation(),
+                foundedHere(membership) ? RatisConfig.Start.FOUND : RatisConfig.Start.JOIN,
+                voters,
+                RatisConfig.Timing.forLease(config.timing().leaseDuration()),
+                tls,
+                SmallSegments::socket);
+        starter.start(
+                () -> new RatisConsensus(
+                        peerConfig, new Listener(), question -> Views.answer(views, () -> loop.ask(view))),
+                peer -> use(peer, membership));
+    }
+
+    private void use(RatisConsensus peer, Membership membership) {
+        consensus.use(peer);
+        consensus.useVoters(voters);
+        LOG.atInfo().addKeyValue("incarnation", membership.raftIncarnation()).log("Raft peer started");
+        if (foundedHere(membership)) {
+            Command.Found found =
+                    new Command.Found(membership.clusterId(), parts.self(), config.nodeName(), parts.address());
+            new FirstEntries(loop, consensus, found, config.foundingVips()).propose();
+        }
+        loop.after(SETTLING, () -> Thread.ofVirtual().name("earlier-events").start(() -> tellEarlier(peer)));
+        changed.run();
+    }
+
+    /** Adds the events from before this start. The peer began with a snapshot, which has their result only. */
+    private void tellEarlier(RatisConsensus peer) {
+        List<ClusterEvent> earlier = new ArrayList<>();
+        try {
+            long after = peer.applyEarlier(
+                    (before, now) -> earlier.addAll(ClusterEvents.between(now.index(), before, now.state())));
+            events.earlier(after, earlier);
+        } catch (IOException e) {
+            if (consensus.inUse()) {
+                LOG.atInfo().addKeyValue("reason", e.getMessage()).log("the events before this start cannot be told");
+            }
+        }
+    }
+
+    void stop() {
+        consensus.use(null);
+        starter.stop();
+    }
+
+    /** Whether a peer runs. None does before the first has started, and while one is replaced. */
+    boolean running() {
+        return consensus.inUse();
+    }
+
+    void useVoters(VoterSet known) {
+        SortedMap<NodeId, RaftMember> next = new TreeMap<>();
+        known.members().forEach((node, where) -> {
+            RaftMember member = consensus.raftMembers().get(node);
+            next.put(node, member == null ? new RaftMember(where, 1) : member);
+        });
+        voters = next;
+        consensus.useVoters(next);
+    }
+
+    /**
+     * Notices that this peer was removed while it was unreachable. No other peer sends it that change, so its own log
+     * goes on to list it as a voter. If the log still does so some seconds after the cluster has named other voters,
+     * the peer counts as removed.
+     */
+    void watchOwnVote(VoterSet known) {
+        if (known.contains(parts.self()) || watching || !believesToVote(known)) {
+            return;
+        }
+        watching = true;
+        loop.after(LEAVE_WITHIN, () -> {
+            watching = false;
+            if (believesToVote(known)) {
+                leftGroup.run();
+            }
+        });
+    }
+
+    private boolean believesToVote(VoterSet known) {
+        ClusterState state = consensus.applied().state();
+        return state.isVoter(parts.self())
+                && state.voters()
+                        .filter(v -> v.version().compareTo(known.version()) < 0)
+                        .isPresent();
+    }
+
+    /**
+     * Whether this peer has to begin a new log. Only the first peer of the node that founded the cluster does; its
+     * record names no other members until there are other voters.
+     */
+    private boolean foundedHere(Membership membership) {
+        return membership.raftIncarnation() == 1
+                && membership.contacts().equals(List.of(parts.address().toString()));
+    }
+
+    private final class Listener implements Consensus.Listener {
+        /** Wakes the loop before it records the events, because nothing waits for the events. */
+        @Override
+        public void applied(ClusterState before, Consensus.Applied now) {
+            moved.raise();
+            events.append(now.index(), ClusterEvents.between(now.index(), before, now.state()));
+        }
+
+        @Override
+        public void restored(Consensus.Applied now) {
+            moved.raise();
+            events.restored(now.index());
+        }
+
+        @Override
+        public void leadershipChanged(Consensus.Leadership leadership) {
+            moved.raise();
+        }
+
+        @Override
+        public void failed(ConsensusFailure failure) {
+            faults.fault("the Raft peer cannot go on", failure);
+        }
+
+        @Override
+        public void removedFromGroup() {
+            loop.deliver(leftGroup);
+        }
+
+        @Override
+        public Optional<String> objection(ClusterState state, List<Command> proposal) {
+            return parts.leaseVoter().objection(state, proposal);
+        }
+    }
+}

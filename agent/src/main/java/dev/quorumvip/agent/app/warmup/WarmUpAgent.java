@@ -1,0 +1,227 @@
+package dev.quorumvip.agent.app.warmup;
+
+import dev.quorumvip.agent.app.member.AgentParts;
+import dev.quorumvip.agent.app.member.ClusterMember;
+import dev.quorumvip.agent.app.member.ClusterStatusReport;
+import dev.quorumvip.agent.app.member.Fence;
+import dev.quorumvip.agent.app.member.Journal;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.quorum.founding.FoundingRecord;
+import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.agent.quorum.lease.LeaseTiming;
+import dev.quorumvip.agent.quorum.lease.LeaseVoter;
+import dev.quorumvip.agent.quorum.lease.PromisedRecord;
+import dev.quorumvip.agent.quorum.lease.VoterTable;
+import dev.quorumvip.agent.quorum.membership.LevelWatch;
+import dev.quorumvip.agent.quorum.membership.VoterRules;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.address.DefaultInterface;
+import dev.quorumvip.agent.serving.fence.NoKernelFence;
+import dev.quorumvip.agent.serving.fence.PortFilter;
+import dev.quorumvip.agent.serving.fence.SourceNat;
+import dev.quorumvip.agent.serving.hook.HookWatch;
+import dev.quorumvip.agent.serving.layer2.Announcer;
+import dev.quorumvip.agent.serving.layer2.RouterRole;
+import dev.quorumvip.agent.storage.Membership;
+import dev.quorumvip.api.Json;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** An agent of a {@link WarmUpCluster}. It decides with the real code, but its network and disk are simulated. */
+final class WarmUpAgent implements ClusterMember.Owner {
+    private static final LeaseTiming TIMING = FailoverProfile.BALANCED.timing();
+
+    private final WarmUpCluster cluster;
+    private final NodeId self;
+    private final ClusterAddress address;
+    private final Disk disk = new Disk();
+    private @Nullable Life life;
+
+    /** What exists from the start of the simulated process to its end. */
+    private record Life(AgentLoop loop, ClusterMember inside, Consensus replica) {}
+
+    WarmUpAgent(WarmUpCluster cluster, NodeId self, ClusterAddress address) {
+        this.cluster = cluster;
+        this.self = self;
+        this.address = address;
+    }
+
+    NodeId self() {
+        return self;
+    }
+
+    ClusterAddress address() {
+        return address;
+    }
+
+    void start() {
+        AgentLoop loop = new AgentLoop("never started", cluster::now, failure -> fault("rehearsing", failure));
+        disk.loop = loop;
+        AgentLoop.Signal moved = loop.signal(() -> inside().ifPresent(ClusterMember::consensusMoved));
+        Consensus replica = cluster.log().openedBy(self, moved::raise);
+        NoNetwork.Frames frames = new NoNetwork.Frames();
+        AgentParts parts = new AgentParts(
+                self,
+                address,
+                loop,
+                cluster::now,
+                () -> Instant.ofEpochSecond(0, cluster.now()),
+                (to, message) -> cluster.send(this, to, message),
+                replica,
+                disk,
+                new LeaseVoter(new VoterTable(disk.promised, cluster.now()), disk, cluster::now, refusal -> {}),
+                new NoNetwork.Addresses(event -> loop.deliver(() -> inside().ifPresent(in -> in.observe(event)))),
+                new NoNetwork.Links(),
+                new NoNetwork.Routes(),
+                new Announcer((name, listener) -> frames, cluster::now, RouterRole.HOST, frames, kind -> {}),
+                Fence.byKernelFence(new NoKernelFence(), TIMING),
+                PortFilter.NONE,
+                SourceNat.NONE,
+                TIMING,
+                DefaultInterface.named(NoNetwork.LINK.name()),
+                new TreeMap<>(),
+                VoterRules.DEFAULT,
+                LevelWatch.DEFAULT_DOWNGRADE_WINDOW,
+                vips -> {},
+                HookWatch.none(),
+                cluster.metrics());
+        VoterSet voters = cluster.log().state().voters().orElseThrow();
+        ClusterMember inside = new ClusterMember(WarmUpCluster.CLUSTER, voters, parts, this);
+        life = new Life(loop, inside, replica);
+        loop.turn(inside::start);
+        moved.raise();
+    }
+
+    /** Stops as after SIGTERM. Call {@link #kill} to end the agent afterwards. */
+    CompletableFuture<Void> stop() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        turn(inside -> {
+            var unused = inside.stop().thenRun(() -> done.complete(null));
+        });
+        return done;
+    }
+
+    void kill() {
+        if (life != null) {
+            life.replica.close();
+            life = null;
+        }
+    }
+
+    private Optional<ClusterMember> inside() {
+        return Optional.ofNullable(life).map(Life::inside);
+    }
+
+    boolean runs() {
+        return life != null;
+    }
+
+    boolean hasLease() {
+        return inside().filter(ClusterMember::mayHold).isPresent();
+    }
+
+    /** How many virtual IPs it has on its interface. */
+    int held() {
+        return inside().map(ClusterMember::holding).orElse(0);
+    }
+
+    /** The cluster's status, as REST clients get it. */
+    byte[] status() {
+        return life == null
+                ? new byte[0]
+                : Json.bytes(new ClusterStatusReport(self, life.replica, TIMING.leaseDuration())
+                        .view(life.inside, cluster.now()));
+    }
+
+    /** Runs the tasks of the agent's loop that are due, and then {@code work}. */
+    void turn(Consumer<ClusterMember> work) {
+        Life now = life;
+        if (now != null) {
+            now.loop.turn(() -> work.accept(now.inside));
+            WarmUp.giveWay();
+        }
+    }
+
+    void received(WarmUpAgent from, Message.InCluster message) {
+        turn(inside -> inside.received(from.self, from.address, message));
+    }
+
+    @Override
+    public long raftIncarnation() {
+        return 1;
+    }
+
+    @Override
+    public void voterSetLearned(VoterSet voters) {}
+
+    @Override
+    public void removed() {
+        throw new IllegalStateException(self + " was removed");
+    }
+
+    @Override
+    public void notThisNode(String why) {
+        throw new IllegalStateException(why);
+    }
+
+    @Override
+    public void fault(String what, Throwable cause) {
+        throw new IllegalStateException(what, cause);
+    }
+
+    /** A simulated disk. It writes without delay, and keeps its records when the agent is killed. */
+    private static final class Disk implements Journal {
+        private PromisedRecord promised = PromisedRecord.blank();
+        private long epoch;
+        private @Nullable AgentLoop loop;
+
+        private void then(Runnable next) {
+            if (loop != null) {
+                loop.deliver(next);
+            }
+        }
+
+        @Override
+        public void promised(PromisedRecord record, Runnable then) {
+            promised = record;
+            then(then);
+        }
+
+        @Override
+        public void nextSessionEpoch(LongConsumer then) {
+            epoch++;
+            long next = epoch;
+            then(() -> then.accept(next));
+        }
+
+        @Override
+        public void bound(Collection<Held> held) {}
+
+        @Override
+        public void founding(FoundingRecord record, Runnable then) {
+            then(then);
+        }
+
+        @Override
+        public void instruction(Instruction instruction, Runnable then) {
+            then(then);
+        }
+
+        @Override
+        public void membership(Membership membership, Runnable then) {
+            then(then);
+        }
+    }
+}

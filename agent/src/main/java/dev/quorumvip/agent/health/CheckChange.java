@@ -1,8 +1,0 @@
-package dev.quorumvip.agent.health;
-
-/**
- * The state of a check has changed.
- *
- * @param reason the result that caused the change, and how often it came in a row
- */
-public record CheckChange(HealthCheck check, CheckState before, CheckState after, String reason) {}

@@ -1,9 +1,0 @@
-package dev.quorumvip.agent.health;
-
-/** The state of one check on one node. */
-public enum CheckState {
-    /** There were not yet enough successes or failures in a row. */
-    UNKNOWN,
-    PASSING,
-    FAILING
-}

@@ -1,8 +1,0 @@
-package dev.quorumvip.agent.health.probe;
-
-/** A check got another answer than expected. The message says which, as a text for users. */
-final class FailedCheckException extends Exception {
-    FailedCheckException(String reason) {
-        super(reason);
-    }
-}

@@ -1,8 +1,0 @@
-/**
- * Hooks: programs that a machine runs when it gets or loses a virtual IP. {@link dev.quorumvip.agent.hook.HookWatch}
- * finds the changes, and {@link dev.quorumvip.agent.hook.HookRunner} runs the programs in the background.
- */
-@NullMarked
-package dev.quorumvip.agent.hook;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,44 @@
+package dev.quorumvip.agent.linux;
+
+import java.lang.reflect.Field;
+
+/** Linux' error numbers, from {@code asm-generic/errno.h}, as far as they are needed here. */
+public final class Errno {
+    public static final int EPERM = 1;
+    public static final int ENOENT = 2;
+    public static final int ESRCH = 3;
+    public static final int EINTR = 4;
+    public static final int ENXIO = 6;
+    public static final int EBADF = 9;
+    public static final int EAGAIN = 11;
+    public static final int EACCES = 13;
+    static final int EBUSY = 16;
+    public static final int EEXIST = 17;
+    public static final int ENODEV = 19;
+    public static final int EINVAL = 22;
+    public static final int EBADMSG = 74;
+    public static final int EOPNOTSUPP = 95;
+    public static final int EAFNOSUPPORT = 97;
+    public static final int EADDRNOTAVAIL = 99;
+    static final int ENETDOWN = 100;
+    public static final int ENETUNREACH = 101;
+    public static final int ENOBUFS = 105;
+    public static final int ETIMEDOUT = 110;
+    public static final int EHOSTUNREACH = 113;
+
+    private Errno() {}
+
+    /** The symbol and the number, such as {@code EPERM 1}; {@code errno 7} if the number is not listed here. */
+    public static String describe(int errno) {
+        try {
+            for (Field symbol : Errno.class.getDeclaredFields()) {
+                if (symbol.getInt(null) == errno) {
+                    return symbol.getName() + " " + errno;
+                }
+            }
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("a class may read its own constants", e);
+        }
+        return "errno " + errno;
+    }
+}

@@ -1,0 +1,75 @@
+package dev.quorumvip.agent.linux.clock;
+
+import dev.quorumvip.agent.linux.Errno;
+import dev.quorumvip.agent.linux.Libc;
+import dev.quorumvip.agent.model.MonotonicClock;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * The clock for leases: CLOCK_MONOTONIC_RAW of clock_gettime(2), plus the time for which the machine was suspended,
+ * which that clock does not count. NTP cannot change its rate. {@code System.nanoTime} and CLOCK_BOOTTIME are adjusted
+ * by NTP, by chrony up to a twelfth, so that a lease would not have the same length on two machines.
+ *
+ * <p>The suspended time is CLOCK_BOOTTIME minus CLOCK_MONOTONIC, which is read second. If the process is paused between
+ * the two readings, the difference is too small, but never too large. So the largest difference so far is right.
+ */
+public final class MonotonicRawClock implements MonotonicClock {
+    /** Smaller changes of the difference are ignored. Two readings without a pause are much closer together. */
+    private static final long TOLERANCE_NANOS = 10_000;
+
+    /** If no program has slewed the clock this long after the boot, none will: they start to do so soon. */
+    private static final long SETTLED_NANOS = Duration.ofMinutes(10).toNanos();
+
+    private final LongSupplier raw;
+    private final LongSupplier boot;
+    private final LongSupplier monotonic;
+    private final AtomicLong suspended = new AtomicLong(Long.MIN_VALUE);
+
+    /** @throws IllegalStateException if the kernel does not have these clocks, before Linux 2.6.39 */
+    public MonotonicRawClock() {
+        this(() -> read(Libc.CLOCK_MONOTONIC_RAW), () -> read(Libc.CLOCK_BOOTTIME), System::nanoTime);
+    }
+
+    MonotonicRawClock(LongSupplier raw, LongSupplier boot, LongSupplier monotonic) {
+        this.raw = raw;
+        this.boot = boot;
+        this.monotonic = monotonic;
+    }
+
+    @Override
+    public long nanos() {
+        long now = raw.getAsLong();
+        long known = suspended.get();
+        for (long seen = difference(); known == Long.MIN_VALUE || seen - known > TOLERANCE_NANOS; seen = difference()) {
+            // The machine was suspended, or a pause made the difference too small before. Measures again to be sure.
+            known = suspended.accumulateAndGet(seen, Math::max);
+        }
+        return now + known;
+    }
+
+    private long difference() {
+        long later = boot.getAsLong();
+        return later - monotonic.getAsLong();
+    }
+
+    /**
+     * All of {@code nanos} if NTP has never changed the speed of the kernel's clock: the kernel's timers are exact then.
+     * Otherwise less.
+     */
+    @Override
+    public long timeoutWithin(long nanos) {
+        return boot.getAsLong() >= SETTLED_NANOS && KernelTime.isNeverSlewed()
+                ? nanos
+                : MonotonicClock.super.timeoutWithin(nanos);
+    }
+
+    private static long read(int clock) {
+        long[] timespec = new long[2]; // seconds, nanoseconds
+        if (Libc.clock_gettime(clock, timespec) != 0) {
+            throw new IllegalStateException("clock_gettime(" + clock + "): " + Errno.describe(Libc.errno()));
+        }
+        return Duration.ofSeconds(timespec[0], timespec[1]).toNanos();
+    }
+}

@@ -1,0 +1,109 @@
+package dev.quorumvip.agent.linux.netlink;
+
+import dev.quorumvip.agent.model.protocol.PacketFormatException;
+import dev.quorumvip.agent.model.protocol.PacketReader;
+import dev.quorumvip.agent.serving.address.NextHop;
+import java.net.InetAddress;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The content of messages about routes and rules: {@code struct rtmsg} or {@code struct fib_rule_hdr}, which have the same
+ * layout, and their attributes.
+ */
+final class RouteMessage {
+    private RouteMessage() {}
+
+    /**
+     * Appends a route of the agent.
+     *
+     * @param prefixLength how many bits of {@code to} count; 0 for a default route
+     * @param scope an {@code RT_SCOPE_} number
+     * @param flags {@code RTNH_F_} bits
+     */
+    static NetlinkWriter writeOurs(
+            NetlinkWriter out, InetAddress to, int prefixLength, int scope, int flags, int interfaceIndex, long table) {
+        start(out, Rtnetlink.family(to), prefixLength, 0)
+                .u8(AddressMessage.OUR_PROTOCOL)
+                .u8(scope)
+                .u8(Rtnetlink.RTN_UNICAST)
+                .u32(flags)
+                .attributeU32(Rtnetlink.RTA_TABLE, table)
+                .attributeU32(Rtnetlink.RTA_OIF, interfaceIndex);
+        return prefixLength == 0 ? out : out.attribute(Rtnetlink.RTA_DST, to.getAddress());
+    }
+
+    /** Appends a rule of the agent: packets from this address use this routing table. */
+    static NetlinkWriter writeOurRule(NetlinkWriter out, InetAddress from, long priority, long table) {
+        return start(out, Rtnetlink.family(from), 0, from.getAddress().length * Byte.SIZE)
+                .u16(0) // res1, res2
+                .u8(Rtnetlink.FR_ACT_TO_TBL)
+                .u32(0) // flags
+                .attribute(Rtnetlink.FRA_SRC, from.getAddress())
+                .attributeU32(Rtnetlink.FRA_PRIORITY, priority)
+                .attributeU32(Rtnetlink.FRA_TABLE, table)
+                .attributeU8(Rtnetlink.FRA_PROTOCOL, AddressMessage.OUR_PROTOCOL);
+    }
+
+    /** Appends the question which route a packet would take. */
+    static NetlinkWriter writeQuestion(NetlinkWriter out, InetAddress from, InetAddress to) {
+        int bits = to.getAddress().length * Byte.SIZE;
+        return start(out, Rtnetlink.family(to), bits, bits)
+                .bytes(new byte[3]) // rtm_protocol, rtm_scope, rtm_type
+                .u32(Rtnetlink.RTM_F_FIB_MATCH) // the entry of the routing table, not the resolved route
+                .attribute(Rtnetlink.RTA_DST, to.getAddress())
+                .attribute(Rtnetlink.RTA_SRC, from.getAddress());
+    }
+
+    /**
+     * A request for the routes or rules of a family.
+     *
+     * @param protocol that of the wanted routes, 0 for all. Kernels before 4.20 list all routes
+     */
+    static NetlinkWriter dump(int type, int family, int protocol) {
+        return start(NetlinkWriter.dump(type), family, 0, 0).u8(protocol).bytes(new byte[6]); // rtm_scope to rtm_flags
+    }
+
+    private static NetlinkWriter start(NetlinkWriter out, int family, int toBits, int fromBits) {
+        return out.u8(family)
+                .u8(toBits)
+                .u8(fromBits)
+                .u8(0) // rtm_tos
+                .u8(Rtnetlink.RT_TABLE_UNSPEC); // the number of the table may need the 32 bits of an attribute
+    }
+
+    /** Whether the route is over this interface, and was added neither by the agent nor by the kernel itself. */
+    static boolean isOthers(PacketReader in, int interfaceIndex) throws PacketFormatException {
+        in.bytes(5, "rtm_family to rtm_table");
+        int protocol = in.u8("rtm_protocol");
+        in.bytes(6, "rtm_scope to rtm_flags");
+        PacketReader link = NetlinkMessage.attributes(in).get(Rtnetlink.RTA_OIF);
+        return protocol != AddressMessage.OUR_PROTOCOL
+                && protocol != Rtnetlink.RTPROT_KERNEL
+                && link != null
+                && link.i32("RTA_OIF") == interfaceIndex;
+    }
+
+    static boolean isOurs(PacketReader in) throws PacketFormatException {
+        in.bytes(5, "rtm_family to rtm_table");
+        return in.u8("rtm_protocol") == AddressMessage.OUR_PROTOCOL;
+    }
+
+    static boolean isOurRule(PacketReader in) throws PacketFormatException {
+        in.bytes(12, "struct fib_rule_hdr");
+        PacketReader protocol = NetlinkMessage.attributes(in).get(Rtnetlink.FRA_PROTOCOL);
+        return protocol != null && protocol.u8("FRA_PROTOCOL") == AddressMessage.OUR_PROTOCOL;
+    }
+
+    static NextHop parseNextHop(PacketReader in) throws PacketFormatException {
+        boolean ours = isOurs(in);
+        in.bytes(6, "rtm_scope to rtm_flags");
+        Map<Integer, PacketReader> attributes = NetlinkMessage.attributes(in);
+        PacketReader link = attributes.get(Rtnetlink.RTA_OIF);
+        PacketReader gateway = attributes.get(Rtnetlink.RTA_GATEWAY);
+        return new NextHop(
+                link != null ? link.i32("RTA_OIF") : 0,
+                gateway == null ? Optional.empty() : Optional.of(gateway.ip(gateway.remaining(), "RTA_GATEWAY")),
+                ours);
+    }
+}

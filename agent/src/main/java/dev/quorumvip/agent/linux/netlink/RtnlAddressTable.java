@@ -1,0 +1,244 @@
+package dev.quorumvip.agent.linux.netlink;
+
+import dev.quorumvip.agent.linux.Errno;
+import dev.quorumvip.agent.serving.address.AddressOnLink;
+import dev.quorumvip.agent.serving.address.AddressTable;
+import dev.quorumvip.agent.serving.address.BoundAddress;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The kernel's addresses over rtnetlink(7). It binds addresses with {@code noprefixroute}, and IPv6 ones also with
+ * {@code nodad}. They have the protocol number 0x51 (IFA_PROTO, Linux 5.18), by which an agent recognises them.
+ */
+public final class RtnlAddressTable implements AddressTable, AutoCloseable {
+    private static final int BIND = Netlink.NLM_F_CREATE | Netlink.NLM_F_EXCL;
+    private static final int EXTEND = Netlink.NLM_F_REPLACE;
+
+    /** What the kernel answers if the address or the interface does not exist. */
+    private static final Set<Integer> GONE = Set.of(Errno.EADDRNOTAVAIL, Errno.ENODEV, Errno.ENXIO);
+
+    private static final int SCOPE_AT = 6; // of rtm_scope and rtm_flags in struct rtmsg
+    private static final int FLAGS_AT = 8;
+
+    private static final Logger LOG = LoggerFactory.getLogger(RtnlAddressTable.class);
+
+    private final RtnlChannel channel;
+    private final Precedence precedence = new Precedence();
+
+    private RtnlAddressTable(RtnlChannel channel) {
+        this.channel = channel;
+    }
+
+    /** Opens the table of the calling thread's network namespace. Only changes need a privilege. */
+    public static RtnlAddressTable open() throws NetlinkException {
+        return new RtnlAddressTable(RtnlChannel.openFiltering());
+    }
+
+    @Override
+    public void bind(int interfaceIndex, InetAddress ip, int prefixLength, Duration validLifetime) throws IOException {
+        throwAny(bindAll(List.of(new AddressOnLink(interfaceIndex, ip, prefixLength)), validLifetime));
+    }
+
+    @Override
+    public void extend(int interfaceIndex, InetAddress ip, int prefixLength, Duration validLifetime)
+            throws IOException {
+        throwAny(extension(List.of(new AddressOnLink(interfaceIndex, ip, prefixLength)), validLifetime)
+                .run());
+    }
+
+    @Override
+    public boolean unbind(int interfaceIndex, InetAddress ip, int prefixLength) throws IOException {
+        List<AddressOnLink> address = List.of(new AddressOnLink(interfaceIndex, ip, prefixLength));
+        keepSecondaries(address);
+        Map<AddressOnLink, IOException> refused =
+                channel.changeAll("unbind", address, RtnlAddressTable::removal, Set.of());
+        boolean gone = refused.values().stream()
+                .anyMatch(e -> e instanceof NetlinkException why && GONE.contains(why.errno()));
+        if (!gone) {
+            throwAny(refused);
+        }
+        return !gone;
+    }
+
+    @Override
+    public Map<AddressOnLink, IOException> bindAll(Collection<AddressOnLink> all, Duration validLifetime) {
+        Map<AddressOnLink, IOException> refused =
+                channel.changeAll("bind", all, addition(BIND, validLifetime), Set.of());
+        List<AddressOnLink> existing = refused.entrySet().stream()
+                .filter(e -> e.getValue() instanceof NetlinkException why && why.errno() == Errno.EEXIST)
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!existing.isEmpty()) {
+            refused.keySet().removeAll(existing);
+            refused.putAll(replace(existing, validLifetime));
+        }
+        return refused;
+    }
+
+    /**
+     * Removes addresses that somebody else added, and binds them anew. Changing them would not be enough: an IPv6
+     * address would keep its prefix, and would stay silent if another machine had it when it was added.
+     */
+    private Map<AddressOnLink, IOException> replace(List<AddressOnLink> existing, Duration validLifetime) {
+        try {
+            unbindAll(underEveryPrefix(existing));
+        } catch (IOException e) {
+            return existing.stream().collect(Collectors.toMap(address -> address, address -> e));
+        }
+        return channel.changeAll("bind", existing, addition(BIND, validLifetime), Set.of());
+    }
+
+    @Override
+    public Extension extension(List<AddressOnLink> all, Duration validLifetime) {
+        Function<AddressOnLink, List<RtnlChannel.Change>> change = addition(EXTEND, validLifetime);
+        return new Extension() {
+            private Set<Integer> withoutOwn = Set.of();
+            private @Nullable Supplier<Map<AddressOnLink, IOException>> request;
+
+            @Override
+            public Map<AddressOnLink, IOException> run() {
+                // The kernel adds a missing address again, so the scopes in the request must be up to date.
+                if (request == null || !withoutOwn.equals(precedence.withoutOwn())) {
+                    withoutOwn = precedence.withoutOwn();
+                    request = channel.prepare("extend", all, change, Set.of());
+                }
+                return request.get();
+            }
+        };
+    }
+
+    @Override
+    public Map<AddressOnLink, IOException> unbindAll(Collection<AddressOnLink> all) {
+        keepSecondaries(all);
+        List<RtnlChannel.Change> othersRoutes = othersRoutes(all);
+        Map<AddressOnLink, IOException> refused = channel.changeAll("unbind", all, RtnlAddressTable::removal, GONE);
+        channel.changeAll(othersRoutes, number -> "restore a route"); // The kernel refuses those that still exist.
+        return refused;
+    }
+
+    @Override
+    public boolean keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) throws IOException {
+        Duration lifetime = AddressTable.wholeSeconds(validLifetime);
+        List<RtnlChannel.Change> corrections = precedence.corrections(messages(), Set.copyOf(all), lifetime);
+        throwAny(channel.changeAll(corrections, number -> "put a VIP behind the machine's own addresses"));
+        return !corrections.isEmpty();
+    }
+
+    @Override
+    public List<BoundAddress> list() throws NetlinkException {
+        return messages().stream().map(AddressMessage::toBoundAddress).toList();
+    }
+
+    /** Closes the socket. Later calls fail with EBADF. The addresses stay. */
+    @Override
+    public void close() {
+        channel.close();
+    }
+
+    /** All addresses, in the kernel's order. */
+    private List<AddressMessage> messages() throws NetlinkException {
+        NetlinkWriter request = NetlinkWriter.dump(Rtnetlink.RTM_GETADDR)
+                .u8(Rtnetlink.AF_UNSPEC)
+                .bytes(new byte[7]); // ifa_prefixlen to ifa_index
+        return channel.exchange(request, "list addresses", AddressMessage::parse);
+    }
+
+    private Function<AddressOnLink, List<RtnlChannel.Change>> addition(int newaddrFlags, Duration validLifetime) {
+        Duration lifetime = AddressTable.wholeSeconds(validLifetime);
+        return address -> List.of(flags -> AddressMessage.ours(address, precedence.scope(address), lifetime)
+                .write(new NetlinkWriter(Rtnetlink.RTM_NEWADDR, newaddrFlags | flags)));
+    }
+
+    private static List<RtnlChannel.Change> removal(AddressOnLink address) {
+        return List.of(flags -> AddressMessage.ours(address, Rtnetlink.RT_SCOPE_UNIVERSE, Duration.ZERO)
+                .writeKey(new NetlinkWriter(Rtnetlink.RTM_DELADDR, flags)));
+    }
+
+    /**
+     * Sets {@code promote_secondaries} on the interfaces. Otherwise the kernel removes all IPv4 addresses of a subnet
+     * from an interface together with the first one.
+     */
+    private void keepSecondaries(Collection<AddressOnLink> leaving) {
+        List<RtnlChannel.Change> changes = leaving.stream()
+                .filter(address -> address.ip() instanceof Inet4Address && !address.equals(address.asSingle()))
+                .map(AddressOnLink::interfaceIndex)
+                .distinct()
+                .<RtnlChannel.Change>map(index -> flags ->
+                        LinkMessage.writePromoteSecondaries(new NetlinkWriter(Rtnetlink.RTM_NEWLINK, flags), index))
+                .toList();
+        channel.changeAll(changes, number -> "set promote_secondaries")
+                .values()
+                .forEach(refusal -> LOG.atDebug()
+                        .addKeyValue("reason", refusal.getMessage())
+                        .log("removing this address may remove others with it"));
+    }
+
+    /**
+     * The changes that restore other programs' routes on interfaces that may now lose their last IPv4 address. The kernel
+     * then removes all IPv4 routes of the interface ({@code fib_disable_ip} in net/ipv4/fib_frontend.c).
+     */
+    private List<RtnlChannel.Change> othersRoutes(Collection<AddressOnLink> leaving) {
+        List<RtnlChannel.Change> routes = new ArrayList<>();
+        for (int index : leaving.stream()
+                .filter(address -> address.ip() instanceof Inet4Address)
+                .map(AddressOnLink::interfaceIndex)
+                .filter(precedence.withoutOwn()::contains)
+                .collect(Collectors.toSet())) {
+            try {
+                routes.addAll(othersRoutes(index));
+            } catch (NetlinkException e) {
+                LOG.atWarn()
+                        .addKeyValue("reason", e.getMessage())
+                        .log("removing the last address of an interface may remove routes of other programs");
+            }
+        }
+        return routes;
+    }
+
+    /** In an order that the kernel accepts. */
+    private List<RtnlChannel.Change> othersRoutes(int interfaceIndex) throws NetlinkException {
+        return channel
+                .list(
+                        RouteMessage.dump(Rtnetlink.RTM_GETROUTE, Rtnetlink.AF_INET, 0)
+                                .attributeU32(Rtnetlink.RTA_OIF, interfaceIndex),
+                        "list the routes of interface " + interfaceIndex,
+                        payload -> RouteMessage.isOthers(payload, interfaceIndex))
+                .stream()
+                // A gateway is reached by a route of a narrower scope, which has a higher number.
+                .sorted(Comparator.comparing((byte[] route) -> Byte.toUnsignedInt(route[SCOPE_AT]))
+                        .reversed())
+                .map(RtnlAddressTable::restoring)
+                .toList();
+    }
+
+    private static RtnlChannel.Change restoring(byte[] listed) {
+        ByteBuffer route = ByteBuffer.wrap(listed).order(ByteOrder.nativeOrder());
+        // The other flags describe the state of the interface when the route was listed.
+        route.putInt(FLAGS_AT, route.getInt(FLAGS_AT) & Rtnetlink.RTNH_F_ONLINK);
+        return flags -> new NetlinkWriter(Rtnetlink.RTM_NEWROUTE, flags | Netlink.NLM_F_CREATE | Netlink.NLM_F_APPEND)
+                .bytes(listed);
+    }
+
+    private static void throwAny(Map<?, ? extends IOException> refused) throws IOException {
+        for (IOException refusal : refused.values()) {
+            throw refusal;
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package dev.quorumvip.agent.linux.netlink;
+
+import com.sun.jna.Memory;
+import com.sun.jna.Pointer;
+import dev.quorumvip.agent.linux.Libc;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+
+/**
+ * A classic BPF program. The kernel runs it on each packet to decide whether a socket gets that packet. The instructions are
+ * described in Documentation/networking/filter.rst of Linux.
+ * A is the accumulator, X the index register, k the instruction's constant. Loads from a packet are big-endian.
+ */
+public final class SocketFilter {
+    // Opcodes of linux/filter.h.
+    public static final int A_IS_WORD_AT_K = 0x20;
+    public static final int A_IS_HALF_WORD_AT_K = 0x28;
+    public static final int A_IS_BYTE_AT_K = 0x30;
+    public static final int SKIP_K = 0x05;
+    static final int A_IS_K = 0x00;
+    static final int X_IS_K = 0x01;
+    static final int X_IS_A = 0x07;
+    static final int A_IS_BYTE_AT_X_PLUS_K = 0x50;
+    private static final int JUMP_IF_A_IS_K = 0x15;
+    private static final int PASS_K_BYTES = 0x06;
+
+    /** SKF_AD_OFF + SKF_AD_PKTTYPE: loading from here tells whether the packet arrives or leaves. */
+    public static final int PACKET_TYPE = -0x1000 + 4;
+
+    /** SKF_AD_OFF + SKF_AD_NLATTR: the offset of the attribute of type X, sought from offset A on; 0 if there is none. */
+    static final int FIND_ATTRIBUTE = -0x1000 + 12;
+
+    /** The most instructions that a conditional jump can skip. */
+    private static final int LONGEST_JUMP = 255;
+
+    /** BPF_MAXINSNS of linux/bpf_common.h. */
+    private static final int MOST_INSTRUCTIONS = 4096;
+
+    private static final boolean BIG_ENDIAN = ByteOrder.nativeOrder() == ByteOrder.BIG_ENDIAN;
+
+    /** Each is a {@code struct sock_filter}. */
+    private long[] instructions = new long[0];
+
+    private int length;
+
+    /** Appends an instruction that is no conditional jump. */
+    public SocketFilter then(int opcode, int k) {
+        return add(opcode, 0, 0, k);
+    }
+
+    /** Appends a jump: so many instructions are skipped if A is k, and so many if not. */
+    public SocketFilter ifEqual(int k, int skipIfSo, int skipIfNot) {
+        return add(JUMP_IF_A_IS_K, skipIfSo, skipIfNot, k);
+    }
+
+    public SocketFilter pass() {
+        return then(PASS_K_BYTES, Integer.MAX_VALUE);
+    }
+
+    public SocketFilter drop() {
+        return then(PASS_K_BYTES, 0);
+    }
+
+    /** Passes the packet if A is one of these values, and drops it otherwise. */
+    public SocketFilter passOnly(int... values) {
+        for (int from = 0; from < values.length; from += LONGEST_JUMP) {
+            int last = Math.min(values.length, from + LONGEST_JUMP) - 1;
+            for (int i = from; i <= last; i++) {
+                ifEqual(values[i], last - i, i == last ? 1 : 0);
+            }
+            pass();
+        }
+        return drop();
+    }
+
+    /** Appends all instructions of another program. */
+    public SocketFilter append(SocketFilter other) {
+        instructions = Arrays.copyOf(instructions, length + other.length);
+        System.arraycopy(other.instructions, 0, instructions, length, other.length);
+        length += other.length;
+        return this;
+    }
+
+    /** The number of instructions. */
+    public int length() {
+        return length;
+    }
+
+    /**
+     * Replaces the socket's filter. No packet is lost by that.
+     *
+     * @return false if the program is too long or the kernel has no memory for it. The former filter stays then
+     */
+    public boolean attachTo(int socket) {
+        if (length > MOST_INSTRUCTIONS) {
+            return false;
+        }
+        try (Memory program = new Memory((long) length * Long.BYTES)) {
+            program.write(0, instructions, 0, length);
+            byte[] sockFprog = ByteBuffer.allocate(2 * Long.BYTES)
+                    .order(ByteOrder.nativeOrder())
+                    .putShort(0, (short) length)
+                    .putLong(Long.BYTES, Pointer.nativeValue(program))
+                    .array();
+            return Libc.setsockopt(socket, Libc.SOL_SOCKET, Libc.SO_ATTACH_FILTER, sockFprog, sockFprog.length) == 0;
+        }
+    }
+
+    private SocketFilter add(long opcode, long skipIfSo, long skipIfNot, int k) {
+        if (length == instructions.length) {
+            instructions = Arrays.copyOf(instructions, 2 * length + 1);
+        }
+        long constant = Integer.toUnsignedLong(k);
+        instructions[length++] = BIG_ENDIAN
+                ? opcode << 48 | skipIfSo << 40 | skipIfNot << 32 | constant
+                : opcode | skipIfSo << 16 | skipIfNot << 24 | constant << 32;
+        return this;
+    }
+}

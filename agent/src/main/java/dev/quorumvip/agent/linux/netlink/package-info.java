@@ -1,0 +1,9 @@
+/**
+ * Addresses, links and routes over rtnetlink(7). {@link RtnlAddressTable} changes addresses, {@link RtnlRouteTable} changes
+ * routes, {@link RtnlLinkTable} lists interfaces, and {@link RtnlNetworkEvents} reports changes. A refusal by the kernel is a
+ * {@link NetlinkException} with its errno.
+ */
+@NullMarked
+package dev.quorumvip.agent.linux.netlink;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,137 @@
+package dev.quorumvip.agent.linux.nftables;
+
+import dev.quorumvip.agent.linux.netlink.Netlink;
+import dev.quorumvip.agent.linux.netlink.NetlinkWriter;
+import dev.quorumvip.agent.linux.nftables.PacketFamily.Gate;
+
+/** The parts of rules, in the forms that nft(8) writes, so that it can read what it lists. */
+final class Expressions {
+    private Expressions() {}
+
+    /** Loads the address that a gate looks at. */
+    static void loadAddress(NetlinkWriter rule, PacketFamily family, Gate gate) {
+        payload(rule, Nft.NFT_REG_1, Nft.NFT_PAYLOAD_NETWORK_HEADER, gate.offset(), family.addressLength());
+    }
+
+    /**
+     * Loads a part of the packet.
+     *
+     * @param register where to: {@code NFT_REG_1}, or a later one for the next part of a key that has several
+     * @param base the header from which {@code offset} counts
+     */
+    static void payload(NetlinkWriter rule, int register, int base, int offset, int length) {
+        expression(rule, "payload", payload -> numbers(payload, register, base, offset, length));
+    }
+
+    /** Loads something that the kernel knows of the packet. */
+    static void meta(NetlinkWriter rule, int key) {
+        expression(rule, "meta", meta -> numbers(meta, Nft.NFT_REG_1, key));
+    }
+
+    /** Goes on with the rule only if the set has what was loaded, or with NFT_LOOKUP_F_INV if it does not. */
+    static void lookup(NetlinkWriter rule, String set, int flags) {
+        expression(
+                rule,
+                "lookup",
+                lookup -> lookup.attributeText(Nft.NFTA_LOOKUP_SET, set)
+                        .attributeBe32(Nft.NFTA_LOOKUP_SREG, Nft.NFT_REG_1)
+                        .attributeBe32(Nft.NFTA_LOOKUP_FLAGS, flags));
+    }
+
+    /** Goes on with the rule only if what was loaded compares so. */
+    static void compare(NetlinkWriter rule, int operation, byte[] value) {
+        expression(rule, "cmp", cmp -> data(numbers(cmp, Nft.NFT_REG_1, operation), Nft.NFTA_CMP_DATA, value));
+    }
+
+    /** Goes on with the rule only if the routes do not say that the address is this machine's. */
+    static void onlyIfNotLocal(NetlinkWriter rule, int flags) {
+        expression(rule, "fib", fib -> numbers(fib, Nft.NFT_REG_1, Nft.NFT_FIB_RESULT_ADDRTYPE, flags));
+        compare(rule, Nft.NFT_CMP_NEQ, Netlink.words(Nft.RTN_LOCAL));
+    }
+
+    /** Goes on with the rule only if the packet belongs to a connection in one of these states. */
+    static void onlyInState(NetlinkWriter rule, int states) {
+        expression(rule, "ct", ct -> numbers(ct, Nft.NFT_REG_1, Nft.NFT_CT_STATE));
+        expression(rule, "bitwise", bitwise -> {
+            numbers(bitwise, Nft.NFT_REG_1, Nft.NFT_REG_1, Integer.BYTES);
+            data(bitwise, Nft.NFTA_BITWISE_MASK, Netlink.words(states));
+            data(bitwise, Nft.NFTA_BITWISE_XOR, Netlink.words(0));
+        });
+        compare(rule, Nft.NFT_CMP_NEQ, Netlink.words(0));
+    }
+
+    /**
+     * Loads an address by which the packet's connection is known.
+     *
+     * @param direction that of the packets which have it
+     */
+    static void connection(NetlinkWriter rule, int key, int direction) {
+        expression(rule, "ct", ct -> numbers(ct, Nft.NFT_REG_1, key).attributeU8(Nft.NFTA_CT_DIRECTION, direction));
+    }
+
+    /** Goes on with the rule only if the packet is of this transport protocol. */
+    static void onlyProtocol(NetlinkWriter rule, int protocol) {
+        meta(rule, Nft.NFT_META_L4PROTO);
+        compare(rule, Nft.NFT_CMP_EQ, new byte[] {(byte) protocol});
+    }
+
+    /** Drops the packet, and has its sender know that the TCP connection is over. */
+    static void reset(NetlinkWriter rule) {
+        expression(rule, "reject", reject -> numbers(reject, Nft.NFT_REJECT_TCP_RST));
+    }
+
+    /** Has the packet's connection leave with this source. */
+    static void translateSource(NetlinkWriter rule, int family, byte[] address) {
+        expression(rule, "immediate", source -> data(numbers(source, Nft.NFT_REG_1), Nft.NFTA_IMMEDIATE_DATA, address));
+        expression(rule, "nat", nat -> numbers(nat, Nft.NFT_NAT_SNAT, family, Nft.NFT_REG_1));
+    }
+
+    static void verdict(NetlinkWriter rule, int code) {
+        expression(
+                rule,
+                "immediate",
+                immediate -> numbers(immediate, Nft.NFT_REG_VERDICT)
+                        .nested(
+                                Nft.NFTA_IMMEDIATE_DATA,
+                                data -> data.nested(
+                                        Nft.NFTA_DATA_VERDICT,
+                                        verdict -> verdict.attributeBe32(Nft.NFTA_VERDICT_CODE, code))));
+    }
+
+    static void countAndDrop(NetlinkWriter rule) {
+        expression(rule, "counter", counter -> {});
+        verdict(rule, Nft.NF_DROP);
+    }
+
+    /** Ends the chain if the agent has not been there for long. */
+    static void acceptWithoutAgent(NetlinkWriter rule) {
+        meta(rule, Nft.NFT_META_PROTOCOL);
+        lookup(rule, FenceTable.AGENT, Nft.NFT_LOOKUP_F_INV);
+        verdict(rule, Nft.NF_ACCEPT);
+    }
+
+    /** @param route how to look the address up, with the interface */
+    static void acceptIfNotLocal(NetlinkWriter rule, int route) {
+        onlyIfNotLocal(rule, route & (Nft.NFTA_FIB_F_SADDR | Nft.NFTA_FIB_F_DADDR));
+        onlyIfNotLocal(rule, route);
+        verdict(rule, Nft.NF_ACCEPT);
+    }
+
+    private static void expression(NetlinkWriter rule, String name, NetlinkWriter.Content data) {
+        rule.nested(
+                Nft.NFTA_LIST_ELEM,
+                expression -> expression.attributeText(Nft.NFTA_EXPR_NAME, name).nested(Nft.NFTA_EXPR_DATA, data));
+    }
+
+    /** The first attributes of an expression, from 1 on, in the order in which {@code linux/netfilter/nf_tables.h} has them. */
+    private static NetlinkWriter numbers(NetlinkWriter expression, int... values) {
+        for (int i = 0; i < values.length; i++) {
+            expression.attributeBe32(i + 1, values[i]);
+        }
+        return expression;
+    }
+
+    private static void data(NetlinkWriter expression, int type, byte[] value) {
+        expression.nested(type, data -> data.attribute(Nft.NFTA_DATA_VALUE, value));
+    }
+}

@@ -1,0 +1,91 @@
+package dev.quorumvip.agent.linux.nftables;
+
+import java.net.InetAddress;
+import java.util.List;
+
+/**
+ * The families of nf_tables that see packets with a VIP's address. A table belongs to one of them, so the fence has one
+ * in each. They see what this machine receives and sends on all of its interfaces, whatever those are called.
+ */
+enum PacketFamily {
+    /** RFC 826, with hardware addresses of six octets: an answer has the address as the sender's. */
+    ARP(3, Nft.ETH_P_ARP, 4, 7, List.of(new Gate("out", Nft.NF_ARP_OUT, Gate.FIRST, 14, 0))),
+
+    /** RFC 791 §3.1. */
+    IPV4(2, Nft.ETH_P_IP, 4, 7, Gate.inAndOut(16, 12)),
+
+    /** RFC 8200 §3. Who is asked for an address by neighbour discovery answers from that address. */
+    IPV6(10, Nft.ETH_P_IPV6, 16, 8, Gate.inAndOut(24, 8));
+
+    private final int number;
+    private final int etherType;
+    private final int addressLength;
+    private final int addressType;
+
+    @SuppressWarnings("ImmutableEnumChecker") // made by List.of
+    private final List<Gate> gates;
+
+    /**
+     * A chain that looks at one field with an address.
+     *
+     * @param hook where it is in the packet's way
+     * @param priority its place among others there
+     * @param offset the field's, in octets from the start of the network header
+     * @param route how to look up whether the address is this machine's: {@code NFTA_FIB_F_} bits, 0 if it always is
+     */
+    record Gate(String chain, int hook, int priority, int offset, int route) {
+        /** Before an address is translated (NF_IP_PRI_NAT_DST), and before connections are tracked. */
+        private static final int FIRST = -500;
+
+        /** After it was translated back (NF_IP_PRI_NAT_SRC). */
+        private static final int LAST = 500;
+
+        private static List<Gate> inAndOut(int destination, int source) {
+            return List.of(
+                    new Gate(
+                            "in",
+                            Nft.NF_INET_PRE_ROUTING,
+                            FIRST,
+                            destination,
+                            Nft.NFTA_FIB_F_DADDR | Nft.NFTA_FIB_F_IIF),
+                    new Gate("out", Nft.NF_INET_POST_ROUTING, LAST, source, Nft.NFTA_FIB_F_SADDR | Nft.NFTA_FIB_F_OIF));
+        }
+    }
+
+    PacketFamily(int number, int etherType, int addressLength, int addressType, List<Gate> gates) {
+        this.number = number;
+        this.etherType = etherType;
+        this.addressLength = addressLength;
+        this.addressType = addressType;
+        this.gates = gates;
+    }
+
+    /** Whether its packets can have this address. */
+    boolean has(InetAddress ip) {
+        return ip.getAddress().length == addressLength;
+    }
+
+    /** The {@code NFPROTO_} number. */
+    int number() {
+        return number;
+    }
+
+    /** What all of its packets have in common. */
+    int etherType() {
+        return etherType;
+    }
+
+    /** Octets of an address. */
+    int addressLength() {
+        return addressLength;
+    }
+
+    /** The TYPE_ number by which nft(8) shows such addresses, from its {@code datatype.h}. */
+    int addressType() {
+        return addressType;
+    }
+
+    List<Gate> gates() {
+        return gates;
+    }
+}

@@ -1,0 +1,222 @@
+package dev.quorumvip.agent.linux.probe;
+
+import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.check.HealthCheck;
+import dev.quorumvip.agent.placement.health.CheckChange;
+import dev.quorumvip.agent.placement.health.CheckRun;
+import dev.quorumvip.agent.placement.health.CheckScheduler;
+import dev.quorumvip.agent.placement.health.HealthMetrics;
+import dev.quorumvip.agent.placement.health.Moment;
+import dev.quorumvip.agent.placement.health.Probe;
+import dev.quorumvip.agent.placement.health.ProbeResult;
+import dev.quorumvip.agent.placement.health.VipChange;
+import dev.quorumvip.api.HealthReport;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the checks of all VIPs of this node and reports changes. Each run has its own virtual thread. {@link
+ * CheckScheduler} decides when runs start and what their results mean.
+ *
+ * <p>Any thread may call the methods.
+ */
+public final class HealthMonitor implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(HealthMonitor.class);
+
+    /** How long {@link #close} waits for current runs and for the listener. */
+    private static final Duration CLOSE_WITHIN = Duration.ofSeconds(2);
+
+    private final CheckScheduler scheduler;
+    private final Function<HealthCheck, Probe> factory;
+    private final Consumer<VipChange> listener;
+    private final MonotonicClock clock;
+    private final InstantSource wall;
+    private final Consumer<Throwable> faults;
+    private final Thread thread = Thread.ofPlatform().name("health").daemon().unstarted(this::run);
+    private final Map<HealthCheck, Probe> probes = new HashMap<>();
+    private final Map<CheckRun, Thread> underWay = new HashMap<>();
+    private boolean closed;
+
+    /**
+     * @param execAllowed whether programs may be run. If not, exec checks always fail
+     * @param factory creates the probe for each check, which must not connect or load anything before it runs
+     * @param listener gets changes in order on the monitor's thread, which starts no checks meanwhile
+     * @param clock measures all times
+     * @param wall the time of day, for display only
+     * @param random spreads checks that start together
+     * @param faults gets any exception of the listener or the monitor itself. No check runs after that
+     */
+    public HealthMonitor(
+            boolean execAllowed,
+            Function<HealthCheck, Probe> factory,
+            Consumer<VipChange> listener,
+            HealthMetrics metrics,
+            MonotonicClock clock,
+            InstantSource wall,
+            RandomGenerator random,
+            Consumer<Throwable> faults) {
+        this.scheduler = new CheckScheduler(execAllowed, metrics, random);
+        this.factory = factory;
+        this.listener = listener;
+        this.clock = clock;
+        this.wall = wall;
+        this.faults = faults;
+    }
+
+    /** Begins to run checks, unless that was done before. No thread exists until then. */
+    public synchronized void start() {
+        if (thread.getState() == Thread.State.NEW) {
+            thread.start();
+        }
+    }
+
+    /**
+     * From now on checks exactly these VIPs. Unchanged checks continue unaffected.
+     *
+     * @param vips the checks of each VIP, by its name. A VIP without checks is healthy
+     */
+    public synchronized void update(Map<String, List<HealthCheck>> vips) {
+        scheduler.update(vips, now());
+        probes.keySet().removeIf(check -> !scheduler.watches(check));
+        for (CheckRun run : scheduler.takeAbandoned()) {
+            Thread runner = underWay.get(run);
+            if (runner != null) {
+                runner.interrupt();
+            }
+        }
+        notifyAll();
+    }
+
+    /** The health of all VIPs now, sorted by name. */
+    public synchronized HealthReport report() {
+        return new HealthReport(List.copyOf(scheduler.report().values()));
+    }
+
+    /**
+     * Ends all checks, and kills programs that are running. Waits at most two seconds for current runs and for the
+     * listener.
+     */
+    @Override
+    public void close() {
+        List<Thread> running;
+        synchronized (this) {
+            closed = true;
+            running = List.copyOf(underWay.values());
+            running.forEach(Thread::interrupt);
+            notifyAll();
+        }
+        long end = System.nanoTime() + CLOSE_WITHIN.toNanos();
+        awaitEnd(List.of(thread), end);
+        awaitEnd(running, end);
+    }
+
+    private static void awaitEnd(Collection<Thread> threads, long endNanos) {
+        try {
+            for (Thread thread : threads) {
+                if (thread != Thread.currentThread() && thread.getState() != Thread.State.NEW) {
+                    thread.join(Duration.ofNanos(Math.max(1, endNanos - System.nanoTime())));
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void run() {
+        try {
+            boolean more = true;
+            while (more) {
+                more = turn();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException | Error e) {
+            faults.accept(e);
+        }
+    }
+
+    /**
+     * Starts runs that are due and reports changes. If there is neither, waits for something to do.
+     *
+     * @return false after {@link #close}
+     */
+    private boolean turn() throws InterruptedException {
+        List<VipChange> vips;
+        List<CheckChange> checks;
+        synchronized (this) {
+            if (closed) {
+                return false;
+            }
+            List<CheckRun> runs = scheduler.start(now());
+            runs.forEach(this::launch);
+            checks = scheduler.takeCheckChanges();
+            vips = scheduler.takeVipChanges();
+            if (runs.isEmpty() && checks.isEmpty() && vips.isEmpty()) {
+                OptionalLong next = scheduler.nextNanos();
+                TimeUnit.NANOSECONDS.timedWait(
+                        this, next.isPresent() ? next.getAsLong() - clock.nanos() : Long.MAX_VALUE);
+            }
+        }
+        checks.forEach(HealthMonitor::report);
+        vips.forEach(listener);
+        return true;
+    }
+
+    private void launch(CheckRun run) {
+        Probe probe = probes.computeIfAbsent(run.check(), factory);
+        Thread runner = Thread.ofVirtual().name("health-" + run.number()).unstarted(() -> check(run, probe));
+        underWay.put(run, runner);
+        runner.start();
+    }
+
+    private void check(CheckRun run, Probe probe) {
+        long begun = clock.nanos();
+        ProbeResult result = ProbeResult.failed("the check itself failed", Duration.ZERO);
+        try {
+            result = probe.run();
+        } catch (InterruptedException e) {
+            // Nobody needs this result any more: the check was removed, or the monitor is being closed.
+            result = ProbeResult.failed("ended before it had an answer", Duration.ofNanos(clock.nanos() - begun));
+        } catch (RuntimeException e) {
+            log.atWarn().addKeyValue("check", run.check().name()).setCause(e).log("a health check itself failed");
+            result = ProbeResult.failed("the check itself failed: " + e, Duration.ofNanos(clock.nanos() - begun));
+        } finally {
+            finished(run, result);
+        }
+    }
+
+    private synchronized void finished(CheckRun run, ProbeResult result) {
+        underWay.remove(run);
+        scheduler.finished(run, result, now());
+        notifyAll();
+    }
+
+    private Moment now() {
+        return new Moment(clock.nanos(), wall.instant());
+    }
+
+    private static void report(CheckChange change) {
+        log.atInfo()
+                .addKeyValue("check", change.check().name())
+                .addKeyValue("from", lower(change.before()))
+                .addKeyValue("to", lower(change.after()))
+                .addKeyValue("reason", change.reason())
+                .log("the state of a health check changed");
+    }
+
+    private static String lower(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+}

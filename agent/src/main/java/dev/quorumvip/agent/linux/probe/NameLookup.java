@@ -1,0 +1,77 @@
+package dev.quorumvip.agent.linux.probe;
+
+import dev.quorumvip.agent.model.check.HealthCheck;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.SocketTimeoutException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Finds the address of a host before a deadline.
+ *
+ * <p>It looks names up on its own threads. The system's resolver cannot be interrupted, and blocks the carrier of a
+ * virtual thread while it waits for a name server. After some such lookups, no virtual thread could run any more. The
+ * JDK caches answers, by default for half a minute.
+ */
+final class NameLookup implements AutoCloseable {
+    /** The host name for the node itself. Servers that do not listen on the loopback interface need it. */
+    static final String NODE = "node.quorumvip";
+
+    private static final int THREADS = 4;
+    private static final int MAX_WAITING = 64;
+    private static final int IDLE_SECONDS = 60;
+
+    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
+            THREADS,
+            THREADS,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(MAX_WAITING),
+            Thread.ofPlatform().daemon().name("health-names-", 0).factory());
+
+    private final InetAddress node;
+
+    /** @param node the address of {@link #NODE} */
+    NameLookup(InetAddress node) {
+        this.node = node;
+        // An agent without host names in its checks needs no threads.
+        threads.allowCoreThreadTimeOut(true);
+    }
+
+    /**
+     * The first address of a host.
+     *
+     * @throws IOException if it has none, or the name service does not answer in time
+     */
+    InetAddress find(String host, Deadline deadline) throws IOException, InterruptedException {
+        if (HealthCheck.isAddress(host)) {
+            return InetAddress.ofLiteral(host);
+        }
+        if (host.equals(NODE)) {
+            return node;
+        }
+        FutureTask<InetAddress> task = new FutureTask<>(() -> InetAddress.getByName(host));
+        try {
+            threads.execute(task);
+            return task.get(Math.max(0, deadline.nanosLeft()), TimeUnit.NANOSECONDS);
+        } catch (TimeoutException e) {
+            task.cancel(false);
+            throw (IOException) new SocketTimeoutException("no answer of the name service").initCause(e);
+        } catch (RejectedExecutionException e) {
+            throw new IOException("too many names are being looked up", e);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+        }
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,50 @@
+package dev.quorumvip.agent.linux.probe;
+
+import dev.quorumvip.agent.linux.process.OneLine;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.UnknownHostException;
+import java.util.Locale;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/** Describes errors of network checks to users, in one short line. The text may contain parts of a server's answer. */
+final class Reasons {
+    private static final int LONGEST = 200;
+
+    /** Java 25.0.5 adds this to the kernel's reason, and 25.0.3 does not. */
+    private static final String SYSTEM_CALL = " (connect failed)";
+
+    private Reasons() {}
+
+    static String of(IOException failure) {
+        return switch (failure) {
+            case UnknownHostException e -> "unknown host " + OneLine.of(String.valueOf(e.getMessage()), LONGEST);
+            case EOFException e -> "connection closed before the whole answer";
+            case HttpFormatException e -> "not an HTTP answer: " + e.getMessage();
+            case SSLException e -> "TLS: " + OneLine.of(message(deepest(e)), LONGEST);
+            default -> OneLine.of(uncapitalized(message(failure).replace(SYSTEM_CALL, "")), LONGEST);
+        };
+    }
+
+    private static String message(Throwable failure) {
+        String message = failure.getMessage();
+        return message == null || message.isBlank() ? failure.getClass().getSimpleName() : message;
+    }
+
+    /** TLS wraps the real reason in several exceptions. */
+    private static Throwable deepest(Throwable failure) {
+        Throwable deepest = failure;
+        @Nullable Throwable cause = failure.getCause();
+        for (int depth = 0; cause != null && depth < 10; depth++) {
+            deepest = cause;
+            cause = cause.getCause();
+        }
+        return deepest;
+    }
+
+    private static String uncapitalized(String text) {
+        boolean word = text.length() > 1 && Character.isLowerCase(text.charAt(1));
+        return word ? text.substring(0, 1).toLowerCase(Locale.ROOT) + text.substring(1) : text;
+    }
+}

@@ -1,0 +1,157 @@
+package dev.quorumvip.agent.linux.process;
+
+import dev.quorumvip.agent.model.MonotonicClock;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Runs a program to its end. The program gets no input, runs in the root directory, and has no environment except a
+ * path, a language and the given variables, so that it gets neither the agent's secrets nor its terminal.
+ *
+ * <p>At the timeout it is killed, together with its descendants. Processes that it leaves behind when it ends by itself
+ * continue.
+ *
+ * @param command the program's absolute path and its arguments, which are used without a shell
+ * @param environment variables besides path and language
+ * @param kill kills a process and its descendants
+ */
+public record Program(
+        List<String> command, Map<String, String> environment, Duration timeout, Consumer<ProcessHandle> kill) {
+    private static final Map<String, String> USUAL_ENVIRONMENT = Map.of(
+            "PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
+            "LANG", "C.UTF-8");
+
+    private static final File NOTHING = new File("/dev/null");
+
+    /** In {@code Cannot run program "/x" (in directory "/"): Exec failed, error: 2 (No such file or directory)}. */
+    private static final Pattern CAUSE = Pattern.compile("error[:=] ?[0-9]+,? \\(?([^()]+)\\)?\\s*$");
+
+    // How often the program is checked. It is checked often at first, because most need only a few milliseconds.
+    private static final Duration FIRST_LOOK = Duration.ofMillis(1);
+    private static final Duration LONGEST_PAUSE = Duration.ofMillis(20);
+
+    /**
+     * How it ended.
+     *
+     * @param status empty if it was killed at the timeout
+     * @param reason the same in words, with the start of its output
+     */
+    public record Ended(OptionalInt status, String reason) {}
+
+    public Program {
+        command = List.copyOf(command);
+        environment = Map.copyOf(environment);
+    }
+
+    /**
+     * Waits until it has ended. An interrupt kills it.
+     *
+     * @throws IOException if it cannot be started, with the reason for people
+     */
+    public Ended run(MonotonicClock clock) throws IOException, InterruptedException {
+        long begun = clock.nanos();
+        Process process = start();
+        try {
+            return end(process, clock, begun);
+        } catch (IOException e) {
+            throw new IOException("its output cannot be read: " + e.getMessage(), e);
+        } finally {
+            if (process.isAlive()) {
+                kill.accept(process.toHandle());
+            }
+        }
+    }
+
+    private Ended end(Process process, MonotonicClock clock, long begun) throws IOException, InterruptedException {
+        Output output = new Output(process.getInputStream());
+        boolean ended = false;
+        long pause = FIRST_LOOK.toNanos();
+        long left = timeout.toNanos();
+        while (!ended && left > 0) {
+            ended = process.waitFor(Math.min(pause, left), TimeUnit.NANOSECONDS);
+            // The output is also read while the program runs, because it would block otherwise.
+            output.drain();
+            pause = Math.min(2 * pause, LONGEST_PAUSE.toNanos());
+            left = timeout.toNanos() - (clock.nanos() - begun);
+        }
+        if (!ended) {
+            kill.accept(process.toHandle());
+            // If even this does not end the program, it still runs, and so its run has not ended either.
+            process.waitFor();
+        }
+        OptionalInt status = ended ? OptionalInt.of(process.exitValue()) : OptionalInt.empty();
+        String how = ended ? "exit status " + process.exitValue() : "killed after " + timeout.toMillis() + " ms";
+        String said = output.text();
+        return new Ended(status, said.isEmpty() ? how : how + ": " + said);
+    }
+
+    private Process start() throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command)
+                .directory(new File("/"))
+                .redirectErrorStream(true)
+                .redirectInput(NOTHING);
+        builder.environment().clear();
+        builder.environment().putAll(USUAL_ENVIRONMENT);
+        builder.environment().putAll(environment);
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            throw new IOException("cannot be started: " + cause(e), e);
+        }
+    }
+
+    private static String cause(IOException failure) {
+        String message = String.valueOf(failure.getMessage());
+        Matcher matcher = CAUSE.matcher(message);
+        return OneLine.of(matcher.find() ? matcher.group(1) : message, 200);
+    }
+
+    /** The start of a program's output. The rest is read and dropped. */
+    private static final class Output {
+        private static final int LONGEST = 256;
+
+        /** Of UTF-8, for so many characters. */
+        private static final int MOST_BYTES = 4 * LONGEST;
+
+        /** Between two looks at the clock. */
+        private static final int MOST_AT_ONCE = 1 << 20;
+
+        private final InputStream in;
+        private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+
+        Output(InputStream in) {
+            this.in = in;
+        }
+
+        /**
+         * Reads the available output without waiting, because processes that the program has left behind may keep the
+         * pipe open.
+         */
+        void drain() throws IOException {
+            byte[] part = new byte[8_192];
+            for (int taken = 0; taken < MOST_AT_ONCE && in.available() > 0; ) {
+                int read = in.read(part, 0, Math.min(in.available(), part.length));
+                if (read <= 0) {
+                    return;
+                }
+                kept.write(part, 0, Math.min(read, MOST_BYTES - kept.size()));
+                taken += read;
+            }
+        }
+
+        String text() {
+            return OneLine.of(kept.toString(StandardCharsets.UTF_8), LONGEST);
+        }
+    }
+}

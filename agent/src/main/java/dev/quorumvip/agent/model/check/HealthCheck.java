@@ -1,0 +1,46 @@
+package dev.quorumvip.agent.model.check;
+
+import java.net.InetAddress;
+import java.util.regex.Pattern;
+
+/**
+ * Regularly checks whether a node can serve a VIP. Every node that may get the VIP runs the check for itself. A VIP can
+ * have several checks. The package {@code definition} reads and validates them.
+ */
+public sealed interface HealthCheck permits HttpCheck, TcpCheck, ExecCheck {
+    /** Text that was meant as an IPv4 address. If it is mistyped, it must not be treated as a host name. */
+    Pattern DIGITS_AND_DOTS = Pattern.compile("[0-9.]+");
+
+    /** A DNS label that is unique among the checks of a VIP. */
+    String name();
+
+    CheckTiming timing();
+
+    /** The change of a node's priority while the check fails there; 0 if the node cannot hold the VIP then. */
+    default int weight() {
+        return timing().weight();
+    }
+
+    default CheckKind kind() {
+        return switch (this) {
+            case HttpCheck http -> CheckKind.HTTP;
+            case TcpCheck tcp -> CheckKind.TCP;
+            case ExecCheck exec -> CheckKind.EXEC;
+        };
+    }
+
+    /** Whether it connects to this IP address. Always false if it has a host name. */
+    default boolean asks(InetAddress ip) {
+        String host = switch (this) {
+            case HttpCheck http -> http.host();
+            case TcpCheck tcp -> tcp.host();
+            case ExecCheck exec -> "";
+        };
+        return isAddress(host) && InetAddress.ofLiteral(host).equals(ip);
+    }
+
+    /** Whether a host is written as an IP address, valid or not. */
+    static boolean isAddress(String host) {
+        return host.contains(":") || DIGITS_AND_DOTS.matcher(host).matches();
+    }
+}

@@ -1,0 +1,63 @@
+package dev.quorumvip.agent.model.cluster;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the agents of a cluster can read, as one number: in the log, in snapshots and in datagrams. The cluster's level
+ * is in the log and only ever rises, by itself, once every member can read the next one. Nothing that needs a higher
+ * level is written before.
+ *
+ * <p><b>To add a field or a command that older agents cannot read</b>: if {@link #NEWEST} is the level of a release that
+ * is out, add one to it and say here what is new. A new field
+ * of a virtual IP gets its line in {@code VipDefinition.laterFields()}; for any other, {@code Command.neededLevel()} of
+ * the command that has it returns the level. All checks follow from these two. A new field must be left out where it says
+ * nothing ({@code @LeftOutWhenEmpty}), so that older agents go on reading what does not use it.
+ *
+ * <ul>
+ *   <li>1: the first release.
+ *   <li>2: the level itself is in the log ({@code raise-level}); virtual IPs have a {@code gateway}, {@code ports} and
+ *       {@code egress}, and their health checks a {@code weight}; members can change their names;
+ *       renewals count as Raft's heartbeats, and need not list their sender's VIPs.
+ * </ul>
+ *
+ * @param value 1 or more
+ */
+public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
+    /** What every agent can read. One that does not say its level can read no other. */
+    public static final FeatureLevel FIRST = new FeatureLevel(1);
+
+    /** The highest level that this program can read. */
+    public static final FeatureLevel NEWEST = new FeatureLevel(2);
+
+    public FeatureLevel {
+        if (value < 1) {
+            throw new IllegalArgumentException("feature level " + value + " is below 1");
+        }
+    }
+
+    /** By hand, for the JVM makes a record's own anew in each start. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof FeatureLevel level && value == level.value;
+    }
+
+    @Override
+    public int hashCode() {
+        return value;
+    }
+
+    /** Whether who can read this level can read {@code other}. */
+    public boolean covers(FeatureLevel other) {
+        return value >= other.value;
+    }
+
+    @Override
+    public int compareTo(FeatureLevel other) {
+        return Integer.compare(value, other.value);
+    }
+
+    @Override
+    public String toString() {
+        return Integer.toString(value);
+    }
+}

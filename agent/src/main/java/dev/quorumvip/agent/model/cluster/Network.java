@@ -1,0 +1,97 @@
+package dev.quorumvip.agent.model.cluster;
+
+import dev.quorumvip.api.IpText;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A network, written as in {@code 10.244.0.0/16}, or a single address, as in {@code 10.244.1.7}.
+ *
+ * @param ip its first address
+ */
+public record Network(InetAddress ip, int prefixLength) implements Comparable<Network> {
+    private static final Pattern FORM = Pattern.compile("([0-9a-fA-F:.]{2,45})(?:/(0|[1-9][0-9]{0,2}))?");
+
+    /** One that contains another comes before it. */
+    private static final Comparator<Network> ORDER = Comparator.comparingInt(Network::bits)
+            .thenComparing(network -> network.ip.getAddress(), Arrays::compareUnsigned)
+            .thenComparingInt(Network::prefixLength);
+
+    public Network {
+        VipAddress first = new VipAddress(ip, prefixLength);
+        if (!first.subnet().equals(ip)) {
+            throw new IllegalArgumentException("'" + first + "' is an address within a network; write "
+                    + new VipAddress(first.subnet(), prefixLength) + ", or the address alone");
+        }
+    }
+
+    /**
+     * Reads a network or an address.
+     *
+     * @throws IllegalArgumentException with what is wrong
+     */
+    public static Network parse(String text) {
+        Matcher parts = FORM.matcher(text);
+        if (!parts.matches()) {
+            throw neither(text);
+        }
+        InetAddress ip = ip(parts.group(1)).orElseThrow(() -> neither(text));
+        int bits = ip.getAddress().length * Byte.SIZE;
+        return new Network(ip, parts.group(2) == null ? bits : Integer.parseInt(parts.group(2)));
+    }
+
+    private static IllegalArgumentException neither(String text) {
+        return new IllegalArgumentException(
+                "'" + text + "' is neither an address nor a network; give one such as 10.244.1.7 or 10.244.0.0/16");
+    }
+
+    /** The JDK takes 10.1 for 10.0.0.1, and makes an IPv4 address of ::ffff:192.0.2.1. */
+    private static Optional<InetAddress> ip(String literal) {
+        try {
+            InetAddress ip = InetAddress.ofLiteral(literal);
+            boolean meant = literal.indexOf(':') < 0 ? IpText.of(ip).equals(literal) : !(ip instanceof Inet4Address);
+            return Optional.of(ip).filter(read -> meant);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether all addresses of the other one are its own too. */
+    public boolean contains(Network other) {
+        return bits() == other.bits()
+                && prefixLength <= other.prefixLength
+                && new VipAddress(other.ip, prefixLength).subnet().equals(ip);
+    }
+
+    /** The octets of the first address behind it; empty if it goes on to the last one that there is. */
+    public Optional<byte[]> behind() {
+        byte[] octets = ip.getAddress();
+        for (int bit = prefixLength - 1; bit >= 0; bit--) {
+            int mask = 0x80 >> bit % Byte.SIZE;
+            octets[bit / Byte.SIZE] ^= (byte) mask;
+            if ((octets[bit / Byte.SIZE] & mask) != 0) {
+                return Optional.of(octets);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private int bits() {
+        return ip.getAddress().length * Byte.SIZE;
+    }
+
+    @Override
+    public int compareTo(Network other) {
+        return ORDER.compare(this, other);
+    }
+
+    @Override
+    public String toString() {
+        return prefixLength == bits() ? IpText.of(ip) : IpText.of(ip) + "/" + prefixLength;
+    }
+}

@@ -1,0 +1,295 @@
+package dev.quorumvip.agent.model.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorumvip.agent.model.check.HealthCheck;
+import dev.quorumvip.agent.model.cluster.Network;
+import dev.quorumvip.agent.model.cluster.NodeName;
+import dev.quorumvip.agent.model.cluster.Port;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.VipDefinition.Draft;
+import dev.quorumvip.api.ProblemReason;
+import dev.quorumvip.api.VipAddressException;
+import dev.quorumvip.api.VipAddressSyntax;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/**
+ * Reads a definition from its JSON form, {@link dev.quorumvip.api.VipSpec}, strictly: unknown fields are refused, every
+ * problem is named, and nothing is corrected. What one release accepts all later ones do, since logs hold it.
+ */
+public final class DefinitionReader {
+    /** As many as a dual-stack VIP with a few aliases has. */
+    static final int MOST_ADDRESSES = 8;
+
+    static final int MOST_LABELS = 16;
+    static final int MOST_PRIORITIES = 128;
+    static final int HIGHEST_PRIORITY = 1_000;
+    static final int LONGEST_BURST = 20;
+    static final int MOST_PORTS = 256;
+
+    /** As many as a Service may have Pods. */
+    static final int MOST_NETWORKS = 1_000;
+
+    private static final Set<String> FIELDS = ordered(
+            "address",
+            "addresses",
+            "interface",
+            "interfaceBySubnet",
+            "nodeSelector",
+            "priorities",
+            "preemption",
+            "healthChecks",
+            "ifNoneHealthy",
+            "announcement",
+            "conflictPolicy",
+            "failoverProfile",
+            "onQuorumLoss",
+            "paused",
+            "lockDelay",
+            "owner",
+            "ownerGeneration",
+            "gateway",
+            "ports",
+            "egress");
+
+    private final List<FieldProblem> problems = new ArrayList<>();
+    private final ObjectFields fields;
+
+    private DefinitionReader(JsonNode object) {
+        this.fields = ObjectFields.of(object, "", FIELDS, problems);
+    }
+
+    /** What came of it. */
+    public sealed interface Reading {
+        /** All is well. */
+        record Read(VipDefinition definition) implements Reading {}
+
+        /** At least one problem; nothing may be done with the rest. */
+        record Wrong(List<FieldProblem> problems) implements Reading {
+            public Wrong {
+                problems = List.copyOf(problems);
+            }
+        }
+    }
+
+    /** Reads {@code body}, the whole of a definition. */
+    public static Reading read(JsonNode body) {
+        if (!body.isObject()) {
+            return new Reading.Wrong(List.of(
+                    new FieldProblem("body", ProblemReason.MALFORMED_JSON, "expected a JSON object with 'addresses'")));
+        }
+        return new DefinitionReader(body).read();
+    }
+
+    private Reading read() {
+        Draft draft = new Draft();
+        draft.addresses = addresses();
+        draft.interfaceChoice = interfaceChoice();
+        draft.nodeSelector = fields.labels("nodeSelector", MOST_LABELS);
+        draft.priorities = priorities();
+        draft.preemption = preemption();
+        draft.healthChecks = healthChecks(draft.addresses);
+        draft.ifNoneHealthy =
+                fields.word("ifNoneHealthy", NoneHealthyPolicy.class).orElse(draft.ifNoneHealthy);
+        draft.announcement = announcement(draft.announcement);
+        draft.conflictPolicy =
+                fields.word("conflictPolicy", ConflictPolicy.class).orElse(draft.conflictPolicy);
+        draft.failoverProfile = fields.word("failoverProfile", NamedTiming.class);
+        draft.onQuorumLoss = fields.word("onQuorumLoss", QuorumLossPolicy.class).orElse(draft.onQuorumLoss);
+        draft.paused = fields.flag("paused").orElse(draft.paused);
+        draft.lockDelay =
+                fields.duration("lockDelay", Duration.ZERO, Duration.ofHours(1)).orElse(draft.lockDelay);
+        draft.owner = owner();
+        draft.gateways = fields.text("gateway", ProblemReason.INVALID_VALUE, Gateways::parse)
+                .orElse(draft.gateways);
+        draft.ports = new TreeSet<>(list(fields, "ports", MOST_PORTS, Port::parse));
+        draft.egress = egress();
+        return problems.isEmpty() ? new Reading.Read(draft.done()) : new Reading.Wrong(problems);
+    }
+
+    private List<VipAddress> addresses() {
+        if (fields.has("address") && fields.has("addresses")) {
+            fields.problem("address", ProblemReason.INVALID_VALUE, "give 'address' or 'addresses', not both");
+            return List.of();
+        }
+        if (!fields.has("address") && !fields.has("addresses")) {
+            fields.problem("address", ProblemReason.MISSING_FIELD, "'address' is missing");
+            return List.of();
+        }
+        if (fields.has("address")) {
+            return fields.text("address").flatMap(text -> address("address", text)).stream()
+                    .toList();
+        }
+        if (fields.isEmptyList("addresses")) {
+            fields.problem("addresses", ProblemReason.MISSING_FIELD, "'addresses' is empty; give at least one");
+        }
+        List<VipAddress> addresses = new ArrayList<>();
+        fields.texts("addresses", MOST_ADDRESSES)
+                .forEach((i, text) -> address("addresses[" + i + "]", text).ifPresent(address -> {
+                    if (addresses.stream().anyMatch(other -> other.ip().equals(address.ip()))) {
+                        fields.problem(
+                                "addresses[" + i + "]", ProblemReason.INVALID_VALUE, "'" + text + "' is given twice");
+                    }
+                    addresses.add(address);
+                }));
+        return addresses;
+    }
+
+    private Optional<VipAddress> address(String name, String text) {
+        try {
+            VipAddressSyntax.check(text);
+            return Optional.of(VipAddress.parse(text));
+        } catch (VipAddressException e) {
+            fields.problem(name, e.reason(), String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    private InterfaceChoice interfaceChoice() {
+        boolean bySubnet = fields.flag("interfaceBySubnet").orElse(false);
+        Optional<InterfaceChoice> given = fields.text("interface").flatMap(this::namedOrMatching);
+        if (bySubnet && fields.has("interface")) {
+            fields.problem(
+                    "interfaceBySubnet",
+                    ProblemReason.INVALID_VALUE,
+                    "give 'interface', or have it found by the subnet, not both");
+        }
+        return bySubnet ? new InterfaceChoice.BySubnet() : given.orElse(new InterfaceChoice.NodeDefault());
+    }
+
+    private Optional<InterfaceChoice> namedOrMatching(String text) {
+        if (InterfaceName.isOne(text) || InterfaceName.isPattern(text)) {
+            return Optional.of(InterfaceChoice.of(text));
+        }
+        fields.problem(
+                "interface",
+                ProblemReason.INVALID_INTERFACE,
+                "the interface must be a Linux interface's name, 1 to 15 characters without '/', ':' or blanks,"
+                        + " or a pattern with '*' and '?' for such names");
+        return Optional.empty();
+    }
+
+    private SortedMap<String, Integer> priorities() {
+        SortedMap<String, Integer> byName = fields.integerMap("priorities", MOST_PRIORITIES, 0, HIGHEST_PRIORITY);
+        byName.keySet().stream()
+                .filter(name -> !NodeName.isOne(name))
+                .forEach(name -> fields.problem(
+                        "priorities." + ObjectFields.shown(name),
+                        ProblemReason.INVALID_NAME,
+                        "'" + ObjectFields.shown(name) + "' is no node's name: " + NodeName.RULE));
+        return byName;
+    }
+
+    private enum PreemptionMode {
+        NEVER,
+        ALWAYS,
+        DELAYED
+    }
+
+    private Preemption preemption() {
+        Optional<ObjectFields> given = fields.object("preemption", ordered("mode", "delay"));
+        if (given.isEmpty()) {
+            return new Preemption.Never();
+        }
+        ObjectFields inner = given.get();
+        Optional<PreemptionMode> mode = inner.word("mode", PreemptionMode.class);
+        Optional<Duration> delay = inner.duration("delay", Duration.ofMillis(100), Duration.ofHours(24));
+        if (!inner.has("mode")) {
+            inner.problem("mode", ProblemReason.MISSING_FIELD, "'mode' is missing; there is never, always, delayed");
+        }
+        boolean delayed = mode.filter(m -> m == PreemptionMode.DELAYED).isPresent();
+        if (delayed && !inner.has("delay")) {
+            inner.problem(
+                    "delay", ProblemReason.MISSING_FIELD, "'delay' is missing; delayed by how long, such as 30s?");
+        } else if (mode.isPresent() && !delayed && inner.has("delay")) {
+            inner.problem("delay", ProblemReason.INVALID_VALUE, "'delay' goes with the mode 'delayed' only");
+        }
+        return switch (mode.orElse(PreemptionMode.NEVER)) {
+            case NEVER -> new Preemption.Never();
+            case ALWAYS -> new Preemption.Always();
+            case DELAYED -> delay.<Preemption>map(Preemption.After::new).orElse(new Preemption.Never());
+        };
+    }
+
+    private List<HealthCheck> healthChecks(List<VipAddress> addresses) {
+        JsonNode given = fields.raw("healthChecks");
+        if (given == null || given.isNull()) {
+            return List.of();
+        }
+        List<FieldProblem> wrong = new ArrayList<>();
+        List<HealthCheck> checks = HealthCheckReader.read(given, "healthChecks", wrong);
+        wrong.forEach(problem -> fields.problem(problem.field(), ProblemReason.INVALID_VALUE, problem.message()));
+        checks.stream()
+                .filter(check ->
+                        check.weight() != 0 && addresses.stream().anyMatch(address -> check.asks(address.ip())))
+                .forEach(check -> fields.problem(
+                        "healthChecks",
+                        ProblemReason.INVALID_VALUE,
+                        "the check '" + check.name() + "' asks the virtual IP itself, which only the holder can: it"
+                                + " cannot have a weight"));
+        return checks;
+    }
+
+    private AnnouncementSchedule announcement(AnnouncementSchedule usual) {
+        return fields.object("announcement", ordered("count", "interval", "refresh"))
+                .map(inner -> new AnnouncementSchedule(
+                        inner.integer("count", 1, LONGEST_BURST).orElse(usual.burstCount()),
+                        inner.duration("interval", Duration.ofMillis(10), Duration.ofSeconds(10))
+                                .orElse(usual.burstInterval()),
+                        inner.duration("refresh", Duration.ofSeconds(1), Duration.ofHours(1))
+                                .orElse(usual.refreshInterval())))
+                .orElse(usual);
+    }
+
+    private Optional<Owner> owner() {
+        Optional<String> id = fields.text("owner").filter(text -> {
+            Optional<String> problem = Owner.problemOf(text);
+            problem.ifPresent(message -> fields.problem("owner", ProblemReason.INVALID_VALUE, message));
+            return problem.isEmpty();
+        });
+        Optional<Long> generation = fields.wholeNumber("ownerGeneration", 0, Long.MAX_VALUE);
+        if (fields.has("owner") != fields.has("ownerGeneration")) {
+            String missing = fields.has("owner") ? "ownerGeneration" : "owner";
+            fields.problem(
+                    missing,
+                    ProblemReason.MISSING_FIELD,
+                    "'" + missing + "' is missing: give 'owner' and 'ownerGeneration', or neither");
+        }
+        return id.flatMap(known -> generation.map(version -> new Owner(known, version)));
+    }
+
+    private Egress egress() {
+        Optional<ObjectFields> given = fields.object("egress", ordered("from", "except"));
+        given.ifPresent(inner -> inner.require("from")
+                .check(!inner.isEmptyList("from"), "from", "'from' is empty: name senders, or leave 'egress' out"));
+        return given.map(inner -> new Egress(
+                        list(inner, "from", MOST_NETWORKS, Network::parse),
+                        list(inner, "except", MOST_NETWORKS, Network::parse)))
+                .orElse(Egress.NONE);
+    }
+
+    private static <T> List<T> list(ObjectFields fields, String name, int most, Function<String, T> read) {
+        List<T> all = new ArrayList<>();
+        fields.texts(name, most)
+                .forEach((i, text) -> fields.understood(name + "[" + i + "]", ProblemReason.INVALID_VALUE, text, read)
+                        .ifPresent(all::add));
+        return all;
+    }
+
+    /** In this order in messages. */
+    static Set<String> ordered(String... names) {
+        return new LinkedHashSet<>(List.of(names));
+    }
+
+    /** For a test that looks whether all are described. */
+    static Set<String> fieldNames() {
+        return new TreeSet<>(FIELDS);
+    }
+}

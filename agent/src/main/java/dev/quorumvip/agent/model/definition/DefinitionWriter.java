@@ -1,0 +1,84 @@
+package dev.quorumvip.agent.model.definition;
+
+import dev.quorumvip.agent.model.DurationText;
+import dev.quorumvip.agent.model.check.HealthCheck;
+import dev.quorumvip.agent.model.cluster.Network;
+import dev.quorumvip.agent.model.cluster.Port;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.api.AnnouncementSpec;
+import dev.quorumvip.api.EgressSpec;
+import dev.quorumvip.api.PreemptionSpec;
+import dev.quorumvip.api.VipSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+
+/** Writes a definition in its JSON form. Defaults are written out: what is in a log must not change with a release. */
+public final class DefinitionWriter {
+    private DefinitionWriter() {}
+
+    /** The whole of {@code definition}; {@link DefinitionReader} makes the same of it. */
+    public static VipSpec write(VipDefinition definition) {
+        InterfaceChoice choice = definition.interfaceChoice();
+        boolean bySubnet = choice instanceof InterfaceChoice.BySubnet;
+        return new VipSpec(
+                null,
+                definition.addresses().stream().map(VipAddress::toString).toList(),
+                bySubnet || !definition.namesInterface() ? null : choice.text(),
+                bySubnet ? Boolean.TRUE : null,
+                new TreeMap<>(definition.nodeSelector()),
+                new TreeMap<>(definition.priorities()),
+                preemption(definition.preemption()),
+                healthChecks(definition.healthChecks()),
+                word(definition.ifNoneHealthy()),
+                announcement(definition.announcement()),
+                word(definition.conflictPolicy()),
+                definition.failoverProfile().map(DefinitionWriter::word).orElse(null),
+                word(definition.onQuorumLoss()),
+                definition.paused(),
+                DurationText.of(definition.lockDelay()),
+                definition.owner().map(Owner::id).orElse(null),
+                definition.owner().map(Owner::generation).orElse(null),
+                definition.gateways().equals(Gateways.NONE)
+                        ? null
+                        : definition.gateways().toString(),
+                definition.ports().isEmpty()
+                        ? null
+                        : definition.ports().stream().map(Port::toString).toList(),
+                definition.egress().equals(Egress.NONE) ? null : egress(definition.egress()));
+    }
+
+    private static PreemptionSpec preemption(Preemption preemption) {
+        return switch (preemption) {
+            case Preemption.Never() -> new PreemptionSpec("never", null);
+            case Preemption.Always() -> new PreemptionSpec("always", null);
+            case Preemption.After(var delay) -> new PreemptionSpec("delayed", DurationText.of(delay));
+        };
+    }
+
+    private static List<Object> healthChecks(List<HealthCheck> checks) {
+        List<Object> written = new ArrayList<>();
+        HealthCheckWriter.write(checks).forEach(written::add);
+        return written;
+    }
+
+    private static AnnouncementSpec announcement(AnnouncementSchedule schedule) {
+        return new AnnouncementSpec(
+                schedule.burstCount(),
+                DurationText.of(schedule.burstInterval()),
+                DurationText.of(schedule.refreshInterval()));
+    }
+
+    private static EgressSpec egress(Egress egress) {
+        return new EgressSpec(texts(egress.from()), egress.except().isEmpty() ? null : texts(egress.except()));
+    }
+
+    private static List<String> texts(List<Network> networks) {
+        return networks.stream().map(Network::toString).toList();
+    }
+
+    static String word(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+}

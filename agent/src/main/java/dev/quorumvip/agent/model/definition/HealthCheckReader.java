@@ -1,0 +1,314 @@
+package dev.quorumvip.agent.model.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorumvip.agent.model.DurationText;
+import dev.quorumvip.agent.model.check.CheckTiming;
+import dev.quorumvip.agent.model.check.ExecCheck;
+import dev.quorumvip.agent.model.check.HealthCheck;
+import dev.quorumvip.agent.model.check.HttpCheck;
+import dev.quorumvip.agent.model.check.HttpMethod;
+import dev.quorumvip.agent.model.check.HttpScheme;
+import dev.quorumvip.agent.model.check.StatusRange;
+import dev.quorumvip.agent.model.check.TcpCheck;
+import dev.quorumvip.agent.model.check.TlsSettings;
+import dev.quorumvip.api.ProblemReason;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads the health checks of a definition, as strictly as {@link DefinitionReader} reads the rest.
+ *
+ * <pre>
+ * {"name":"primary","http":{"port":8008,"path":"/primary"},"interval":"1s","timeout":"500ms","failures":3}
+ * {"name":"database","tcp":{"port":5432}}
+ * {"name":"script","exec":{"command":["/usr/local/bin/check","--quick"]},"interval":"5s","timeout":"2s"}
+ * </pre>
+ */
+final class HealthCheckReader {
+    /** Whoever wants more has one program ask them. */
+    static final int MOST_CHECKS = 16;
+
+    private static final Set<String> CHECK = DefinitionReader.ordered(
+            "name", "http", "tcp", "exec", "interval", "timeout", "failures", "successes", "startDelay", "weight");
+    private static final Set<String> HTTP = DefinitionReader.ordered(
+            "port", "scheme", "host", "path", "method", "headers", "hostHeader", "statuses", "body", "tls");
+    private static final Set<String> TLS = DefinitionReader.ordered("ca", "serverName", "skipVerify");
+    private static final Set<String> TCP = DefinitionReader.ordered("port", "host");
+    private static final Set<String> EXEC = DefinitionReader.ordered("command");
+
+    /** RFC 1123 §2.1: labels of letters, digits and inner hyphens, separated by dots. */
+    private static final Pattern HOST_NAME =
+            Pattern.compile("(?=.{1,253}$)(?!-)[A-Za-z0-9-]{1,63}(?<!-)(\\.(?!-)[A-Za-z0-9-]{1,63}(?<!-))*");
+
+    /** Four decimal numbers without leading zeros, which some programs read as octal. */
+    private static final Pattern IPV4 = Pattern.compile("(0|[1-9][0-9]{0,2})(\\.(0|[1-9][0-9]{0,2})){3}");
+
+    /** Visible ASCII; a fragment is nothing that is sent (RFC 9110 §7.1). */
+    private static final Pattern PATH = Pattern.compile("/[!-~&&[^#]]{0,1023}");
+
+    /** RFC 9110 §5.6.2: a token. */
+    private static final Pattern HEADER_NAME = Pattern.compile("[!#$%&'*+.^_`|~0-9A-Za-z-]{1,64}");
+
+    /** RFC 9110 §5.5 without what is beyond ASCII: visible characters, with blanks between them. */
+    private static final Pattern HEADER_VALUE = Pattern.compile("([!-~]([ -~]*[!-~])?)?");
+
+    /** A host with or without a port, in brackets or not; nothing that could end the header. */
+    private static final Pattern HOST_HEADER = Pattern.compile("[A-Za-z0-9._:\\[\\]-]{1,255}");
+
+    private static final int MOST_HEADERS = 16;
+    private static final int MOST_STATUSES = 16;
+
+    /** A request has to fit into a socket's buffer, so that sending it does not wait for the other side. */
+    private static final int LONGEST_HEADERS = 8_192;
+
+    private static final int LONGEST_BODY = 1_024;
+    private static final int LONGEST_CA = 65_536;
+
+    /** Said by whoever makes the request, as one exchange over one connection. */
+    private static final Set<String> OUR_HEADERS = Set.of(
+            "connection", "content-length", "expect", "keep-alive", "te", "trailer", "transfer-encoding", "upgrade");
+
+    /** RFC 7468 §2, strict enough to find every certificate that a reader of PEM will find. */
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN CERTIFICATE-----([A-Za-z0-9+/=\\s]+)-----END CERTIFICATE-----");
+
+    private HealthCheckReader() {}
+
+    /**
+     * The checks of one VIP; of no use if there were problems.
+     *
+     * @param path what the definition calls them
+     */
+    static List<HealthCheck> read(JsonNode list, String path, List<FieldProblem> problems) {
+        if (!list.isArray() || list.size() > MOST_CHECKS) {
+            problems.add(new FieldProblem(
+                    path, ProblemReason.INVALID_VALUE, "must be a list of at most " + MOST_CHECKS + " checks"));
+            return List.of();
+        }
+        List<HealthCheck> checks = new ArrayList<>();
+        Map<String, String> named = new HashMap<>();
+        for (int i = 0; i < list.size(); i++) {
+            String at = path + "[" + i + "]";
+            if (Stream.of("http", "tcp", "exec").filter(list.get(i)::hasNonNull).count() != 1) {
+                problems.add(new FieldProblem(
+                        at, ProblemReason.INVALID_VALUE, "must be an object with exactly one of http, tcp and exec"));
+                continue;
+            }
+            ObjectFields fields = ObjectFields.of(list.get(i), at + ".", CHECK, problems);
+            readCheck(fields).ifPresent(check -> {
+                String earlier = named.putIfAbsent(check.name(), at);
+                fields.check(earlier == null, "name", "is the name of " + earlier + " too");
+                checks.add(check);
+            });
+        }
+        return checks;
+    }
+
+    private static Optional<HealthCheck> readCheck(ObjectFields fields) {
+        Optional<String> name = fields.require("name").text("name");
+        name.flatMap(text -> VipName.problemOf("name", text))
+                .ifPresent(problem -> fields.problem("name", problem.reason(), problem.message()));
+        CheckTiming timing = readTiming(fields);
+        String known = name.orElse("");
+        Optional<HealthCheck> http = fields.object("http", HTTP).map(given -> readHttp(given, known, timing));
+        Optional<HealthCheck> tcp =
+                fields.object("tcp", TCP).map(given -> new TcpCheck(known, host(given), port(given), timing));
+        Optional<HealthCheck> exec = fields.object("exec", EXEC)
+                .map(given -> new ExecCheck(known, given.require("command").program("command"), timing));
+        return name.flatMap(text -> http.or(() -> tcp).or(() -> exec));
+    }
+
+    private static CheckTiming readTiming(ObjectFields fields) {
+        CheckTiming usual = CheckTiming.DEFAULT;
+        Duration longest = Duration.ofHours(1);
+        Duration interval = millis(fields, "interval", Duration.ofMillis(100), longest)
+                // Of an interval that is wrong no more is said.
+                .orElse(fields.has("interval") ? longest : usual.interval());
+        // A run takes one of few places, so that one which waits for long makes others late.
+        Optional<Duration> timeout = millis(fields, "timeout", Duration.ofMillis(10), Duration.ofMinutes(1));
+        timeout.ifPresent(given -> fields.check(
+                given.compareTo(interval) <= 0,
+                "timeout",
+                "is " + DurationText.of(given) + ", but must be at most the interval of " + DurationText.of(interval)));
+        return new CheckTiming(
+                interval,
+                timeout.orElse(interval.compareTo(usual.timeout()) < 0 ? interval : usual.timeout()),
+                fields.integer("failures", 1, 100).orElse(usual.failureThreshold()),
+                fields.integer("successes", 1, 100).orElse(usual.successThreshold()),
+                millis(fields, "startDelay", Duration.ZERO, longest).orElse(usual.startDelay()),
+                fields.integer("weight", -1_000, 0).orElse(usual.weight()));
+    }
+
+    private static Optional<Duration> millis(ObjectFields fields, String name, Duration least, Duration most) {
+        Optional<Duration> duration = fields.duration(name, least, most);
+        duration.ifPresent(given -> fields.check(
+                given.toNanos() % 1_000_000 == 0,
+                name,
+                "is " + DurationText.of(given) + ", but must be a whole number of milliseconds"));
+        return duration;
+    }
+
+    private static HttpCheck readHttp(ObjectFields http, String name, CheckTiming timing) {
+        HttpScheme scheme =
+                http.word("scheme", HttpScheme.class).orElse(http.has("scheme") ? HttpScheme.HTTPS : HttpScheme.HTTP);
+        HttpMethod method =
+                http.word("method", HttpMethod.class, HttpMethod::name).orElse(HttpMethod.GET);
+        String path = http.text("path").orElse("/");
+        http.check(
+                PATH.matcher(path).matches(),
+                "path",
+                "'" + ObjectFields.shown(path)
+                        + "' is not a path: it begins with '/' and has up to 1024 visible ASCII characters other than '#'");
+        Optional<String> hostHeader = http.text("hostHeader");
+        hostHeader.ifPresent(value -> http.check(
+                HOST_HEADER.matcher(value).matches(),
+                "hostHeader",
+                "'" + ObjectFields.shown(value) + "' is not a host, with or without a port"));
+        Optional<String> body = http.text("body");
+        body.ifPresent(text -> http.check(
+                        !text.isEmpty() && text.length() <= LONGEST_BODY,
+                        "body",
+                        "is " + text.length() + " characters long, but must be 1 to " + LONGEST_BODY)
+                .check(method != HttpMethod.HEAD, "body", "cannot be expected of HEAD, whose answer has none"));
+        TlsSettings tls =
+                http.object("tls", TLS).map(HealthCheckReader::readTls).orElse(TlsSettings.SYSTEM);
+        http.check(
+                scheme == HttpScheme.HTTPS || tls.equals(TlsSettings.SYSTEM),
+                "tls",
+                "is of no use with scheme http: give scheme https");
+        return new HttpCheck(
+                name,
+                scheme,
+                host(http),
+                port(http),
+                path,
+                method,
+                headers(http),
+                hostHeader,
+                statuses(http),
+                body,
+                tls,
+                timing);
+    }
+
+    private static int port(ObjectFields fields) {
+        return fields.require("port").integer("port", 1, 65_535).orElse(1);
+    }
+
+    private static String host(ObjectFields fields) {
+        String host = fields.text("host").orElse(HttpCheck.DEFAULT_HOST);
+        boolean right = HealthCheck.isAddress(host)
+                ? isAddressOfMachine(host)
+                : HOST_NAME.matcher(host).matches();
+        fields.check(
+                right,
+                "host",
+                "'" + ObjectFields.shown(host) + "' is neither a host name nor the IP address of one machine");
+        return host;
+    }
+
+    private static boolean isAddressOfMachine(String text) {
+        if (text.contains("%")
+                || text.contains("[")
+                || !(text.contains(":") || IPV4.matcher(text).matches())) {
+            return false;
+        }
+        try {
+            InetAddress address = InetAddress.ofLiteral(text);
+            return !address.isAnyLocalAddress() && !address.isMulticastAddress();
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    private static SortedMap<String, String> headers(ObjectFields http) {
+        SortedMap<String, String> headers = http.textMap("headers", MOST_HEADERS);
+        int length = headers.entrySet().stream()
+                .mapToInt(header -> header.getKey().length() + header.getValue().length())
+                .sum();
+        http.check(
+                length <= LONGEST_HEADERS,
+                "headers",
+                "is " + length + " characters long, but must be at most " + LONGEST_HEADERS);
+        Set<String> seen = new TreeSet<>();
+        headers.forEach((name, value) -> {
+            String field = "headers." + ObjectFields.shown(name);
+            String lower = name.toLowerCase(Locale.ROOT);
+            http.check(HEADER_NAME.matcher(name).matches(), field, "is not a header's name")
+                    .check(HEADER_VALUE.matcher(value).matches(), field, "has characters that a header cannot have")
+                    .check(!lower.equals("host"), field, "is given as hostHeader")
+                    .check(!OUR_HEADERS.contains(lower), field, "cannot be set: it belongs to the connection")
+                    .check(seen.add(lower), field, "is given twice, in capital and in small letters");
+        });
+        return headers;
+    }
+
+    /** Each a number or a text. */
+    private static List<StatusRange> statuses(ObjectFields http) {
+        if (!http.has("statuses")) {
+            return List.of(StatusRange.SUCCESS);
+        }
+        List<StatusRange> ranges = new ArrayList<>();
+        JsonNode given = http.raw("statuses");
+        if (given == null || !given.isArray() || given.isEmpty() || given.size() > MOST_STATUSES) {
+            http.check(false, "statuses", "must be a list of 1 to " + MOST_STATUSES + " statuses");
+            return ranges;
+        }
+        for (int i = 0; i < given.size(); i++) {
+            String text = ObjectFields.shown(given.get(i).asText());
+            http.understood("statuses[" + i + "]", ProblemReason.INVALID_VALUE, text, StatusRange::parse)
+                    .ifPresent(ranges::add);
+        }
+        return ranges;
+    }
+
+    private static TlsSettings readTls(ObjectFields tls) {
+        boolean skip = tls.flag("skipVerify").orElse(false);
+        Optional<String> ca = tls.text("ca");
+        tls.check(!skip || ca.isEmpty(), "ca", "is of no use with skipVerify");
+        ca.ifPresent(pem -> tls.check(
+                pem.length() <= LONGEST_CA && isPem(pem),
+                "ca",
+                "is not a certificate in PEM, which begins with -----BEGIN CERTIFICATE-----, of at most " + LONGEST_CA
+                        + " characters"));
+        Optional<String> serverName = tls.text("serverName");
+        serverName.ifPresent(name -> tls.check(
+                HOST_NAME.matcher(name).matches() && !HealthCheck.isAddress(name),
+                "serverName",
+                "'" + ObjectFields.shown(name) + "' is not a host name"));
+        return new TlsSettings(!skip, ca, serverName);
+    }
+
+    /**
+     * Whether it has the form of certificates. What is in them is not looked at: a definition is read on every node,
+     * with whatever Java there is, and each must come to the same answer.
+     */
+    private static boolean isPem(String text) {
+        List<MatchResult> found = CERTIFICATE.matcher(text).results().toList();
+        return !found.isEmpty()
+                && found.stream().allMatch(one -> isSequence(one.group(1).replaceAll("\\s", "")));
+    }
+
+    /** Every certificate begins with the DER tag of a SEQUENCE. */
+    private static boolean isSequence(String base64) {
+        try {
+            byte[] der = Base64.getDecoder().decode(base64);
+            return der.length > 0 && der[0] == 0x30;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,333 @@
+package dev.quorumvip.agent.model.protocol;
+
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.DefinitionNumber;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.cluster.VoterSetVersion;
+import dev.quorumvip.agent.model.definition.InterfaceChoice;
+import dev.quorumvip.agent.model.protocol.Message.Abilities;
+import dev.quorumvip.agent.model.protocol.Message.AcceptedFounder;
+import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
+import dev.quorumvip.agent.model.protocol.Message.Ballot;
+import dev.quorumvip.agent.model.protocol.Message.Claimant;
+import dev.quorumvip.agent.model.protocol.Message.Founder;
+import dev.quorumvip.agent.model.protocol.Message.GivenBack;
+import dev.quorumvip.agent.model.protocol.Message.Holding;
+import dev.quorumvip.agent.model.protocol.Message.Inability;
+import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
+import dev.quorumvip.agent.model.protocol.Message.Knowledge;
+import dev.quorumvip.agent.model.protocol.Message.Stray;
+import dev.quorumvip.agent.model.protocol.Message.Timing;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * Reads the fields of messages from bytes of unknown origin. It is the counterpart of {@link FieldWriter} and accepts
+ * only bytes that the writer would make of the same value.
+ *
+ * <p>Values check themselves. One that is invalid throws {@link IllegalArgumentException}.
+ */
+final class FieldReader {
+    /** Reads one value and continues after it. */
+    @FunctionalInterface
+    interface Field<T> {
+        T read() throws PacketFormatException;
+    }
+
+    private final ByteBuffer in;
+    private int lastField;
+
+    FieldReader(byte[] bytes) {
+        this.in = ByteBuffer.wrap(bytes);
+    }
+
+    int offset() {
+        return in.position();
+    }
+
+    /** Where the field that was read last begins. */
+    int lastField() {
+        return lastField;
+    }
+
+    /** Whether nothing follows. */
+    boolean atEnd() {
+        return in.remaining() == 0;
+    }
+
+    /** Nothing may follow. */
+    void end() throws PacketFormatException {
+        if (in.hasRemaining()) {
+            throw new PacketFormatException(in.remaining() + " bytes too many", offset());
+        }
+    }
+
+    private void need(int bytes, String what) throws PacketFormatException {
+        need(bytes, "", what);
+    }
+
+    /** The field's name comes in two parts, because to join them for each datagram costs more than the reading. */
+    private void need(int bytes, String prefix, String what) throws PacketFormatException {
+        if (in.remaining() < bytes) {
+            throw new PacketFormatException(prefix + what + " is cut off", offset());
+        }
+        lastField = offset();
+    }
+
+    int u8(String what) throws PacketFormatException {
+        return u8("", what);
+    }
+
+    private int u8(String prefix, String what) throws PacketFormatException {
+        need(Byte.BYTES, prefix, what);
+        return in.get() & 0xff;
+    }
+
+    int atLeastOne(String what) throws PacketFormatException {
+        int value = u8(what);
+        if (value == 0) {
+            throw new PacketFormatException(what + " is 0", lastField);
+        }
+        return value;
+    }
+
+    private int u16(String prefix, String what) throws PacketFormatException {
+        need(Short.BYTES, prefix, what);
+        return in.getShort() & 0xffff;
+    }
+
+    long i64(String what) throws PacketFormatException {
+        need(Long.BYTES, what);
+        return in.getLong();
+    }
+
+    boolean flag(String what) throws PacketFormatException {
+        int value = u8(what);
+        if (value > 1) {
+            throw new PacketFormatException(what + " flag is " + value, lastField);
+        }
+        return value == 1;
+    }
+
+    <E extends Enum<E>> E code(WireCodes<E> codes) throws PacketFormatException {
+        return codes.valueOf(u8(codes.what()), lastField);
+    }
+
+    UUID uuid(String what) throws PacketFormatException {
+        need(2 * Long.BYTES, what);
+        return new UUID(in.getLong(), in.getLong());
+    }
+
+    NodeId node(String what) throws PacketFormatException {
+        return new NodeId(i64(what));
+    }
+
+    SessionId session() throws PacketFormatException {
+        return new SessionId(node("session node"), i64("session epoch"));
+    }
+
+    FeatureLevel level() throws PacketFormatException {
+        return new FeatureLevel(atLeastOne("feature level"));
+    }
+
+    VoterSetVersion version() throws PacketFormatException {
+        return new VoterSetVersion(i64("voter set version"));
+    }
+
+    Duration duration(String what) throws PacketFormatException {
+        long nanos = i64(what);
+        if (nanos < 0) {
+            throw new PacketFormatException(what + " is negative", lastField);
+        }
+        return Duration.ofNanos(nanos);
+    }
+
+    String name(String what) throws PacketFormatException {
+        return utf8(u8("length of ", what), what);
+    }
+
+    String text(int maxBytes, String what) throws PacketFormatException {
+        int length = u16("length of ", what);
+        if (length > maxBytes) {
+            throw new PacketFormatException(what + " has " + length + " bytes, more than " + maxBytes, lastField);
+        }
+        return utf8(length, what);
+    }
+
+    private String utf8(int length, String what) throws PacketFormatException {
+        need(length, what);
+        byte[] encoded = new byte[length];
+        in.get(encoded);
+        String text = new String(encoded, StandardCharsets.UTF_8);
+        // Invalid bytes have become U+FFFD.
+        if (!Arrays.equals(text.getBytes(StandardCharsets.UTF_8), encoded)) {
+            throw new PacketFormatException(what + " is not UTF-8", lastField);
+        }
+        return text;
+    }
+
+    InetAddress ip(String what) throws PacketFormatException {
+        int offset = offset();
+        int length = u8("length of ", what);
+        if (length != 4 && length != 16) {
+            throw new PacketFormatException(what + " has " + length + " bytes", offset);
+        }
+        need(length, what);
+        byte[] bytes = new byte[length];
+        in.get(bytes);
+        InetAddress ip = address(bytes, what, offset);
+        if (ip.getAddress().length != length) {
+            // Java turns ::ffff:192.0.2.1 into 192.0.2.1 (RFC 4291 §2.5.5.2); the writer never sends that form.
+            throw new PacketFormatException(what + " is an IPv4 address in IPv6 form", offset);
+        }
+        return ip;
+    }
+
+    private static InetAddress address(byte[] bytes, String what, int offset) throws PacketFormatException {
+        try {
+            return InetAddress.getByAddress(bytes);
+        } catch (UnknownHostException e) {
+            throw new PacketFormatException(what + " is no IP address", offset);
+        }
+    }
+
+    ClusterAddress address(String what) throws PacketFormatException {
+        return new ClusterAddress(ip(what), u16("port of ", what));
+    }
+
+    VipAddress vipAddress() throws PacketFormatException {
+        return new VipAddress(ip("VIP address"), u8("prefix length"));
+    }
+
+    <T> Optional<T> optional(String what, Field<T> field) throws PacketFormatException {
+        return flag(what) ? Optional.of(field.read()) : Optional.empty();
+    }
+
+    /** The items are read one by one, so that a wrong count cannot allocate much memory. */
+    <T> List<T> list(String what, Field<T> field) throws PacketFormatException {
+        int count = u8("number of ", what);
+        List<T> items = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            items.add(field.read());
+        }
+        return items;
+    }
+
+    VoterSet voters() throws PacketFormatException {
+        VoterSetVersion version = version();
+        SortedMap<NodeId, ClusterAddress> members = new TreeMap<>();
+        for (int left = u8("number of voters"); left > 0; left--) {
+            members.put(ascending(members), address("voter address"));
+        }
+        return new VoterSet(version, members);
+    }
+
+    /** Voters come in the order of their ids, each once. */
+    private NodeId ascending(SortedMap<NodeId, ClusterAddress> before) throws PacketFormatException {
+        NodeId voter = node("voter");
+        if (!before.isEmpty() && voter.compareTo(before.lastKey()) <= 0) {
+            throw new PacketFormatException("voter " + voter + " is out of order", lastField);
+        }
+        return voter;
+    }
+
+    GrantNumber grant() throws PacketFormatException {
+        return new GrantNumber(i64("grant number"));
+    }
+
+    private long mac() throws PacketFormatException {
+        need(6, "MAC");
+        return (in.getShort() & 0xffffL) << Integer.SIZE | (in.getInt() & 0xffff_ffffL);
+    }
+
+    Holding holding() throws PacketFormatException {
+        GrantNumber grant = grant();
+        long mac = mac();
+        int length = u8("length of interface name");
+        if (length > Holding.LONGEST_INTERFACE_NAME) {
+            throw new PacketFormatException("interface name has " + length + " bytes", lastField);
+        }
+        return new Holding(grant, mac, utf8(length, "interface name"), i64("bound since"));
+    }
+
+    GivenBack givenBack() throws PacketFormatException {
+        return new GivenBack(name("VIP name"), grant(), code(WireCodes.TRANSITION_REASON));
+    }
+
+    Timing timing() throws PacketFormatException {
+        return new Timing(grant(), duration("time to bind"), optional("announced", () -> duration("time to announce")));
+    }
+
+    AssignedVip assignedVip() throws PacketFormatException {
+        return new AssignedVip(
+                name("VIP name"),
+                grant(),
+                list("addresses", this::vipAddress),
+                InterfaceChoice.of(name("interface choice")),
+                flag("revoked"),
+                optional("probe", () -> code(WireCodes.CONFLICT_POLICY)));
+    }
+
+    Stray stray() throws PacketFormatException {
+        return new Stray(vipAddress(), name("interface name"));
+    }
+
+    Claimant claimant() throws PacketFormatException {
+        return new Claimant(ip("claimed address"), mac(), code(WireCodes.CONFLICT_KIND));
+    }
+
+    private Inability inability() throws PacketFormatException {
+        DefinitionNumber definition = new DefinitionNumber(i64("definition number"));
+        InabilityReason reason = code(WireCodes.INABILITY_REASON);
+        return new Inability(definition, reason, reason == InabilityReason.LOWERED ? u16("", "lowered by") : 0);
+    }
+
+    Abilities abilities() throws PacketFormatException {
+        return new Abilities(
+                uuid("cluster id"),
+                session(),
+                i64("sequence"),
+                u8("page"),
+                u8("pages"),
+                i64("newest definition"),
+                list("inabilities", this::inability));
+    }
+
+    Knowledge knowledge() throws PacketFormatException {
+        return new Knowledge(
+                node("about"),
+                i64("applied index"),
+                optional("leader", () -> node("leader")),
+                voters(),
+                code(WireCodes.MEMBER_STATE),
+                i64("open epoch"),
+                list("assignments", this::assignedVip));
+    }
+
+    Ballot ballot() throws PacketFormatException {
+        return new Ballot(i64("ballot number"), node("proposer"));
+    }
+
+    Founder founder() throws PacketFormatException {
+        return new Founder(node("founder"), address("founder address"), uuid("cluster id"));
+    }
+
+    AcceptedFounder accepted() throws PacketFormatException {
+        return new AcceptedFounder(ballot(), founder());
+    }
+}

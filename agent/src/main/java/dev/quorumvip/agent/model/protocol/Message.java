@@ -1,0 +1,397 @@
+package dev.quorumvip.agent.model.protocol;
+
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.DefinitionNumber;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.cluster.VoterSetVersion;
+import dev.quorumvip.agent.model.definition.ConflictPolicy;
+import dev.quorumvip.agent.model.definition.InterfaceChoice;
+import dev.quorumvip.agent.model.state.Assignment;
+import dev.quorumvip.agent.model.state.ConflictKind;
+import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.agent.model.state.Vip;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * A message that one agent sends to another in a datagram.
+ *
+ * <p>Agents drop datagrams with unknown bytes. So a new field is added at the end of its message as an {@link
+ * Optional}, and is only sent when the cluster's feature level says that every member can read it. {@link FeatureLevel}
+ * explains how to add one. Members learn the level from {@link AskLevel}.
+ */
+public sealed interface Message {
+    /** Whether a lease expires if messages like this one wait too long. They overtake the agent's other work. */
+    default boolean keepsLease() {
+        return this instanceof Renew || this instanceof Ack;
+    }
+
+    /** A message inside a formed cluster; agents of another cluster drop it. */
+    sealed interface InCluster extends Message {
+        UUID clusterId();
+    }
+
+    /**
+     * A node asks a voter to acknowledge its session.
+     *
+     * @param round grows by one with each renewal of the session; an ack names the round it answers
+     * @param version the voter set under which the sender will count the acks, and no other
+     * @param promise how long the voter must not close the session after it has acknowledged; zero in a probe
+     * @param eligible whether the sender could hold a VIP now: carrier up, not stopping, answered in time
+     * @param raftIncarnation the number of the sender's current Raft peer
+     * @param holdingPages the number of pages of {@code holding}. Each renewal contains the page that belongs to its
+     *     {@code round}. An empty page of several says nothing
+     * @param holding the VIPs on the sender's interfaces now, in the order of their grants
+     */
+    record Renew(
+            UUID clusterId,
+            SessionId session,
+            long round,
+            VoterSetVersion version,
+            Duration promise,
+            boolean eligible,
+            long raftIncarnation,
+            int holdingPages,
+            List<Holding> holding)
+            implements InCluster {
+        public Renew {
+            holding = List.copyOf(holding);
+        }
+    }
+
+    /**
+     * One address on the sender's interface.
+     *
+     * @param grant the assignment under which it is there
+     * @param mac hardware address of the interface, the low 48 bits
+     * @param sinceMillis when it was bound, by the holder's wall clock, for display only
+     */
+    record Holding(GrantNumber grant, long mac, String interfaceName, long sinceMillis) {
+        /** IFNAMSIZ in {@code linux/if.h}, without the closing zero. */
+        public static final int LONGEST_INTERFACE_NAME = 15;
+    }
+
+    /**
+     * A voter acknowledged a renewal: it will not close the session for the promise asked for.
+     *
+     * @param known what the voter has applied that concerns the sender of the renewal
+     */
+    record Ack(UUID clusterId, SessionId session, long round, VoterSetVersion version, Knowledge known)
+            implements InCluster {}
+
+    /** A voter has refused to acknowledge a renewal. */
+    record Refusal(UUID clusterId, SessionId session, long round, RefusalReason reason, Knowledge known)
+            implements InCluster {}
+
+    /** A voter tells a node what it has applied, without a request, so that a new holder need not wait. */
+    record Notice(UUID clusterId, Knowledge known) implements InCluster {}
+
+    /**
+     * The part of a voter's applied log that concerns one other node. It is committed, so it may be old but is never
+     * wrong.
+     *
+     * @param about the node that it concerns. Another node may have got the destination address in the meantime, and
+     *     must ignore it
+     * @param appliedIndex log index up to which the voter has applied
+     * @param leader the Raft leader as the voter sees it; a hint
+     * @param voters the voter set in force at that index
+     * @param member whether the node is a member at that index
+     * @param openEpoch the epoch of the node's open session at that index, 0 for none
+     * @param assignments assignments to the node's open session; a page of them if they do not fit one datagram
+     */
+    record Knowledge(
+            NodeId about,
+            long appliedIndex,
+            Optional<NodeId> leader,
+            VoterSet voters,
+            MemberState member,
+            long openEpoch,
+            List<AssignedVip> assignments) {
+        public Knowledge {
+            assignments = List.copyOf(assignments);
+        }
+
+        /** The same with other assignments. */
+        public Knowledge with(List<AssignedVip> others) {
+            return new Knowledge(about, appliedIndex, leader, voters, member, openEpoch, others);
+        }
+    }
+
+    /** A node's membership, by the log. */
+    enum MemberState {
+        /** Not known at that index. */
+        UNKNOWN,
+        MEMBER,
+        /** Removed. The id can never be used again. */
+        REMOVED
+    }
+
+    /**
+     * An assignment as the holder needs it.
+     *
+     * @param interfaceChoice how to choose the interface
+     * @param revoked whether the holder has to remove the addresses and release the grant
+     * @param probe set if no node has had the addresses yet. They have to be probed first, and this says what to do if
+     *     another machine has them
+     */
+    record AssignedVip(
+            String vip,
+            GrantNumber grant,
+            List<VipAddress> addresses,
+            InterfaceChoice interfaceChoice,
+            boolean revoked,
+            Optional<ConflictPolicy> probe) {
+        public AssignedVip {
+            if (addresses.isEmpty()) {
+                throw new IllegalArgumentException("a virtual IP has at least one address");
+            }
+            addresses = List.copyOf(addresses);
+        }
+
+        /** That assignment of that VIP, as the log has it. */
+        public static AssignedVip of(Vip vip, Assignment assignment) {
+            return new AssignedVip(
+                    vip.name(),
+                    assignment.grant(),
+                    assignment.addresses(),
+                    assignment.interfaceChoice(),
+                    assignment.revoked(),
+                    Optional.of(vip.definition().conflictPolicy()).filter(policy -> assignment.probeFirst()));
+        }
+    }
+
+    /**
+     * The leader asks a voter to close a session, or, with {@code dryRun}, whether it would.
+     *
+     * @param version the current voter set, under which the answers will be counted
+     */
+    record Close(UUID clusterId, SessionId session, VoterSetVersion version, boolean dryRun) implements InCluster {}
+
+    /** The answer to {@link Close}. */
+    record CloseReply(UUID clusterId, SessionId session, VoterSetVersion version, boolean dryRun, CloseVerdict verdict)
+            implements InCluster {}
+
+    /**
+     * The leader asks a voter of {@code version} never again to acknowledge a renewal of that version or an older one,
+     * and to say so once every ack it gave under those has run out.
+     */
+    record Settle(UUID clusterId, VoterSetVersion version) implements InCluster {}
+
+    /**
+     * The answer to {@link Settle}.
+     *
+     * @param settled whether the promise is on disk and no ack under {@code version} or an older one is still valid
+     */
+    record SettleReply(UUID clusterId, VoterSetVersion version, boolean settled) implements InCluster {}
+
+    /**
+     * A holder tells the leader that it has removed VIPs and gives their grants back, so that the releases and the next
+     * assignments can be in one log entry. The holder also proposes the releases itself, because this message may be
+     * lost.
+     */
+    record Released(UUID clusterId, SessionId session, List<GivenBack> grants) implements InCluster {
+        public Released {
+            grants = List.copyOf(grants);
+        }
+    }
+
+    /** A grant that its holder has given back, and the reason. */
+    record GivenBack(String vip, GrantNumber grant, TransitionReason reason) {}
+
+    /**
+     * A node tells the voters which VIPs it cannot serve, for their placement. The list is always complete, in several
+     * pages if necessary. It is sent after each change and repeated regularly.
+     *
+     * @param sequence grows with each change within the session
+     * @param page from 0
+     * @param pages the number of pages, at least 1
+     * @param upTo the newest definition that the sender knows, 0 for none. The message says nothing about newer ones
+     */
+    record Abilities(
+            UUID clusterId,
+            SessionId session,
+            long sequence,
+            int page,
+            int pages,
+            long upTo,
+            List<Inability> inabilities)
+            implements InCluster {
+        /** The largest number of pages. */
+        public static final int MOST_PAGES = 255;
+
+        public Abilities {
+            if (pages < 1 || pages > MOST_PAGES || page < 0 || page >= pages) {
+                throw new IllegalArgumentException("page " + page + " of " + pages);
+            }
+            inabilities = List.copyOf(inabilities);
+        }
+    }
+
+    /**
+     * A VIP that a node cannot serve, or only with a lower priority.
+     *
+     * @param loweredBy by how much the node's priority is lower, if that is the reason
+     */
+    record Inability(DefinitionNumber definition, InabilityReason reason, int loweredBy) {
+        public Inability(DefinitionNumber definition, InabilityReason reason) {
+            this(definition, reason, 0);
+        }
+    }
+
+    /** Why a node cannot serve a VIP. */
+    enum InabilityReason {
+        /** Its health checks have no result yet. */
+        UNCHECKED,
+        /** One of its health checks fails. */
+        UNHEALTHY,
+        /** Its lease timing is not the one that the VIP needs. */
+        OTHER_TIMING,
+        /** The VIP's interface, given by name, pattern or subnet, does not exist, is down, or has no carrier. */
+        NO_INTERFACE,
+        /**
+         * The node can serve the VIP, but checks with a weight fail. Agents of the first release cannot read this, but
+         * they cannot read such definitions either.
+         */
+        LOWERED
+    }
+
+    /**
+     * A holder tells the leader how long it took to take VIPs over, so that the log can record the outages. It is for
+     * information only and may be lost.
+     */
+    record Timings(UUID clusterId, SessionId session, List<Timing> timings) implements InCluster {
+        public Timings {
+            timings = List.copyOf(timings);
+        }
+    }
+
+    /**
+     * How long it took to take a VIP over, by the holder's clock, from the moment at which it learned of the
+     * assignment.
+     *
+     * @param announced empty if no announcement could be sent
+     */
+    record Timing(GrantNumber grant, Duration bound, Optional<Duration> announced) {}
+
+    /**
+     * A node tells the leader that another machine has an address of a VIP, or that this is over. It is repeated
+     * regularly, because it may be lost.
+     *
+     * @param claimant empty when it is over
+     */
+    record Conflict(UUID clusterId, SessionId session, String vip, Optional<Claimant> claimant) implements InCluster {}
+
+    /**
+     * A machine that wrongly has an address of a VIP.
+     *
+     * @param mac its hardware address, the low 48 bits
+     */
+    record Claimant(InetAddress address, long mac, ConflictKind kind) {}
+
+    /**
+     * A node tells the voters which addresses of VIPs are on its interfaces without an agent having added them, so that
+     * the status can show where. It is repeated regularly, because it may be lost.
+     */
+    record Strays(UUID clusterId, SessionId session, List<Stray> strays) implements InCluster {
+        public Strays {
+            strays = List.copyOf(strays);
+        }
+    }
+
+    /**
+     * An address of a VIP on an interface to which no agent has added it.
+     *
+     * @param address the address with its prefix on that interface
+     */
+    record Stray(VipAddress address, String interfaceName) {}
+
+    /** A member tells a node that sends no renewals where the cluster is. */
+    record Beacon(UUID clusterId, VoterSet voters) implements InCluster {}
+
+    /**
+     * A node that belongs to no cluster asks to become a member.
+     *
+     * @param address where the cluster port of the asking node is
+     * @param former its earlier identity, before its address changed or it was removed. No agent uses that any more
+     */
+    record Join(NodeId node, String name, ClusterAddress address, Optional<NodeId> former) implements Message {
+        /** A node without an earlier identity. */
+        public Join(NodeId node, String name, ClusterAddress address) {
+            this(node, name, address, Optional.empty());
+        }
+    }
+
+    /**
+     * The answer to {@link Join}.
+     *
+     * @param clusterId the cluster, once the answer is {@code ACCEPTED}
+     * @param voters the voters to which renewals are sent, once accepted
+     * @param detail what is wrong and what to do, as a text for users
+     */
+    record JoinReply(
+            NodeId node, JoinVerdict verdict, Optional<UUID> clusterId, Optional<VoterSet> voters, String detail)
+            implements Message {}
+
+    /**
+     * A voter tells a member or a joining node the cluster's feature level, and asks which one it supports. Agents of
+     * the first release drop this message, so a node that does not answer counts as one of them.
+     */
+    record AskLevel(UUID clusterId, FeatureLevel level) implements InCluster {}
+
+    /**
+     * The answer to {@link AskLevel}.
+     *
+     * @param epoch the epoch of the sender's session, 0 for none. After a restart the node may run another release
+     * @param told the cluster's level in the request
+     * @param readable the highest level that the sender supports
+     * @param restarted whether an earlier process of this node had sessions. That may have been an older release
+     */
+    record LevelReply(UUID clusterId, long epoch, FeatureLevel told, FeatureLevel readable, boolean restarted)
+            implements InCluster {}
+
+    /** A message to initial peers while no cluster exists. It is a step of single-decree Paxos. */
+    sealed interface Founding extends Message {
+        /** The node is there and belongs to no cluster, so it can take part in the founding. */
+        record Hello(NodeId node, ClusterAddress address) implements Founding {}
+
+        /** Asks for a promise to accept nothing below {@code ballot}. */
+        record Prepare(Ballot ballot) implements Founding {}
+
+        /** The promise, with what was accepted before, if anything. */
+        record Promise(Ballot ballot, Optional<AcceptedFounder> accepted) implements Founding {}
+
+        /** Asks to accept a founder. */
+        record Accept(Ballot ballot, Founder founder) implements Founding {}
+
+        record Accepted(Ballot ballot) implements Founding {}
+
+        /** A higher ballot was promised already. */
+        record Rejected(Ballot ballot, Ballot promised) implements Founding {}
+
+        /** A majority of the listed peers accepted this founder. */
+        record Chosen(Founder founder) implements Founding {}
+    }
+
+    /** A Paxos ballot: ordered by number, then by proposer. */
+    record Ballot(long number, NodeId proposer) implements Comparable<Ballot> {
+        @Override
+        public int compareTo(Ballot other) {
+            int byNumber = Long.compare(number, other.number);
+            return byNumber != 0 ? byNumber : proposer.compareTo(other.proposer);
+        }
+    }
+
+    /** The founder, and the id of the new cluster. */
+    record Founder(NodeId node, ClusterAddress address, UUID clusterId) {}
+
+    /** A founder accepted under a ballot. */
+    record AcceptedFounder(Ballot ballot, Founder founder) {}
+}

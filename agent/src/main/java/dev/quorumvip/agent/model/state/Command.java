@@ -1,0 +1,181 @@
+package dev.quorumvip.agent.model.state;
+
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.DefinitionNumber;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.cluster.MacAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.ReconfigurationEpoch;
+import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.cluster.VoterSetVersion;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.UUID;
+
+/**
+ * The commands in the log. {@link ClusterState#apply} accepts or refuses each, with the same result on every node. A
+ * refused one changes nothing.
+ *
+ * <p>Log files and snapshots have the names of these records and their components, so they must not be renamed.
+ */
+public sealed interface Command {
+    /**
+     * The feature level that a cluster must have for this to be in its log; {@link FeatureLevel} says how to add one.
+     * The leader refuses commands that need a higher level than the cluster has.
+     */
+    default FeatureLevel neededLevel() {
+        return FeatureLevel.FIRST;
+    }
+
+    /** The first entry of a cluster. The founder is its only member and its only voter. */
+    record Found(UUID clusterId, NodeId founder, String name, ClusterAddress address) implements Command {}
+
+    /**
+     * A node becomes a member. If there is a member with the same address and another id, that one has lost its data
+     * directory and begins to leave. A node that is already a member may get another name.
+     */
+    record AddMember(NodeId node, String name, ClusterAddress address) implements Command {}
+
+    /**
+     * A node becomes a member in place of {@code former}, which was its own earlier identity. If that is still a
+     * member, it begins to leave.
+     */
+    record SucceedMember(NodeId node, String name, ClusterAddress address, NodeId former) implements Command {}
+
+    /** A member begins to leave: it gets no more VIPs, and can no longer be a voter. */
+    record StartRemoval(NodeId node) implements Command {}
+
+    /**
+     * A member's description of itself.
+     *
+     * @param labels its labels, by which VIPs select nodes. They count until a {@link LabelMember} sets others
+     * @param macs the hardware addresses of its interfaces
+     */
+    record DescribeMember(NodeId node, SortedMap<String, String> labels, List<MacAddress> macs) implements Command {
+        public DescribeMember {
+            macs = List.copyOf(macs);
+        }
+    }
+
+    /** Sets a member's labels. From then on, the labels in its own configuration do not count. */
+    record LabelMember(NodeId node, SortedMap<String, String> labels) implements Command {}
+
+    /** Starts or ends the draining of a member. A drained member gives its VIPs to other nodes and gets no new ones. */
+    record DrainMember(NodeId node, boolean drained) implements Command {}
+
+    /** Removes a leaving member that is no voter and holds no VIP. Its id can never be used again. */
+    record DropMember(NodeId node) implements Command {}
+
+    /** A node opens a session. Its older session ends, with all assignments to it. */
+    record OpenSession(SessionId session) implements Command {}
+
+    /**
+     * A session ends because a majority of {@code version}'s voters durably closed it.
+     *
+     * @param version the voter set under which the closes were counted
+     */
+    record ExpireSession(SessionId session, VoterSetVersion version) implements Command {}
+
+    /**
+     * Creates or changes a VIP. One that has an owner can only be changed by that owner, and not with an older
+     * generation than that of the last change.
+     */
+    record SetVip(String vip, VipDefinition definition) implements Command {
+        @Override
+        public FeatureLevel neededLevel() {
+            return definition.neededLevel();
+        }
+    }
+
+    /** Creates or changes a VIP, whoever owns it. */
+    record TakeVip(String vip, VipDefinition definition) implements Command {
+        @Override
+        public FeatureLevel neededLevel() {
+            return definition.neededLevel();
+        }
+    }
+
+    /** Deletes a VIP without an owner. It disappears when its holder has released it. */
+    record DeleteVip(String vip) implements Command {}
+
+    /** Deletes a VIP of that owner. */
+    record DeleteOwnedVip(String vip, String owner) implements Command {}
+
+    /** Deletes a VIP, whoever owns it. */
+    record DeleteTakenVip(String vip) implements Command {}
+
+    /**
+     * Assigns a VIP to a session. This is the only way to become its holder.
+     *
+     * @param reason the reason, for display only
+     * @param atEpochMillis the proposer's wall-clock time, for display only
+     */
+    record Assign(String vip, SessionId session, TransitionReason reason, long atEpochMillis) implements Command {}
+
+    /** Moves a VIP to a node as soon as that can hold it. */
+    record MoveVip(String vip, NodeId to) implements Command {}
+
+    /**
+     * Spreads VIPs evenly over the nodes that can hold them, once.
+     *
+     * @param together how many may move at the same time; 0 stops it
+     */
+    record Rebalance(int together) implements Command {}
+
+    /**
+     * Keeps VIPs spread evenly from now on.
+     *
+     * @param together how many may move at the same time; 0 stops it, and also a running {@link Rebalance}
+     */
+    record KeepEven(int together) implements Command {}
+
+    /** Asks the holder to remove the addresses and to release the VIP. */
+    record Revoke(String vip, GrantNumber grant, TransitionReason reason) implements Command {}
+
+    /** The holder has removed the addresses and will never bind them under this grant again. */
+    record Release(String vip, GrantNumber grant, SessionId session, TransitionReason reason) implements Command {}
+
+    /** Records how long the move with this grant took, for display. It also records that the addresses were bound. */
+    record RecordTiming(String vip, GrantNumber grant, TransitionTiming timing) implements Command {}
+
+    /** Records that the addresses were bound under this grant, so that the next holder need not probe them. */
+    record RecordClaim(String vip, GrantNumber grant) implements Command {}
+
+    /**
+     * Records that another machine has an address of a VIP, or that this is over. It is for display only.
+     *
+     * @param definition the definition that it refers to. Reports about an older one are refused
+     */
+    record ReportConflict(String vip, DefinitionNumber definition, Optional<VipConflict> conflict) implements Command {}
+
+    /**
+     * A leader is about to change the Raft group or the voters. Changes that were planned before are refused from now
+     * on.
+     */
+    record OpenReconfiguration(ReconfigurationEpoch epoch) implements Command {}
+
+    /**
+     * Adds or removes one voter.
+     *
+     * @param epoch the epoch in which this was planned
+     * @param from the version that is changed
+     * @param voters the whole next set
+     */
+    record ChangeVoters(ReconfigurationEpoch epoch, VoterSetVersion from, SortedMap<NodeId, ClusterAddress> voters)
+            implements Command {}
+
+    /**
+     * A majority of the voters before {@code version} have promised to acknowledge no more renewals under older
+     * versions, and all their earlier acknowledgements have expired.
+     */
+    record Settled(VoterSetVersion version) implements Command {}
+
+    /**
+     * Raises the feature level, because all members support {@code level}. Later entries may need it. Agents that do
+     * not support it do not know this command either, and stop here.
+     */
+    record RaiseLevel(FeatureLevel level) implements Command {}
+}

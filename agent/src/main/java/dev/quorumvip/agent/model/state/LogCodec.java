@@ -1,0 +1,99 @@
+package dev.quorumvip.agent.model.state;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.json.JsonTree;
+import dev.quorumvip.agent.model.json.WrongJsonException;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * The bytes of log entries, of the answers to them, and of snapshots: UTF-8 JSON, each with its version.
+ *
+ * <pre>
+ * entry     {"v":1,"commands":[{"type":"settled","version":2}, …]}
+ * answer    {"v":1,"outcomes":[{"type":"accepted"}, …]}
+ * snapshot  {"v":1,"state":{"clusterId":…, …}}
+ * </pre>
+ *
+ * <p>Log files outlive versions of the program: what version 1 means never changes. Whatever is not known exactly, be
+ * it a version, a type, a field or a value, is refused with an {@link UnknownEntryException}.
+ */
+public final class LogCodec {
+    private static final int VERSION = 1;
+
+    private LogCodec() {}
+
+    private record Entry(int v, List<Command> commands) {}
+
+    private record Answer(int v, List<Outcome> outcomes) {}
+
+    private record Snapshot(int v, ClusterState state) {}
+
+    /** Loads what an agent needs for the log at each start, by applying an entry to an empty state. Any thread may call it. */
+    public static void prepare() {
+        NodeId node = new NodeId(1);
+        List<Command> opening = List.of(
+                new Command.OpenSession(new SessionId(node, 1)),
+                new Command.DescribeMember(node, new TreeMap<>(), List.of()));
+        try {
+            ClusterState state = decodeSnapshot(encodeSnapshot(ClusterState.unfounded()));
+            for (Command command : decodeEntry(encodeEntry(opening))) {
+                decodeOutcomes(encodeOutcomes(List.of(state.apply(command).outcome())));
+            }
+        } catch (UnknownEntryException e) {
+            throw new IllegalStateException("this release cannot read what it writes", e);
+        }
+    }
+
+    /** One log entry, which holds a batch of commands. */
+    public static byte[] encodeEntry(List<Command> commands) {
+        return StoredJson.JSON.write(new Entry(VERSION, commands));
+    }
+
+    /** The commands of one log entry, in order. */
+    public static List<Command> decodeEntry(byte[] bytes) throws UnknownEntryException {
+        return decode(bytes, Entry.class, "log entry").commands();
+    }
+
+    /** What became of the commands of one entry. */
+    public static byte[] encodeOutcomes(List<Outcome> outcomes) {
+        return StoredJson.JSON.write(new Answer(VERSION, outcomes));
+    }
+
+    /** One outcome for each command of an entry, in order. */
+    public static List<Outcome> decodeOutcomes(byte[] bytes) throws UnknownEntryException {
+        return decode(bytes, Answer.class, "answer").outcomes();
+    }
+
+    /** The whole state. */
+    public static byte[] encodeSnapshot(ClusterState state) {
+        return StoredJson.JSON.write(new Snapshot(VERSION, state));
+    }
+
+    /** The whole state. */
+    public static ClusterState decodeSnapshot(byte[] bytes) throws UnknownEntryException {
+        return decode(bytes, Snapshot.class, "snapshot").state();
+    }
+
+    private static <T> T decode(byte[] bytes, Class<T> type, String what) throws UnknownEntryException {
+        try {
+            JsonNode tree = JsonTree.parse(bytes);
+            JsonNode version = tree.path("v");
+            if (!version.isInt()) {
+                throw new UnknownEntryException("these bytes are not a " + what + " of quorum-vip: no version in them");
+            }
+            if (version.intValue() != VERSION) {
+                throw new UnknownEntryException("a " + what + " has version " + version.intValue()
+                        + " and this program knows only version " + VERSION + ": " + NEWER);
+            }
+            return StoredJson.JSON.read(tree, type);
+        } catch (WrongJsonException e) {
+            throw new UnknownEntryException("a " + what + " is not known: " + e.getMessage() + ": " + NEWER, e);
+        }
+    }
+
+    private static final String NEWER =
+            "this log was written by a newer version of quorum-vip (or is damaged): upgrade this node";
+}

@@ -1,0 +1,83 @@
+package dev.quorumvip.agent.net.datagram;
+
+import dev.quorumvip.agent.model.cluster.NodeId;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import javax.crypto.KDF;
+import javax.crypto.SecretKey;
+import javax.crypto.spec.HKDFParameterSpec;
+
+/**
+ * The keys with which datagrams are sealed: one AES-256 key for each boot of each sender, derived from the cluster's
+ * secret with HKDF-SHA256 (RFC 5869). The counter of datagrams starts with each boot, so no nonce is used twice with
+ * one key.
+ *
+ * <p>Safe for use by several threads.
+ */
+public final class DatagramKeys {
+    /** 128 bits. A shorter secret could be guessed with the help of one recorded datagram. */
+    public static final int MIN_SECRET_BYTES = 16;
+
+    private static final int KEY_BYTES = 32;
+    private static final byte[] SALT = ascii("quorum-vip datagram 1");
+    private static final byte[] INSECURE_SALT = ascii("quorum-vip datagram 1 insecure");
+
+    private final SecretKey pseudoRandomKey;
+    private final boolean secure;
+
+    private DatagramKeys(byte[] secret, byte[] salt, boolean secure) {
+        this.pseudoRandomKey = derive(
+                "Generic",
+                HKDFParameterSpec.ofExtract().addIKM(secret).addSalt(salt).extractOnly());
+        this.secure = secure;
+    }
+
+    /**
+     * The keys of the cluster that has this secret.
+     *
+     * @throws IllegalArgumentException if it has fewer than {@link #MIN_SECRET_BYTES} bytes
+     */
+    public static DatagramKeys of(byte[] secret) {
+        if (secret.length < MIN_SECRET_BYTES) {
+            throw new IllegalArgumentException("a cluster secret of " + secret.length + " bytes is shorter than "
+                    + MIN_SECRET_BYTES + " and could be guessed");
+        }
+        return new DatagramKeys(secret, SALT, true);
+    }
+
+    /**
+     * Keys for trying the program out without a secret. Anybody can derive them, so datagrams are only protected
+     * against accidents. They differ from the keys of every secret: an agent without a secret cannot talk to one that
+     * has one.
+     */
+    public static DatagramKeys insecure() {
+        return new DatagramKeys(new byte[0], INSECURE_SALT, false);
+    }
+
+    /** Whether the keys come from a secret. */
+    public boolean secure() {
+        return secure;
+    }
+
+    /** The key with which {@code sender} seals its datagrams in this boot. */
+    SecretKey of(NodeId sender, long boot) {
+        byte[] info = ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(sender.value())
+                .putLong(boot)
+                .array();
+        return derive("AES", HKDFParameterSpec.expandOnly(pseudoRandomKey, info, KEY_BYTES));
+    }
+
+    private static SecretKey derive(String algorithm, HKDFParameterSpec parameters) {
+        try {
+            return KDF.getInstance("HKDF-SHA256").deriveKey(algorithm, parameters);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("HKDF-SHA256 refused its input", e);
+        }
+    }
+
+    private static byte[] ascii(String text) {
+        return text.getBytes(StandardCharsets.US_ASCII);
+    }
+}

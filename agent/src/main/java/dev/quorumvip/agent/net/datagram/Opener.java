@@ -1,0 +1,195 @@
+package dev.quorumvip.agent.net.datagram;
+
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.protocol.MessageCodec;
+import dev.quorumvip.agent.model.protocol.PacketFormatException;
+import dev.quorumvip.agent.net.datagram.Opening.Dropped;
+import dev.quorumvip.agent.net.datagram.Opening.Opened;
+import java.net.InetAddress;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.SecretKey;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks and decrypts sealed datagrams, and accepts each only once.
+ *
+ * <ul>
+ *   <li>After a datagram of a sender's newer boot, those of its older boots are refused.
+ *   <li>After a datagram was accepted, others with the same counter are refused.
+ *   <li>A datagram that is not authentic changes nothing.
+ *   <li>While a member is heard at the address that the log has for it, its datagrams from other addresses are refused.
+ *       Otherwise a machine with a copy of its data directory could replace it, by a newer boot.
+ *   <li>After {@link #accept}, datagrams that are sealed with a second secret are accepted, too. They are answered with
+ *       the same secret ({@link #heardWith}), so that agents can be restarted with another secret one after the other.
+ * </ul>
+ *
+ * <p>Senders are remembered in memory only. So after a restart, old datagrams of a sender can be replayed until it is
+ * heard again. That does no harm: messages name their session, round and version, and a repeated one has no effect.
+ *
+ * <p>Not safe for use by several threads, except for the methods that say so.
+ */
+public final class Opener {
+    /** How many senders are remembered. Beyond that, the one that was silent for longest is forgotten. */
+    static final int MAX_SENDERS = 1_024;
+
+    /** After a member was silent for this long, its datagrams are accepted from another address. */
+    static final Duration AT_HOME_FOR = Duration.ofSeconds(10);
+
+    /**
+     * What is known about a sender.
+     *
+     * @param boot its newest boot
+     * @param keys the secret with which it seals
+     * @param key the key of that secret for this sender and boot
+     * @param home the address that the log has for it, if it sends from there
+     */
+    private record Sender(
+            long boot,
+            DatagramKeys keys,
+            SecretKey key,
+            ReplayWindow window,
+            Optional<InetAddress> home,
+            long heardNanos) {
+        private Sender heardAt(long nanos) {
+            return new Sender(boot, keys, key, window, home, nanos);
+        }
+
+        /** The same sender with another secret. It continues to count its datagrams. */
+        private Sender with(NodeId id, DatagramKeys other) {
+            return new Sender(boot, other, other.of(id, boot), window, home, heardNanos);
+        }
+    }
+
+    private final DatagramKeys keys;
+    private volatile @Nullable DatagramKeys second;
+    private final Map<InetAddress, DatagramKeys> heardWith = new ConcurrentHashMap<>();
+    private final Function<NodeId, Optional<InetAddress>> homes;
+    private final Cipher cipher = DatagramHeader.newCipher();
+
+    /** In the order in which they were last heard. */
+    private final SequencedMap<NodeId, Sender> senders = new LinkedHashMap<>();
+
+    /** @param homes the address of a member in this node's replica of the log; called on the receiving thread */
+    public Opener(DatagramKeys keys, Function<NodeId, Optional<InetAddress>> homes) {
+        this.keys = keys;
+        this.homes = homes;
+    }
+
+    /** From now on also accepts this secret, instead of an earlier second one. Any thread may call it. */
+    void accept(DatagramKeys another) {
+        second = another;
+        heardWith.clear();
+    }
+
+    /**
+     * The secret of the last datagram from this address; the first secret if there was none. Any thread may call it.
+     */
+    DatagramKeys heardWith(InetAddress from) {
+        return second == null ? keys : heardWith.getOrDefault(from, keys);
+    }
+
+    /** Opens a datagram. It may have any content and come from anywhere. */
+    public Opening open(byte[] datagram, InetAddress from, long nowNanos) {
+        if (datagram.length < DatagramHeader.MIN_DATAGRAM_BYTES) {
+            return dropped(DropReason.TOO_SHORT, datagram.length + " bytes");
+        }
+        if (datagram.length > DatagramHeader.MAX_DATAGRAM_BYTES) {
+            return dropped(DropReason.TOO_LONG, datagram.length + " bytes");
+        }
+        ByteBuffer in = ByteBuffer.wrap(datagram);
+        if (in.getInt() != DatagramHeader.MAGIC) {
+            return dropped(DropReason.NOT_OURS, "");
+        }
+        int version = in.get() & 0xff;
+        if (version != DatagramHeader.FORMAT_VERSION) {
+            return dropped(DropReason.UNKNOWN_VERSION, "format " + version);
+        }
+        long sender = in.getLong();
+        long boot = in.getLong();
+        long counter = in.getLong();
+        if (sender < 1 || sender > NodeId.MAX_VALUE || boot < 1 || counter < 1) {
+            return dropped(DropReason.BAD_HEADER, "sender " + sender + ", boot " + boot + ", counter " + counter);
+        }
+        return open(new DatagramHeader(new NodeId(sender), boot, counter), datagram, from, nowNanos);
+    }
+
+    private Opening open(DatagramHeader header, byte[] datagram, InetAddress from, long nowNanos) {
+        NodeId id = header.sender();
+        Sender sender = senders.get(id);
+        Optional<InetAddress> home = homes.apply(id);
+        if (home.isEmpty() && sender != null) {
+            // While this node's Raft peer starts anew, its log has no members. They are still where they were.
+            home = sender.home();
+        }
+        if (home.isPresent() && !home.get().equals(from)) {
+            home = Optional.empty();
+        }
+        if (sender != null && sender.home().isPresent() != home.isPresent()) {
+            if (sender.home().isPresent() && nowNanos - sender.heardNanos() < AT_HOME_FOR.toNanos()) {
+                return dropped(DropReason.COPIED_NODE, "node " + id + " is heard elsewhere");
+            }
+            sender = null;
+        }
+        if (sender != null && header.boot() < sender.boot()) {
+            return dropped(DropReason.OLD_BOOT, "boot " + header.boot() + " after " + sender.boot());
+        }
+        if (sender == null || header.boot() > sender.boot()) {
+            sender = new Sender(header.boot(), keys, keys.of(id, header.boot()), new ReplayWindow(), home, nowNanos);
+        }
+        DatagramKeys also = second;
+        if (sender.keys() != keys && sender.keys() != also) {
+            sender = sender.with(id, keys);
+        }
+        if (!sender.window().isNew(header.counter())) {
+            return dropped(DropReason.REPLAYED, "sender " + id + ", counter " + header.counter());
+        }
+        byte[] plain = decrypt(header, sender.key(), datagram);
+        if (plain == null && also != null) {
+            sender = sender.with(id, sender.keys() == keys ? also : keys);
+            plain = decrypt(header, sender.key(), datagram);
+        }
+        if (plain == null) {
+            return dropped(DropReason.BAD_SEAL, "said to be from " + id);
+        }
+        sender.window().add(header.counter());
+        senders.putLast(id, sender.heardAt(nowNanos));
+        if (senders.size() > MAX_SENDERS) {
+            senders.pollFirstEntry();
+        }
+        if (also != null) {
+            heardWith.put(from, sender.keys());
+        }
+        try {
+            return new Opened(id, header.boot(), header.counter(), MessageCodec.decode(plain));
+        } catch (PacketFormatException e) {
+            return dropped(DropReason.MALFORMED, "from " + id + ": " + e.getMessage());
+        }
+    }
+
+    /** Returns null if the datagram is not authentic. */
+    private byte @Nullable [] decrypt(DatagramHeader header, SecretKey key, byte[] datagram) {
+        try {
+            cipher.init(Cipher.DECRYPT_MODE, key, header.nonce());
+            cipher.updateAAD(datagram, 0, DatagramHeader.BYTES);
+            return cipher.doFinal(datagram, DatagramHeader.BYTES, datagram.length - DatagramHeader.BYTES);
+        } catch (AEADBadTagException e) {
+            return null;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("AES-GCM refused to open", e);
+        }
+    }
+
+    private static Dropped dropped(DropReason reason, String detail) {
+        return new Dropped(reason, detail);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.quorumvip.agent.net.datagram;
+
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.protocol.MessageCodec;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import javax.crypto.Cipher;
+import javax.crypto.SecretKey;
+
+/** Encrypts and authenticates messages, for {@link Opener} on the other side. Safe for use by several threads. */
+public final class Sealer {
+    private final NodeId sender;
+    private final long boot;
+    private final DatagramKeys keys;
+    private final SecretKey own;
+    private final Cipher cipher;
+    private long counter;
+
+    /**
+     * @param sender this node
+     * @param boot how often an agent has started on this node's data directory, including this start, from 1. It must
+     *     be on disk already: if a number is used twice, other agents refuse the datagrams, and the encryption is
+     *     broken
+     */
+    public Sealer(DatagramKeys keys, NodeId sender, long boot) {
+        if (boot < 1) {
+            throw new IllegalArgumentException("boot " + boot + " is below 1");
+        }
+        this.sender = sender;
+        this.boot = boot;
+        this.keys = keys;
+        this.own = keys.of(sender, boot);
+        this.cipher = DatagramHeader.newCipher();
+    }
+
+    /**
+     * Creates a datagram with {@code message}. It is different each time.
+     *
+     * @throws IllegalArgumentException if {@link MessageCodec#encode} cannot encode the message
+     */
+    public byte[] seal(Message message) {
+        return seal(message, keys);
+    }
+
+    /** The same for a recipient with another secret. */
+    byte[] seal(Message message, DatagramKeys with) {
+        byte[] plain = MessageCodec.encode(message);
+        SecretKey key = with == keys ? own : with.of(sender, boot);
+        synchronized (cipher) {
+            // Counts before the number is used. If sealing fails, the number is skipped, and so never used twice.
+            DatagramHeader header = new DatagramHeader(sender, boot, ++counter);
+            byte[] clear = header.toBytes();
+            try {
+                cipher.init(Cipher.ENCRYPT_MODE, key, header.nonce());
+                cipher.updateAAD(clear);
+                ByteBuffer datagram = ByteBuffer.allocate(clear.length + plain.length + DatagramHeader.TAG_BYTES);
+                datagram.put(clear).put(cipher.doFinal(plain));
+                return datagram.array();
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("AES-GCM refused to seal", e);
+            }
+        }
+    }
+}

@@ -1,0 +1,300 @@
+package dev.quorumvip.agent.net.datagram;
+
+import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.protocol.MessageType;
+import dev.quorumvip.agent.net.datagram.Opening.Dropped;
+import dev.quorumvip.agent.net.datagram.Opening.Opened;
+import dev.quorumvip.agent.runtime.Outbox;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Inet4Address;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.nio.channels.UnsupportedAddressTypeException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends and receives sealed datagrams on the cluster's UDP port, between {@link #start} and {@link #close}. It receives
+ * on a thread of its own. Any thread may send, also an interrupted one. It cannot be started again.
+ */
+public final class UdpDatagramPort implements Outbox, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(UdpDatagramPort.class);
+
+    /** Keeps a burst while the receiving thread is not scheduled. The kernel limits it to net.core.rmem_max. */
+    private static final int RECEIVE_BUFFER_BYTES = 1 << 20;
+
+    private static final int SEND_BUFFER_BYTES = 1 << 18;
+
+    /** How long {@link #close} waits for the listener to return. */
+    private static final Duration CLOSE_WITHIN = Duration.ofSeconds(2);
+
+    /** Without a pause, a socket that always fails would keep a core busy. */
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(10);
+
+    /** Everything that {@link #start} opened. */
+    private record Open(DatagramChannel channel, Selector selector, Thread thread) {}
+
+    private final ClusterAddress bind;
+    private final Sealer sealer;
+    private final Opener opener;
+    private final DatagramListener listener;
+    private final DatagramCounters counters;
+    private final MonotonicClock clock;
+    private final Consumer<Throwable> faults;
+    private final ThreadFactory threads;
+
+    private final Object lifecycle = new Object();
+    private volatile @Nullable Open open;
+    private volatile boolean closed;
+
+    private final Object sending = new Object();
+    private final ByteBuffer outgoing = ByteBuffer.allocateDirect(DatagramHeader.MAX_DATAGRAM_BYTES);
+    private final SendLog sendLog = new SendLog(log);
+
+    /** One byte more than the longest valid datagram, so that a longer one can be recognised. */
+    private final ByteBuffer incoming = ByteBuffer.allocateDirect(DatagramHeader.MAX_DATAGRAM_BYTES + 1);
+
+    private final DropLog dropLog = new DropLog(log);
+
+    /**
+     * @param bind the cluster address of this node
+     * @param opener only the receiving thread may open datagrams with it from now on
+     * @param faults gets exceptions of the listener and failures of the socket. The port continues to receive
+     * @param threads creates the receiving thread
+     */
+    public UdpDatagramPort(
+            ClusterAddress bind,
+            Sealer sealer,
+            Opener opener,
+            DatagramListener listener,
+            DatagramCounters counters,
+            MonotonicClock clock,
+            Consumer<Throwable> faults,
+            ThreadFactory threads) {
+        this.bind = bind;
+        this.sealer = sealer;
+        this.opener = opener;
+        this.listener = listener;
+        this.counters = counters;
+        this.clock = clock;
+        this.faults = faults;
+        this.threads = threads;
+    }
+
+    /**
+     * Binds the port and begins to receive.
+     *
+     * @throws IOException if this machine does not have the address, or the port is in use
+     * @throws IllegalStateException if it was started or closed before
+     */
+    public void start() throws IOException {
+        synchronized (lifecycle) {
+            if (closed || open != null) {
+                throw new IllegalStateException("the datagram port was started before");
+            }
+            DatagramChannel channel = DatagramChannel.open(
+                    bind.ip() instanceof Inet4Address ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6);
+            try {
+                channel.setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER_BYTES);
+                channel.setOption(StandardSocketOptions.SO_SNDBUF, SEND_BUFFER_BYTES);
+                channel.configureBlocking(false);
+                channel.bind(bind.toSocketAddress());
+                Selector selector = channel.provider().openSelector();
+                channel.register(selector, SelectionKey.OP_READ);
+                Thread thread = threads.newThread(() -> receive(channel, selector));
+                thread.setDaemon(true);
+                thread.setName("datagrams-" + bind);
+                thread.setUncaughtExceptionHandler((t, e) -> faults.accept(e));
+                open = new Open(channel, selector, thread);
+                thread.start();
+            } catch (IOException | RuntimeException e) {
+                closeAfter(channel, e);
+                throw e;
+            }
+        }
+    }
+
+    private static void closeAfter(DatagramChannel channel, Exception failure) {
+        try {
+            channel.close();
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
+    }
+
+    /** From now on also accepts datagrams that are sealed with this secret, and answers them with it. */
+    public void accept(DatagramKeys another) {
+        opener.accept(another);
+    }
+
+    /**
+     * Sends {@code message} once, without waiting. It may get lost, and the caller does not learn that, not even if the
+     * kernel refuses the datagram. That is only counted and logged.
+     *
+     * @throws IllegalArgumentException if {@link dev.quorumvip.agent.model.protocol.MessageCodec#encode} cannot encode the
+     *     message
+     */
+    @Override
+    public void send(ClusterAddress to, Message message) {
+        transmit(to, MessageType.of(message), sealer.seal(message, opener.heardWith(to.ip())));
+    }
+
+    /** Seals the message once for all that have the same secret. Each address gets one copy: a second would be a replay. */
+    @Override
+    public void sendToAll(Collection<ClusterAddress> recipients, Message message) {
+        Map<DatagramKeys, byte[]> sealed = new HashMap<>();
+        for (ClusterAddress to : new LinkedHashSet<>(recipients)) {
+            byte[] datagram = sealed.computeIfAbsent(opener.heardWith(to.ip()), keys -> sealer.seal(message, keys));
+            transmit(to, MessageType.of(message), datagram);
+        }
+    }
+
+    private void transmit(ClusterAddress to, MessageType type, byte[] datagram) {
+        Open now = open;
+        if (now == null) {
+            counters.sendFailed(type);
+            return;
+        }
+        synchronized (sending) {
+            String refusal = refusal(now.channel(), to, datagram);
+            if (refusal.isEmpty()) {
+                counters.sent(type);
+                sendLog.sent(to);
+            } else {
+                counters.sendFailed(type);
+                sendLog.failed(to, refusal);
+            }
+        }
+    }
+
+    /**
+     * Sends the datagram. Returns why the kernel refused it; empty if it did not. Java reports ENETUNREACH, EPERM,
+     * EINVAL (a blackhole route) and ENOBUFS as {@link IOException}, and a full send buffer as 0 bytes sent.
+     */
+    private String refusal(DatagramChannel channel, ClusterAddress to, byte[] datagram) {
+        outgoing.clear().put(datagram).flip();
+        try {
+            return channel.send(outgoing, to.toSocketAddress()) == datagram.length ? "" : "the send buffer is full";
+        } catch (UnsupportedAddressTypeException e) {
+            return "an IPv6 address cannot be reached from " + bind;
+        } catch (IOException e) {
+            return e.getMessage() == null ? e.toString() : e.getMessage();
+        }
+    }
+
+    /** Runs on the receiving thread. It also continues after a failure of the socket or the listener. */
+    private void receive(DatagramChannel channel, Selector selector) {
+        while (!closed) {
+            try {
+                selector.select(ready -> {});
+                // Clears an interrupt: only close() ends the loop, and select() would not wait while one is pending.
+                Thread.interrupted();
+                receiveOne(channel);
+            } catch (IOException | RuntimeException e) {
+                if (closed) {
+                    return;
+                }
+                report(e);
+                if (!channel.isOpen()) {
+                    return;
+                }
+                LockSupport.parkNanos(PAUSE_AFTER_FAILURE.toNanos());
+            }
+        }
+    }
+
+    /** Datagrams mostly come alone, so it does not ask for a second one. If one waits, select() returns at once. */
+    private void receiveOne(DatagramChannel channel) throws IOException {
+        incoming.clear();
+        if (closed || !(channel.receive(incoming) instanceof InetSocketAddress from)) {
+            return;
+        }
+        long receivedNanos = clock.nanos();
+        byte[] datagram = new byte[incoming.flip().remaining()];
+        incoming.get(datagram);
+        try {
+            handle(datagram, from, receivedNanos);
+        } catch (RuntimeException e) {
+            report(e);
+        }
+    }
+
+    private void handle(byte[] datagram, InetSocketAddress from, long receivedNanos) {
+        switch (opener.open(datagram, from.getAddress(), receivedNanos)) {
+            case Opened opened -> {
+                counters.received(MessageType.of(opened.message()));
+                listener.received(opened, from, receivedNanos);
+            }
+            case Dropped dropped -> {
+                counters.dropped(dropped.reason());
+                dropLog.dropped(dropped, from, receivedNanos);
+            }
+        }
+    }
+
+    private void report(Exception fault) {
+        try {
+            faults.accept(fault);
+        } catch (RuntimeException e) {
+            e.addSuppressed(fault);
+            log.atError().setCause(e).log("the fault handler failed");
+        }
+    }
+
+    /**
+     * Stops receiving and sending. Waits at most two seconds for the listener to return, unless the listener itself
+     * calls this.
+     *
+     * @throws UncheckedIOException if closing fails
+     */
+    @Override
+    public void close() {
+        Open was;
+        synchronized (lifecycle) {
+            closed = true;
+            was = open;
+            open = null;
+        }
+        if (was == null) {
+            return;
+        }
+        DatagramChannel channel = was.channel();
+        Selector selector = was.selector();
+        try (channel;
+                selector) {
+            selector.wakeup();
+            if (was.thread() != Thread.currentThread()) {
+                awaitEnd(was.thread());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void awaitEnd(Thread thread) {
+        try {
+            if (!thread.join(CLOSE_WITHIN)) {
+                log.atWarn().log("a datagram listener does not return; closing without it");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

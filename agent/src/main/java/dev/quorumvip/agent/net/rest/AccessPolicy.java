@@ -1,0 +1,45 @@
+package dev.quorumvip.agent.net.rest;
+
+import com.sun.net.httpserver.HttpExchange;
+import java.util.Set;
+
+/** Decides what a client may do. */
+@FunctionalInterface
+interface AccessPolicy {
+    /** Everybody may do everything. Only the address on which the server listens keeps others out. */
+    AccessPolicy OPEN = exchange -> new Access(Level.ALL, "");
+
+    /** What a request needs. Each level includes those before it. */
+    enum Level {
+        PROBES,
+        READ,
+        ALL
+    }
+
+    /**
+     * What a client may do.
+     *
+     * @param denial the answer to requests that need a higher level: why it has this one, and what would give it more
+     */
+    record Access(Level level, String denial) {
+        /**
+         * Whether the connection stays open for the next request. That of an unknown client does not: when the JDK's
+         * server closes an idle TLS connection, it sends a last message, and as long as a client that does not read leaves
+         * no room for that, it tries again in a busy loop ({@code SSLStreams.wrapAndSendX}).
+         */
+        boolean keepsConnection() {
+            return level != Level.PROBES;
+        }
+    }
+
+    Access accessOf(HttpExchange exchange);
+
+    /** Probes and metrics need no certificate, because monitoring systems have none of this installation's. */
+    static Level needed(String method, String path) {
+        boolean reads = method.equals("GET") || method.equals("HEAD");
+        if (!reads) {
+            return Level.ALL;
+        }
+        return Set.of("/livez", "/readyz", "/metrics").contains(path) ? Level.PROBES : Level.READ;
+    }
+}

@@ -1,0 +1,66 @@
+package dev.quorumvip.agent.net.rest;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsExchange;
+import dev.quorumvip.tls.TlsIdentity;
+import dev.quorumvip.tls.TlsRole;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Set;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
+
+/**
+ * Decides by the role in the client's certificate: an operator may do everything, an agent may read.
+ *
+ * <p>The TLS handshake has checked the certificate. It is checked again if the CA has changed since, and its expiry at each
+ * request, because a connection may stay open for longer.
+ */
+record CertificateAccess(TlsIdentity identity) implements AccessPolicy {
+    /** The attribute of a TLS session with the version of the CA that its certificate was last checked against. */
+    private static final String CHECKED = "quorumvip.checked";
+
+    @Override
+    public Access accessOf(HttpExchange exchange) {
+        SSLSession session = ((HttpsExchange) exchange).getSSLSession();
+        X509Certificate[] chain;
+        try {
+            chain = Arrays.copyOf(
+                    session.getPeerCertificates(), session.getPeerCertificates().length, X509Certificate[].class);
+        } catch (SSLPeerUnverifiedException e) {
+            return new Access(
+                    Level.PROBES,
+                    "this needs a client certificate of this installation's CA; without one you can only read /livez,"
+                            + " /readyz and /metrics");
+        }
+        if (!isTrusted(session, chain)) {
+            return new Access(Level.PROBES, "the client certificate is no longer trusted");
+        }
+        Set<TlsRole> roles = TlsRole.of(chain[0]);
+        if (roles.contains(TlsRole.OPERATOR)) {
+            return new Access(Level.ALL, "");
+        }
+        if (roles.contains(TlsRole.AGENT)) {
+            return new Access(
+                    Level.READ,
+                    "the certificate of an agent allows only reading; changes need one with the DNS name "
+                            + TlsRole.OPERATOR.dnsName());
+        }
+        return new Access(
+                Level.PROBES,
+                "the client certificate has neither the DNS name " + TlsRole.OPERATOR.dnsName()
+                        + ", which allows changes, nor " + TlsRole.AGENT.dnsName() + ", which allows reading");
+    }
+
+    private boolean isTrusted(SSLSession session, X509Certificate[] chain) {
+        Long now = identity.version();
+        if (!now.equals(session.getValue(CHECKED))) {
+            if (!identity.stillTrusts(chain)) {
+                return false;
+            }
+            session.putValue(CHECKED, now);
+        }
+        return chain[0].getNotAfter().toInstant().isAfter(Instant.now());
+    }
+}

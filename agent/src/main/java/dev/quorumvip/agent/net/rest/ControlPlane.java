@@ -1,0 +1,113 @@
+package dev.quorumvip.agent.net.rest;
+
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.events.EventLog;
+import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.api.ClusterStanding;
+import dev.quorumvip.api.HealthReport;
+import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.NodeStatus;
+import dev.quorumvip.api.RebalancePolicy;
+import dev.quorumvip.api.VipStatus;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/**
+ * What the REST API asks of the agent. Any number of threads may call it at once.
+ *
+ * <p>Reads answer from memory. They throw {@link NoQuorumException} if this node does not know the cluster's state and no
+ * other node tells it.
+ *
+ * <p>Changes return when they are committed to the log. They throw {@link NoQuorumException} if no majority of the voters
+ * answers, and {@link ConflictException} if the cluster's state does not allow them. After an exception nothing has changed,
+ * except that a change that timed out may still be committed. After {@link HttpLimits#HANDLING} the server itself answers
+ * 503, and interrupts the call.
+ *
+ * <p>{@code idOrName} is a member's number in decimal, or its name. If both match, the number wins.
+ */
+public interface ControlPlane extends Probes {
+    /** All that this node can confirm. */
+    NodeStatus status();
+
+    /** The state of this node itself, always from memory. */
+    ClusterStanding standing();
+
+    /** All VIPs, sorted by name. */
+    List<VipStatus> vips() throws NoQuorumException;
+
+    Optional<VipStatus> vip(String name) throws NoQuorumException;
+
+    /**
+     * Creates a VIP, or replaces the one with the same name. Setting the same definition again changes nothing.
+     *
+     * @param takeOver whether to replace it also if it has another owner, or a newer version from the same owner
+     * @return warnings for the user
+     * @throws ConflictException if, for example, another VIP has one of its addresses
+     * @throws InvalidRequestException if a field is wrong that only the agent can check
+     */
+    List<String> putVip(String name, VipDefinition definition, boolean takeOver)
+            throws NoQuorumException, ConflictException, InvalidRequestException;
+
+    /**
+     * Moves a VIP to a member, as soon as that can hold it.
+     *
+     * @throws ConflictException if that member may not have it
+     */
+    void moveVip(String name, String idOrName) throws UnknownNameException, NoQuorumException, ConflictException;
+
+    /**
+     * Sets whether VIPs are spread evenly over the members, or stay where they are.
+     *
+     * @param together how many may move at the same time. It has no effect with {@link RebalancePolicy#NEVER}
+     */
+    void rebalance(RebalancePolicy policy, int together) throws NoQuorumException;
+
+    /**
+     * Deletes a VIP.
+     *
+     * @return false if there was none with this name
+     * @throws ConflictException if its owner is not the one in {@code claim}
+     */
+    boolean deleteVip(String name, DeleteClaim claim) throws NoQuorumException, ConflictException;
+
+    /** All members, sorted by number. */
+    List<MemberStatus> members() throws NoQuorumException;
+
+    /**
+     * Removes a member. It releases its VIPs, and can return only as a new member.
+     *
+     * @throws ConflictException if the cluster needs it
+     */
+    void removeMember(String idOrName) throws UnknownNameException, NoQuorumException, ConflictException;
+
+    /** Drains a member, which then hands over its VIPs and gets no others, or ends that. */
+    void drainMember(String idOrName, boolean drained) throws UnknownNameException, NoQuorumException;
+
+    /** Replaces a member's labels, also those from its own configuration. */
+    void labelMember(String idOrName, SortedMap<String, String> labels) throws UnknownNameException, NoQuorumException;
+
+    /**
+     * Tells this node to found a cluster or to join one. When this returns, the instruction is on disk.
+     *
+     * @throws InvalidRequestException if the addresses do not match this node's own
+     * @throws ConflictException if the node already has another instruction, or belongs to a cluster
+     * @throws NoQuorumException if it was not written in time. It may still be written
+     */
+    void instruct(Instruction instruction) throws InvalidRequestException, ConflictException, NoQuorumException;
+
+    /** The results of the health checks that this node runs. */
+    HealthReport health();
+
+    /**
+     * The cluster's latest events.
+     *
+     * @throws NoQuorumException if this node has no current copy of the log
+     */
+    EventLog events() throws NoQuorumException;
+
+    /** The nodes' own addresses, which no VIP may have. */
+    Set<InetAddress> nodeAddresses() throws NoQuorumException;
+}

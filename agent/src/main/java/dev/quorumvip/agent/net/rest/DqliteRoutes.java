@@ -1,0 +1,74 @@
+package dev.quorumvip.agent.net.rest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorumvip.api.Accepted;
+import dev.quorumvip.api.DqliteStatus;
+import dev.quorumvip.api.DqliteVip;
+import dev.quorumvip.api.ProblemReason;
+import java.util.List;
+import java.util.Map;
+
+/** The routes of dqlite-vip, in its format. It has a single VIP, which here is the one named {@value DqliteVip#NAME}. */
+record DqliteRoutes(ControlPlane plane, VipRequestValidator validator, SharedReads shared) {
+    private static final String VIP = "vip";
+
+    void addTo(Router router) {
+        shared.addTo(router, "/status", () -> DqliteStatus.of(plane.status()));
+        router.add("GET", "/vip", this::get).add("PUT", "/vip", this::put).add("DELETE", "/vip", this::delete);
+    }
+
+    private Response get(Request request) throws ControlPlaneException {
+        return Response.json(
+                200,
+                plane.vip(DqliteVip.NAME)
+                        .filter(vip -> !vip.beingDeleted())
+                        .map(vip -> new DqliteVip(vip.addresses().getFirst()))
+                        .orElse(DqliteVip.NONE));
+    }
+
+    private Response put(Request request) throws ControlPlaneException {
+        String vip = wanted(request.body());
+        if (vip.isEmpty()) {
+            return delete(request);
+        }
+        plane.putVip(DqliteVip.NAME, validator.definition(VIP, vip), false);
+        return Response.json(202, Accepted.OK);
+    }
+
+    /**
+     * The wanted address, or an empty text for none. As in dqlite-vip, other fields and capitals are ignored, and {@code {}}
+     * means none. But a body with only other fields is rejected, because a typing error must not remove the VIP.
+     */
+    private static String wanted(byte[] body) throws InvalidRequestException {
+        JsonNode tree = JsonBody.tree(body);
+        if (!tree.isObject()) {
+            throw JsonBody.malformed("expected a JSON object with " + VIP);
+        }
+        List<Map.Entry<String, JsonNode>> given = tree.properties().stream()
+                .filter(field -> field.getKey().equalsIgnoreCase(VIP))
+                .toList();
+        if (given.size() > 1) {
+            throw new InvalidRequestException(VIP, ProblemReason.DUPLICATE_FIELD, "'" + VIP + "' is given twice");
+        }
+        if (given.isEmpty()) {
+            if (tree.isEmpty()) {
+                return "";
+            }
+            throw new InvalidRequestException(
+                    VIP,
+                    ProblemReason.MISSING_FIELD,
+                    "'" + VIP + "' is missing: give {\"vip\":\"192.0.2.5/24\"}, or {\"vip\":\"\"} for none");
+        }
+        JsonNode vip = given.getFirst().getValue();
+        if (!vip.isTextual() && !vip.isNull()) {
+            throw new InvalidRequestException(VIP, ProblemReason.NOT_A_STRING, "'" + VIP + "' must be a string");
+        }
+        return vip.asText("");
+    }
+
+    /** As in dqlite-vip, this succeeds also if there is no VIP. */
+    private Response delete(Request request) throws ControlPlaneException {
+        plane.deleteVip(DqliteVip.NAME, new DeleteClaim.Unowned());
+        return Response.json(202, Accepted.OK);
+    }
+}

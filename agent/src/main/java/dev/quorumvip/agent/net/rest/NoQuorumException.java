@@ -1,0 +1,11 @@
+package dev.quorumvip.agent.net.rest;
+
+import dev.quorumvip.api.ProblemReason;
+
+/** No majority of the voters answers. The answer is 503, and the client may try again. */
+public final class NoQuorumException extends ControlPlaneException {
+    /** @param message one sentence, such as {@code "1 of 3 voters answers; a majority is 2"} */
+    public NoQuorumException(String message) {
+        super(ProblemReason.NO_QUORUM, message);
+    }
+}

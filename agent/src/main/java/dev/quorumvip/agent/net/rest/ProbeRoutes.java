@@ -1,0 +1,41 @@
+package dev.quorumvip.agent.net.rest;
+
+import dev.quorumvip.agent.model.json.StrictJson;
+import dev.quorumvip.api.Liveness;
+import dev.quorumvip.api.Readiness;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
+/** The routes for monitoring: {@code /livez}, {@code /readyz} and {@code /metrics}. */
+record ProbeRoutes(Probes probes, PrometheusMeterRegistry metrics) {
+    /** The Prometheus text format, which {@link PrometheusMeterRegistry#scrape()} writes. */
+    private static final String METRICS_MEDIA_TYPE = "text/plain; version=0.0.4; charset=utf-8";
+
+    /** Probes come while the agent starts. It should not have to set up Jackson's mapper just then. */
+    private static final StrictJson JSON = new StrictJson();
+
+    void addTo(Router router) {
+        router.add("GET", "/livez", this::live)
+                .add("GET", "/readyz", this::ready)
+                .add("GET", "/metrics", this::metrics);
+    }
+
+    private Response live(Request request) {
+        boolean live = probes.live();
+        return answer(live, new Liveness(live));
+    }
+
+    private Response ready(Request request) {
+        Readiness readiness = probes.ready();
+        return answer(readiness.ready(), readiness);
+    }
+
+    private static Response answer(boolean yes, Record body) {
+        return new Response(yes ? 200 : 503, "application/json", Map.of(), JSON.write(body));
+    }
+
+    private Response metrics(Request request) {
+        return new Response(200, METRICS_MEDIA_TYPE, Map.of(), metrics.scrape().getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,71 @@
+package dev.quorumvip.agent.net.rest;
+
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.DefinitionReader;
+import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
+import dev.quorumvip.agent.model.definition.FieldProblem;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.definition.VipName;
+import dev.quorumvip.api.ProblemReason;
+import dev.quorumvip.api.VipAddressException;
+import dev.quorumvip.api.VipAddressSyntax;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Turns a request into a {@link VipDefinition}, or reports every field that is wrong. */
+record VipRequestValidator(NodeAddresses nodeAddresses) {
+    /** The nodes' own addresses, which no VIP may have. They are asked for at each request. */
+    interface NodeAddresses {
+        Set<InetAddress> get() throws NoQuorumException;
+    }
+
+    /** Reads the body of {@code PUT /v1/vips/{name}}. */
+    VipDefinition definition(String name, byte[] body) throws InvalidRequestException, NoQuorumException {
+        List<FieldProblem> problems =
+                new ArrayList<>(VipName.problemOf("name", name).stream().toList());
+        switch (DefinitionReader.read(JsonBody.tree(body))) {
+            case Reading.Wrong(List<FieldProblem> wrong) -> problems.addAll(wrong);
+            case Reading.Read(VipDefinition definition)
+            when problems.isEmpty() -> {
+                problems.addAll(ofNodeAddresses(definition));
+                if (problems.isEmpty()) {
+                    return definition;
+                }
+            }
+            case Reading.Read read -> {}
+        }
+        throw new InvalidRequestException(problems);
+    }
+
+    /** Reads a single address, as clients of dqlite-vip send it. {@code field} is its name in the body. */
+    VipDefinition definition(String field, String address) throws InvalidRequestException, NoQuorumException {
+        try {
+            VipAddressSyntax.check(address);
+        } catch (VipAddressException e) {
+            throw new InvalidRequestException(field, e.reason(), String.valueOf(e.getMessage()));
+        }
+        VipDefinition definition = VipDefinition.of(VipAddress.parse(address));
+        for (FieldProblem problem : ofNodeAddresses(definition)) {
+            throw new InvalidRequestException(field, problem.reason(), problem.message());
+        }
+        return definition;
+    }
+
+    private List<FieldProblem> ofNodeAddresses(VipDefinition definition) throws NoQuorumException {
+        Set<InetAddress> taken = nodeAddresses.get();
+        List<FieldProblem> problems = new ArrayList<>();
+        List<VipAddress> addresses = definition.addresses();
+        for (int i = 0; i < addresses.size(); i++) {
+            if (taken.contains(addresses.get(i).ip())) {
+                problems.add(new FieldProblem(
+                        addresses.size() == 1 ? "address" : "addresses[" + i + "]",
+                        ProblemReason.NODE_ADDRESS,
+                        "'" + addresses.get(i)
+                                + "': a cluster node has this address as its own; give one that no machine has"));
+            }
+        }
+        return problems;
+    }
+}

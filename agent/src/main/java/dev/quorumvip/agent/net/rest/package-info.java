@@ -1,0 +1,16 @@
+/**
+ * The agent's REST API, on the JDK's HTTP server.
+ *
+ * <p>{@link dev.quorumvip.agent.net.rest.RestServer} listens. For each request {@code Dispatcher} checks what the client may do
+ * ({@code AccessPolicy}), finds the route ({@code Router}) and runs its handler. The handlers are in {@code V1Routes},
+ * {@code EventRoutes}, {@code DqliteRoutes}, {@code ProbeRoutes} and {@code FileRoutes}. They ask the rest of the agent
+ * through {@link dev.quorumvip.agent.net.rest.ControlPlane}. {@code Problems} makes the error responses. {@code openapi.json}
+ * describes the API, and a test compares it with the routes.
+ *
+ * <p>Everything has a limit, so that no client can block the agent: see {@code HttpLimits}, {@code CallLimiter}, {@code
+ * StreamLimiter} and {@code WriteTimeout}.
+ */
+@NullMarked
+package dev.quorumvip.agent.net.rest;
+
+import org.jspecify.annotations.NullMarked;

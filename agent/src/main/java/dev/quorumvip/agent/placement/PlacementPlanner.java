@@ -1,0 +1,351 @@
+package dev.quorumvip.agent.placement;
+
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.definition.NoneHealthyPolicy;
+import dev.quorumvip.agent.model.definition.Preemption;
+import dev.quorumvip.agent.model.state.Assignment;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.agent.model.state.Vip;
+import dev.quorumvip.agent.placement.Outlook.Ability;
+import dev.quorumvip.agent.placement.Outlook.Trust;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Chooses holders for VIPs that have none, and revokes VIPs from holders that should not have them.
+ *
+ * <p>A candidate is an eligible member that is neither leaving nor drained, has the labels that the VIP asks for, has
+ * not reported that it cannot serve the VIP, and has not just failed to hold it. Candidates are preferred in this
+ * order: the one that a user asked for; those that neither lose many datagrams nor have lost the VIP several times
+ * recently; the former holder, which saves a move, unless it is about to stop or had too many VIPs; the highest
+ * priority (if the VIP preempts, this comes before the former holder); the fewest VIPs; after a stop or a drain, the
+ * agent that started last, because a rolling upgrade is least likely to restart it next; those that do not lead, so
+ * that the failure of one machine does not also cause an election; the lowest id, so that every leader makes the same
+ * choice.
+ */
+public final class PlacementPlanner {
+    /** A drained node gives its VIPs away one after the other, so that at most one has no holder at any time. */
+    private static final int DRAINED_TOGETHER = 1;
+
+    /**
+     * VIPs are moved for preemption or balance only to a node that has been there for this long, because one that has
+     * just returned may fail again.
+     */
+    static final Duration SETTLED_IN = Duration.ofSeconds(10);
+
+    /**
+     * How long the first node that can serve a new VIP waits for the first checks of nodes with a higher priority. Nodes end
+     * them one after the other, mostly within an interval of the checks, and a VIP without preemption stays where it is.
+     */
+    static final Duration FIRST_CHECKS = Duration.ofSeconds(2);
+
+    private final ClusterState state;
+    private final Outlook outlook;
+    private final Map<NodeId, Long> load = new TreeMap<>();
+    private final List<Command> commands = new ArrayList<>();
+    private int draining;
+    private int rebalancing;
+    private boolean uneven;
+
+    private PlacementPlanner(ClusterState state, Outlook outlook) {
+        this.state = state;
+        this.outlook = outlook;
+    }
+
+    /** Returns the commands to propose; empty if there is nothing to change. */
+    public static List<Command> plan(ClusterState state, Outlook outlook) {
+        return new PlacementPlanner(state, outlook).plan();
+    }
+
+    private List<Command> plan() {
+        if (state.rebalancing() == 0 && state.vips().values().stream().allMatch(this::stays)) {
+            return List.of();
+        }
+        for (Member member : state.members().values()) {
+            if (!member.leaving()
+                    && !member.drained()
+                    && member.open()
+                    && outlook.eligible().contains(member.id())) {
+                load.put(member.id(), 0L);
+            }
+        }
+        for (Vip vip : state.vips().values()) {
+            vip.holder().ifPresent(holder -> load.computeIfPresent(holder, (node, count) -> count + 1));
+            draining += isLeavingBecause(vip, TransitionReason.DRAINED) ? 1 : 0;
+        }
+        for (Vip vip : state.vips().values()) {
+            rebalancing += isOnTheMove(vip) ? 1 : 0;
+            if (isLeavingBecause(vip, TransitionReason.REBALANCED)) {
+                expectElsewhere(vip);
+            }
+        }
+        // This comes first, because the balance below needs to know how many VIPs each node will have.
+        for (Vip vip : state.vips().values()) {
+            if (vip.assignment().isEmpty()
+                    && !vip.deleted()
+                    && !vip.definition().paused()) {
+                assign(vip);
+            }
+        }
+        for (Vip vip : state.vips().values()) {
+            vip.assignment().ifPresent(assignment -> keepOrRevoke(vip, assignment));
+        }
+        if (state.rebalancing() > 0 && !uneven && rebalancing == 0) {
+            commands.add(new Command.Rebalance(0));
+        }
+        return commands;
+    }
+
+    /** Whether the VIP has a holder that keeps it. In an idle cluster all VIPs do, and one pass over them is enough. */
+    private boolean stays(Vip vip) {
+        Optional<NodeId> node = vip.holder();
+        Optional<Member> holder = node.isPresent() ? state.member(node.get()) : Optional.empty();
+        return holder.isPresent() && isContent(vip, holder.get());
+    }
+
+    /** Counts a moving VIP for its expected next holder. Otherwise more VIPs than necessary would be moved. */
+    private void expectElsewhere(Vip vip) {
+        NodeId holder = vip.holder().orElseThrow();
+        candidates(vip).stream()
+                .filter(node -> !node.equals(holder))
+                .min(Comparator.comparing(this::load))
+                .ifPresent(node -> {
+                    load.computeIfPresent(holder, (former, count) -> count - 1);
+                    load.merge(node, 1L, Long::sum);
+                });
+    }
+
+    private static boolean isLeavingBecause(Vip vip, TransitionReason reason) {
+        return vip.assignment()
+                .flatMap(Assignment::revokedBecause)
+                .filter(reason::equals)
+                .isPresent();
+    }
+
+    /** Whether the VIP is moving: it was revoked, has no holder yet, or is not on the new holder's interface yet. */
+    private boolean isOnTheMove(Vip vip) {
+        Optional<Assignment> assignment = vip.assignment();
+        if (assignment.isEmpty()) {
+            boolean moved = vip.unassignedBecause()
+                    .filter(TransitionReason.REBALANCED::equals)
+                    .isPresent();
+            return moved
+                    && !vip.deleted()
+                    && !vip.definition().paused()
+                    && !candidates(vip).isEmpty();
+        }
+        if (assignment.get().revoked()) {
+            return isLeavingBecause(vip, TransitionReason.REBALANCED);
+        }
+        boolean moved = vip.lastTransition()
+                .filter(last -> last.reason() == TransitionReason.REBALANCED)
+                .isPresent();
+        return moved && !outlook.doubts().arrived(vip);
+    }
+
+    private void keepOrRevoke(Vip vip, Assignment assignment) {
+        Optional<Member> holder = state.member(assignment.session().node());
+        if (assignment.revoked() || holder.isEmpty()) {
+            return;
+        }
+        reasonToLeave(vip, holder.get())
+                .ifPresent(reason -> commands.add(new Command.Revoke(vip.name(), assignment.grant(), reason)));
+    }
+
+    private Optional<TransitionReason> reasonToLeave(Vip vip, Member holder) {
+        if (holder.leaving()) {
+            return Optional.of(TransitionReason.MEMBER_LEAVING);
+        }
+        if (vip.definition().paused() || isContent(vip, holder)) {
+            return Optional.empty();
+        }
+        SortedSet<NodeId> others = candidates(vip);
+        others.remove(holder.id());
+        if (vip.target().filter(node -> others.contains(node)).isPresent()) {
+            return Optional.of(TransitionReason.MOVED);
+        }
+        if (!vip.definition().selects(holder.labels())) {
+            return Optional.of(TransitionReason.NOT_SELECTED);
+        }
+        Ability ability = outlook.doubts().ability(holder.id(), vip);
+        if (ability == Ability.UNSUITED) {
+            return Optional.of(TransitionReason.NOT_SELECTED);
+        }
+        if (ability == Ability.UNABLE) {
+            boolean stays = others.isEmpty() && vip.definition().ifNoneHealthy() == NoneHealthyPolicy.STAY;
+            return stays ? Optional.empty() : Optional.of(TransitionReason.UNHEALTHY);
+        }
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
+        if (holder.drained()) {
+            return draining++ < DRAINED_TOGETHER ? Optional.of(TransitionReason.DRAINED) : Optional.empty();
+        }
+        if (outlook.doubts().isLossy(holder.id()) && others.stream().anyMatch(node -> isReliable(node, vip))) {
+            return Optional.of(TransitionReason.INTERFACE_LOST);
+        }
+        if (isPreempted(vip, holder, others)) {
+            // A node that fails health checks has to wait longer each time, whatever the reason for which the VIP
+            // leaves it.
+            boolean failed = outlook.doubts().loweredBy(holder.id(), vip) > 0;
+            return Optional.of(failed ? TransitionReason.UNHEALTHY : TransitionReason.PREEMPTED);
+        }
+        return isTooMany(vip, holder, others) ? Optional.of(TransitionReason.REBALANCED) : Optional.empty();
+    }
+
+    /**
+     * Whether the holder keeps the VIP whatever other candidates there are. This is the usual case, and saves looking
+     * at them.
+     */
+    private boolean isContent(Vip vip, Member holder) {
+        Ability ability = outlook.doubts().ability(holder.id(), vip);
+        return vip.target().isEmpty()
+                && !holder.leaving()
+                && !holder.drained()
+                && !outlook.doubts().isLossy(holder.id())
+                && state.rebalancing() == 0
+                && state.keptEven() == 0
+                && vip.definition().preemption() instanceof Preemption.Never
+                && vip.definition().selects(holder.labels())
+                && ability != Ability.UNABLE
+                && ability != Ability.UNSUITED;
+    }
+
+    private boolean isPreempted(Vip vip, Member holder, SortedSet<NodeId> others) {
+        return others.stream()
+                .filter(node -> priority(vip, node) > priority(vip, holder.id()))
+                .filter(node -> isReliable(node, vip))
+                .anyMatch(node -> switch (vip.definition().preemption()) {
+                    case Preemption.Never never -> false;
+                    case Preemption.Always always -> true;
+                    case Preemption.After(var delay) ->
+                        outlook.doubts().eligibleFor(node, vip).compareTo(delay) >= 0;
+                });
+    }
+
+    /** Whether another candidate has at least two VIPs fewer, and the VIP may move now. */
+    private boolean isTooMany(Vip vip, Member holder, SortedSet<NodeId> others) {
+        int together = Math.max(state.rebalancing(), state.keptEven());
+        if (together == 0) {
+            return false;
+        }
+        Optional<NodeId> fewest = others.stream()
+                .filter(node -> priority(vip, node) >= priority(vip, holder.id()))
+                .filter(node -> isReliable(node, vip))
+                .filter(node -> state.rebalancing() > 0
+                        || outlook.doubts().eligibleFor(node, vip).compareTo(SETTLED_IN) >= 0)
+                .min(Comparator.comparing(this::load));
+        if (fewest.isEmpty() || load(holder.id()) - load(fewest.get()) < 2) {
+            return false;
+        }
+        uneven = true;
+        if (rebalancing >= together) {
+            return false;
+        }
+        rebalancing++;
+        load.merge(holder.id(), -1L, Long::sum);
+        load.merge(fewest.get(), 1L, Long::sum);
+        return true;
+    }
+
+    private void assign(Vip vip) {
+        Optional<NodeId> former = vip.lastHolder();
+        boolean takenAway = vip.unassignedBecause()
+                .filter(r -> r == TransitionReason.NODE_STOPPING || r == TransitionReason.REBALANCED)
+                .isPresent();
+        Comparator<NodeId> askedFor =
+                first(node -> vip.target().filter(node::equals).isPresent());
+        // The former holder may have stopped being eligible without the leader knowing it yet.
+        Comparator<NodeId> notTakenAway =
+                first(node -> !(takenAway && former.filter(node::equals).isPresent()));
+        Comparator<NodeId> trusted = first(node -> isReliable(node, vip));
+        Comparator<NodeId> hadIt = first(node -> former.filter(node::equals).isPresent());
+        Comparator<NodeId> preferred = Comparator.comparing(node -> -priority(vip, node));
+        boolean maintained = vip.unassignedBecause()
+                .filter(r -> r == TransitionReason.NODE_STOPPING || r == TransitionReason.DRAINED)
+                .isPresent();
+        Comparator<NodeId> youngest =
+                Comparator.comparing(node -> maintained ? outlook.doubts().openFor(session(node)) : Duration.ZERO);
+        boolean preempts = !(vip.definition().preemption() instanceof Preemption.Never);
+        candidates(vip).stream()
+                .min(askedFor.thenComparing(notTakenAway)
+                        .thenComparing(trusted)
+                        .thenComparing(preempts ? preferred.thenComparing(hadIt) : hadIt.thenComparing(preferred))
+                        .thenComparing(this::load)
+                        .thenComparing(youngest)
+                        .thenComparing(first(node -> !node.equals(outlook.leader())))
+                        .thenComparing(Comparator.naturalOrder()))
+                .filter(node -> former.isPresent() || !awaitsFirstChecks(vip, node))
+                .ifPresent(node -> {
+                    load.merge(node, 1L, Long::sum);
+                    commands.add(new Command.Assign(vip.name(), session(node), reason(vip), outlook.wallMillis()));
+                });
+    }
+
+    private boolean awaitsFirstChecks(Vip vip, NodeId best) {
+        return outlook.doubts().eligibleFor(best, vip).compareTo(FIRST_CHECKS) < 0
+                && load.keySet().stream()
+                        .filter(node -> priority(vip, node) > priority(vip, best))
+                        .anyMatch(node ->
+                                isSelected(vip, node) && outlook.doubts().ability(node, vip) == Ability.UNKNOWN);
+    }
+
+    private boolean isReliable(NodeId node, Vip vip) {
+        return outlook.doubts().trust(node, vip) == Trust.FULL
+                && !outlook.doubts().isLossy(node);
+    }
+
+    private boolean isSelected(Vip vip, NodeId node) {
+        return state.member(node)
+                .filter(member -> vip.definition().selects(member.labels()))
+                .isPresent();
+    }
+
+    /** Sorts nodes for which the condition holds first. */
+    private static Comparator<NodeId> first(Predicate<NodeId> holds) {
+        return Comparator.comparing(node -> !holds.test(node));
+    }
+
+    private SortedSet<NodeId> candidates(Vip vip) {
+        SortedSet<NodeId> candidates = new TreeSet<>();
+        for (NodeId node : load.keySet()) {
+            if (isSelected(vip, node)
+                    && outlook.doubts().ability(node, vip) == Ability.ABLE
+                    && outlook.doubts().trust(node, vip) != Trust.NONE) {
+                candidates.add(node);
+            }
+        }
+        return candidates;
+    }
+
+    private long load(NodeId node) {
+        return load.getOrDefault(node, 0L);
+    }
+
+    private int priority(Vip vip, NodeId node) {
+        return state.member(node)
+                .map(member -> vip.definition().priorityOf(member.name())
+                        - outlook.doubts().loweredBy(node, vip))
+                .orElse(0);
+    }
+
+    private SessionId session(NodeId node) {
+        return state.member(node).flatMap(Member::session).orElseThrow();
+    }
+
+    private static TransitionReason reason(Vip vip) {
+        return vip.unassignedBecause().orElse(TransitionReason.FIRST_ASSIGNMENT);
+    }
+}

@@ -1,0 +1,121 @@
+package dev.quorumvip.agent.placement;
+
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Alarm;
+import dev.quorumvip.agent.runtime.log.Consensus;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Writes into the log, on the leader, how long each move of a VIP took: many in one entry, and never during a failover.
+ * If a report is lost, the holder repeats it.
+ */
+public final class TimingRecorder {
+    private static final Duration GATHER = Duration.ofMillis(250);
+
+    /**
+     * How long to wait for a holder's report. The holder has repeated it several times by then, even if thousands of
+     * VIPs have moved.
+     */
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    /** A command has at most about 250 bytes, and an entry 128 KiB. */
+    private static final int MOST_IN_AN_ENTRY = 256;
+
+    private final AgentLoop loop;
+    private final Consensus consensus;
+    private final BooleanSupplier busy;
+    private final Stopwatch watch;
+    private final Map<GrantNumber, Command> gathered = new TreeMap<>();
+    private final Alarm next;
+    private boolean recording;
+
+    /** @param busy whether the leader has more urgent work */
+    TimingRecorder(NodeId self, AgentLoop loop, Consensus consensus, BooleanSupplier busy) {
+        this.loop = loop;
+        this.consensus = consensus;
+        this.busy = busy;
+        this.watch = new Stopwatch(self);
+        this.next = new Alarm(loop, this::record);
+    }
+
+    void lapsed(Collection<SessionId> sessions, long now) {
+        watch.lapsed(sessions, now);
+    }
+
+    void closed(SessionId session) {
+        watch.closed(session, loop.now());
+    }
+
+    void givenBack(Message.Released released) {
+        released.grants().forEach(each -> watch.givenBack(each.vip(), each.grant(), loop.now()));
+    }
+
+    void observe(ClusterState state, boolean leading) {
+        watch.observe(state, leading, loop.now());
+    }
+
+    /** The leader is sending the node with this session its assignments. */
+    public void told(SessionId session) {
+        watch.told(session, loop.now());
+    }
+
+    /** A holder reports how long it took. Call it only on the leader. */
+    public void took(NodeId sender, Message.Timings timings) {
+        if (!sender.equals(timings.session().node())) {
+            return;
+        }
+        timings.timings()
+                .forEach(timing -> watch.took(timings.session(), timing)
+                        .ifPresent(command -> gathered.put(timing.grant(), command)));
+        if (!gathered.isEmpty()) {
+            next.within(GATHER);
+        }
+    }
+
+    /**
+     * Whether the timing of that move will probably be recorded soon, which also records that its addresses were bound.
+     */
+    boolean expects(GrantNumber grant) {
+        return watch.times(grant, PATIENCE, loop.now());
+    }
+
+    /** Whether the holder has reported how long that move took. */
+    boolean knows(GrantNumber grant) {
+        return gathered.containsKey(grant);
+    }
+
+    /** Forgets everything. Call it when this node gains or loses leadership. */
+    void clear() {
+        watch.clear();
+        gathered.clear();
+    }
+
+    private void record() {
+        if (recording || gathered.isEmpty()) {
+            return;
+        }
+        if (busy.getAsBoolean()) {
+            next.within(GATHER);
+            return;
+        }
+        List<GrantNumber> grants =
+                gathered.keySet().stream().limit(MOST_IN_AN_ENTRY).toList();
+        List<Command> entry = grants.stream().map(gathered::remove).toList();
+        recording = true;
+        loop.whenDone(consensus.propose(entry), (outcomes, failure) -> {
+            recording = false;
+            record();
+        });
+    }
+}

@@ -1,0 +1,279 @@
+package dev.quorumvip.agent.placement.eligibility;
+
+import dev.quorumvip.agent.model.check.HealthCheck;
+import dev.quorumvip.agent.model.cluster.DefinitionNumber;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.protocol.Message.Inability;
+import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
+import dev.quorumvip.agent.placement.health.VipHealth;
+import dev.quorumvip.agent.quorum.lease.LeaseTiming;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Alarm;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out which VIPs this node can serve, by their health checks, interfaces and timing, and tells the voters.
+ *
+ * <p>It reports changes immediately, again a little later in case the datagram was lost, and then every second.
+ */
+public final class EligibilityReporter {
+    private static final Logger LOG = LoggerFactory.getLogger(EligibilityReporter.class);
+
+    /** The most names in one log line. */
+    private static final int SHOWN = 10;
+
+    /** How long to wait for more events, because binding many VIPs causes many. */
+    private static final Duration LOOK_WITHIN = Duration.ofMillis(50);
+
+    private static final Duration SAY_AGAIN = Duration.ofSeconds(1);
+    private static final Duration SAY_SOON_AGAIN = Duration.ofMillis(100);
+
+    /** Runs health checks, and reports changes with {@link EligibilityReporter#healthChanged}. */
+    @FunctionalInterface
+    public interface Checks {
+        /** From now on, runs exactly these checks, by the VIP's name. */
+        void watch(Map<String, List<HealthCheck>> vips);
+    }
+
+    /** Knows this node's interfaces. */
+    @FunctionalInterface
+    public interface Interfaces {
+        /** The names of VIPs whose interface does not exist or cannot be used now. */
+        Set<String> missingFor(Map<String, VipDefinition> vips);
+    }
+
+    /** Sends reports to the voters. */
+    @FunctionalInterface
+    public interface Voters {
+        /** Reports which VIPs this node cannot serve. {@code upTo} is the newest definition that is known here. */
+        void tell(long sequence, long upTo, List<Inability> inabilities);
+    }
+
+    /** A definition with its number. */
+    public record Defined(DefinitionNumber number, VipDefinition definition) {}
+
+    private final LeaseTiming timing;
+    private final Checks checks;
+    private final Interfaces interfaces;
+    private final Voters voters;
+    private final Alarm again;
+    private final Alarm look;
+    private final Map<String, VipHealth> health = new HashMap<>();
+    private SortedMap<String, Defined> definitions = new TreeMap<>();
+    private Map<String, List<HealthCheck>> watched = Map.of();
+
+    /** VIPs that are on this node's interfaces. */
+    private Set<String> held = Set.of();
+
+    /** VIPs whose definition chooses an interface. */
+    private Map<String, VipDefinition> choosy = Map.of();
+
+    private Set<String> nowhere = Set.of();
+    private long newest;
+    private long sequence;
+
+    /** @param timing the times of this node's leases */
+    public EligibilityReporter(
+            AgentLoop loop, LeaseTiming timing, Checks checks, Interfaces interfaces, Voters voters) {
+        this.timing = timing;
+        this.checks = checks;
+        this.interfaces = interfaces;
+        this.voters = voters;
+        this.again = new Alarm(loop, this::sayAgain);
+        this.look = new Alarm(loop, this::look);
+    }
+
+    /**
+     * Sets the definitions of the VIPs that this node may hold.
+     *
+     * @param upTo the number of the newest definition
+     */
+    public void learn(SortedMap<String, Defined> known, long upTo) {
+        if (upTo == newest && known.equals(definitions)) {
+            return;
+        }
+        newest = upTo;
+        definitions = known;
+        choosy = known.entrySet().stream()
+                // Whether the node's default interface can be used is in its renewals.
+                .filter(vip -> vip.getValue().definition().namesInterface())
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, vip -> vip.getValue().definition()));
+        missesOthers();
+        watch();
+        changed();
+    }
+
+    /** From now on, this node holds exactly these VIPs. Returns true if other health checks apply because of that. */
+    public boolean holds(Set<String> now) {
+        Set<String> before = held;
+        held = now;
+        boolean countsOtherwise = definitions.entrySet().stream()
+                .filter(vip -> before.contains(vip.getKey()) != now.contains(vip.getKey()))
+                .anyMatch(vip -> vip.getValue().definition().isProvenByHolding());
+        if (countsOtherwise) {
+            watch();
+            changed();
+        }
+        return countsOtherwise;
+    }
+
+    private void watch() {
+        Map<String, List<HealthCheck>> wanted = new HashMap<>();
+        definitions.forEach((name, defined) -> {
+            List<HealthCheck> counting = defined.definition().checks(held.contains(name));
+            if (!counting.isEmpty()) {
+                wanted.put(name, counting);
+            }
+            defined.definition().weighted().forEach(check -> wanted.put(weighted(name, check), List.of(check)));
+        });
+        health.keySet().retainAll(wanted.keySet());
+        if (!wanted.equals(watched)) {
+            watched = wanted;
+            checks.watch(wanted);
+        }
+    }
+
+    /** The name under which the result of a check with a weight is kept. No VIP can have it. */
+    private static String weighted(String vip, HealthCheck check) {
+        return vip + "/" + check.name();
+    }
+
+    /** The health of a VIP on this node has changed, or the result of a check with a weight. */
+    public void healthChanged(String vip, VipHealth now) {
+        if (watched.containsKey(vip) && health.put(vip, now) != now) {
+            changed();
+        }
+    }
+
+    /** Interfaces of this node or their addresses have changed. Many changes in a row are handled together. */
+    public void interfacesChanged() {
+        if (!choosy.isEmpty()) {
+            look.within(LOOK_WITHIN);
+        }
+    }
+
+    /** Whether this node has the VIP on its interfaces. */
+    public boolean isHeld(String vip) {
+        return held.contains(vip);
+    }
+
+    /** Whether there is a known reason why this node cannot hold the VIP. */
+    public boolean isUnable(String vip) {
+        return Optional.ofNullable(definitions.get(vip))
+                .flatMap(defined -> inability(vip, defined))
+                .map(Inability::reason)
+                .filter(why -> why != InabilityReason.UNCHECKED && why != InabilityReason.LOWERED)
+                .isPresent();
+    }
+
+    /** A VIP's health on this node; passing if it has no checks. */
+    VipHealth health(String vip) {
+        return watched.containsKey(vip) ? health.getOrDefault(vip, VipHealth.UNKNOWN) : VipHealth.PASSING;
+    }
+
+    /** For each VIP with health checks here, whether they pass; empty while that is not known. */
+    public Map<String, Optional<Boolean>> passing() {
+        Map<String, Optional<Boolean>> passing = new HashMap<>();
+        watched.keySet().stream()
+                .filter(vip -> definitions.containsKey(vip))
+                .forEach(vip -> passing.put(
+                        vip,
+                        switch (health(vip)) {
+                            case PASSING -> Optional.of(true);
+                            case FAILING -> Optional.of(false);
+                            case UNKNOWN -> Optional.empty();
+                        }));
+        return passing;
+    }
+
+    /** A new session has begun, in which nothing was reported yet. */
+    public void sessionOpened() {
+        changed();
+    }
+
+    private void changed() {
+        sequence++;
+        say(SAY_SOON_AGAIN);
+    }
+
+    private void look() {
+        if (missesOthers()) {
+            changed();
+        }
+    }
+
+    /** Repeats the report. It also checks the interfaces, in case an event was missed. */
+    private void sayAgain() {
+        if (missesOthers()) {
+            changed();
+        } else {
+            say(SAY_AGAIN);
+        }
+    }
+
+    /** Checks the interfaces. Returns true if they are missing for other VIPs than before. */
+    private boolean missesOthers() {
+        Set<String> now = choosy.isEmpty() ? Set.of() : Set.copyOf(interfaces.missingFor(choosy));
+        if (now.equals(nowhere)) {
+            return false;
+        }
+        LOG.atInfo()
+                .addKeyValue("vip", now.stream().sorted().limit(SHOWN).collect(Collectors.joining(" ")))
+                .addKeyValue("vips", now.size())
+                .log("VIPs whose interface is missing or unusable on this node");
+        nowhere = now;
+        return true;
+    }
+
+    /** Sends a report, unless no VIP needs one. */
+    private void say(Duration nextWithin) {
+        if (definitions.values().stream().noneMatch(d -> d.definition().needsEligibility())) {
+            return;
+        }
+        List<Inability> inabilities = new ArrayList<>();
+        definitions.forEach((name, defined) -> inability(name, defined).ifPresent(inabilities::add));
+        voters.tell(sequence, newest, inabilities);
+        again.within(nextWithin);
+    }
+
+    private Optional<Inability> inability(String name, Defined defined) {
+        return reason(name, defined.definition())
+                .map(why -> new Inability(defined.number(), why))
+                .or(() -> Optional.of(loweredBy(name, defined.definition()))
+                        .filter(by -> by > 0)
+                        .map(by -> new Inability(defined.number(), InabilityReason.LOWERED, by)));
+    }
+
+    private Optional<InabilityReason> reason(String name, VipDefinition definition) {
+        if (!Timings.suit(definition, timing)) {
+            return Optional.of(InabilityReason.OTHER_TIMING);
+        }
+        if (nowhere.contains(name)) {
+            return Optional.of(InabilityReason.NO_INTERFACE);
+        }
+        return switch (health(name)) {
+            case PASSING -> Optional.empty();
+            case UNKNOWN -> Optional.of(InabilityReason.UNCHECKED);
+            case FAILING -> Optional.of(InabilityReason.UNHEALTHY);
+        };
+    }
+
+    private int loweredBy(String name, VipDefinition definition) {
+        return definition.weighted().stream()
+                .filter(check -> health(weighted(name, check)) == VipHealth.FAILING)
+                .mapToInt(check -> -check.weight())
+                .sum();
+    }
+}

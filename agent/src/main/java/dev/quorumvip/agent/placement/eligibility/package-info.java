@@ -1,0 +1,8 @@
+/**
+ * Which VIPs a node could serve, by their health checks, interfaces and timing. {@link EligibilityReporter} finds out for this node
+ * and tells the voters; {@link PeerEligibility} keeps what each node has said.
+ */
+@NullMarked
+package dev.quorumvip.agent.placement.eligibility;
+
+import org.jspecify.annotations.NullMarked;

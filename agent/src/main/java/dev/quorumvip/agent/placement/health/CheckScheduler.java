@@ -1,0 +1,324 @@
+package dev.quorumvip.agent.placement.health;
+
+import dev.quorumvip.agent.model.check.CheckKind;
+import dev.quorumvip.agent.model.check.HealthCheck;
+import dev.quorumvip.agent.model.check.ProbeOutcome;
+import dev.quorumvip.api.CheckStatus;
+import dev.quorumvip.api.VipHealthStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * Decides when the checks of a node run, and computes the state of each check and the health of each VIP.
+ *
+ * <p>It does not run checks itself. The caller calls {@link #start} at the time {@link #nextNanos} and after every
+ * other call, starts the runs that it returns, and reports each result with {@link #finished}.
+ *
+ * <ul>
+ *   <li>If several VIPs have the same check, it runs once for all of them.
+ *   <li>A run without a result at its timeout has failed, whatever its later result is.
+ *   <li>A check never runs twice at the same time. If a late run has not ended when the next one is due, that counts as
+ *       another failure.
+ *   <li>The number of simultaneous runs is limited. If a run has to wait for others, its timeout starts when it does.
+ *   <li>The first runs of new checks are spread over up to their interval, and stay spread.
+ * </ul>
+ *
+ * <p>Not safe for use by several threads.
+ */
+public final class CheckScheduler {
+    /** The result of an exec check on a node that does not allow them. */
+    public static final String EXEC_REFUSED =
+            "exec checks are not allowed on this node: start its agent with --allow-exec-checks";
+
+    /** How long to wait after the timeout for the probe's own result, whose reason says more. */
+    static final Duration GRACE = Duration.ofMillis(20);
+
+    /** The first runs of new checks are spread over this time for each of them: those of 1,000 checks over a second. */
+    static final Duration SPREAD_PER_CHECK = Duration.ofMillis(1);
+
+    /** The most simultaneous runs of network checks. Each needs some kilobytes. */
+    private static final int MAX_NETWORK_RUNS = 256;
+
+    /** The most simultaneous runs of exec checks. Programs need processor time. */
+    private static final int MAX_EXEC_RUNS = 8;
+
+    private record Alarm(long atNanos, Watch watch, Consumer<Moment> rings) {}
+
+    private final boolean execAllowed;
+    private final HealthMetrics metrics;
+    private final RandomGenerator random;
+    private final RunQueue network;
+    private final RunQueue exec;
+
+    private final Map<HealthCheck, Watch> watches = new LinkedHashMap<>();
+    private final Map<HealthCheck, CheckRun> activeRuns = new HashMap<>();
+    private final SortedMap<String, WatchedVip> vips = new TreeMap<>();
+    private final PriorityQueue<Alarm> alarms = new PriorityQueue<>((a, b) -> Long.signum(a.atNanos() - b.atNanos()));
+
+    private final Map<String, VipChange> vipChanges = new LinkedHashMap<>();
+    private final List<CheckChange> checkChanges = new ArrayList<>();
+    private final List<CheckRun> abandoned = new ArrayList<>();
+    private long runs;
+
+    /**
+     * @param execAllowed whether programs may be run. If not, exec checks always fail
+     * @param random spreads the first runs
+     */
+    public CheckScheduler(boolean execAllowed, HealthMetrics metrics, RandomGenerator random) {
+        this(execAllowed, metrics, random, MAX_NETWORK_RUNS, MAX_EXEC_RUNS);
+    }
+
+    CheckScheduler(
+            boolean execAllowed, HealthMetrics metrics, RandomGenerator random, int maxNetworkRuns, int maxExecRuns) {
+        this.execAllowed = execAllowed;
+        this.metrics = metrics;
+        this.random = random;
+        this.network = new RunQueue(maxNetworkRuns);
+        this.exec = new RunQueue(maxExecRuns);
+    }
+
+    /**
+     * From now on checks exactly these VIPs. Unchanged checks continue unaffected.
+     *
+     * @param wanted the checks of each VIP, by its name. A VIP without checks is healthy
+     */
+    public void update(Map<String, List<HealthCheck>> wanted, Moment now) {
+        Set<HealthCheck> needed = new LinkedHashSet<>();
+        wanted.values().forEach(needed::addAll);
+        dropAllBut(needed);
+        needed.removeAll(watches.keySet());
+        needed.forEach(check -> begin(check, needed.size(), now));
+        assignVips(wanted, now);
+    }
+
+    /** When to call {@link #start} at the latest; empty if nothing is due. */
+    public OptionalLong nextNanos() {
+        return alarms.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(alarms.element().atNanos());
+    }
+
+    /** Counts late runs as failures, and returns the runs to start now. */
+    public List<CheckRun> start(Moment now) {
+        while (!alarms.isEmpty() && alarms.element().atNanos() - now.nanos() <= 0) {
+            alarms.remove().rings().accept(now);
+        }
+        List<CheckRun> begun = new ArrayList<>();
+        for (RunQueue queue : List.of(network, exec)) {
+            for (Optional<Watch> next = queue.next(); next.isPresent(); next = queue.next()) {
+                begun.add(launch(next.get(), queue, now));
+            }
+        }
+        return begun;
+    }
+
+    /** A run has ended. Its result counts if it is in time and still needed. */
+    public void finished(CheckRun run, ProbeResult result, Moment now) {
+        if (!activeRuns.remove(run.check(), run)) {
+            throw new IllegalArgumentException("not under way: " + run.check());
+        }
+        run.letNextStart();
+        if (!run.abandoned && !run.late) {
+            count(run.watch, inTime(run.check(), result), now);
+        } else if (!run.abandoned && !result.passed()) {
+            run.watch.explain(result);
+        }
+        // If the check was removed and added again in the meantime, this is another watch than the run's.
+        Watch watch = watches.get(run.check());
+        if (watch != null && watch.overdue) {
+            watch.overdue = false;
+            await(watch);
+        }
+    }
+
+    /** The changes of VIPs' health since the last call; at most one for each VIP. */
+    public List<VipChange> takeVipChanges() {
+        return taken(vipChanges.values());
+    }
+
+    /** The changes of checks' states since the last call. */
+    public List<CheckChange> takeCheckChanges() {
+        return taken(checkChanges);
+    }
+
+    /** The runs that became unnecessary since the last call. They may be ended. */
+    public List<CheckRun> takeAbandoned() {
+        return taken(abandoned);
+    }
+
+    /** Whether any VIP has this check. */
+    public boolean watches(HealthCheck check) {
+        return watches.containsKey(check);
+    }
+
+    /** The health of all VIPs, by name. */
+    public SortedMap<String, VipHealthStatus> report() {
+        Map<Watch, CheckStatus> checks = new HashMap<>();
+        SortedMap<String, VipHealthStatus> report = new TreeMap<>();
+        vips.forEach((name, vip) -> report.put(
+                name,
+                new VipHealthStatus(
+                        name,
+                        vip.health.name(),
+                        vip.since.wall(),
+                        vip.reason(),
+                        vip.checks.stream()
+                                .map(watch -> checks.computeIfAbsent(watch, Watch::report))
+                                .toList())));
+        return report;
+    }
+
+    private static <T> List<T> taken(Collection<T> from) {
+        List<T> taken = List.copyOf(from);
+        from.clear();
+        return taken;
+    }
+
+    private void dropAllBut(Set<HealthCheck> needed) {
+        watches.values().removeIf(watch -> {
+            watch.gone = !needed.contains(watch.check);
+            return watch.gone;
+        });
+        alarms.removeIf(alarm -> alarm.watch().gone);
+        activeRuns.values().forEach(active -> {
+            if (active.watch.gone && !active.abandoned) {
+                active.abandoned = true;
+                active.letNextStart();
+                abandoned.add(active);
+            }
+        });
+    }
+
+    private void begin(HealthCheck check, int beginning, Moment now) {
+        boolean refused = check.kind() == CheckKind.EXEC && !execAllowed;
+        Watch watch = new Watch(check, refused ? Optional.of(EXEC_REFUSED) : Optional.empty(), now);
+        watches.put(check, watch);
+        if (watch.runs()) {
+            long spread = Math.min(
+                    check.timing().interval().toNanos(),
+                    SPREAD_PER_CHECK.multipliedBy(beginning).toNanos());
+            schedule(watch, now.nanos() + check.timing().startDelay().toNanos() + random.nextLong(spread));
+        }
+    }
+
+    private void assignVips(Map<String, List<HealthCheck>> wanted, Moment now) {
+        vips.keySet().retainAll(wanted.keySet());
+        vipChanges.keySet().retainAll(wanted.keySet());
+        watches.values().forEach(watch -> watch.vips.clear());
+        wanted.forEach((name, checks) -> {
+            WatchedVip vip = vips.computeIfAbsent(name, n -> new WatchedVip(n, now));
+            vip.checks = checks.stream()
+                    .distinct()
+                    .map(check -> Objects.requireNonNull(watches.get(check)))
+                    .toList();
+            vip.checks.forEach(watch -> watch.vips.add(vip));
+            judge(vip, now);
+        });
+    }
+
+    private void schedule(Watch watch, long dueNanos) {
+        watch.dueNanos = dueNanos;
+        long turn = ++watch.turn;
+        alarms.add(new Alarm(dueNanos, watch, now -> {
+            if (watch.turn == turn) {
+                due(watch, now);
+            }
+        }));
+    }
+
+    private void due(Watch watch, Moment now) {
+        long interval = watch.check.timing().interval().toNanos();
+        // The next run is due a whole number of intervals after this one was due, even if this one is late. So the runs
+        // of different checks stay spread.
+        long missed = (now.nanos() - watch.dueNanos) / interval;
+        schedule(watch, watch.dueNanos + (missed + 1) * interval);
+        CheckRun active = activeRuns.get(watch.check);
+        if (active == null) {
+            await(watch);
+        } else if (active.late) {
+            count(
+                    watch,
+                    new ProbeResult(
+                            ProbeOutcome.TIMED_OUT,
+                            "the previous run has not ended",
+                            watch.check.timing().timeout()),
+                    now);
+        } else {
+            watch.overdue = true;
+        }
+    }
+
+    private void await(Watch watch) {
+        if (!watch.waiting) {
+            (watch.check.kind() == CheckKind.EXEC ? exec : network).await(watch);
+        }
+    }
+
+    private CheckRun launch(Watch watch, RunQueue queue, Moment now) {
+        CheckRun run = new CheckRun(++runs, watch, queue);
+        activeRuns.put(watch.check, run);
+        long deadline = now.nanos() + watch.check.timing().timeout().plus(GRACE).toNanos();
+        alarms.add(new Alarm(deadline, watch, at -> timedOut(run, at)));
+        return run;
+    }
+
+    private void timedOut(CheckRun run, Moment now) {
+        boolean underWay = activeRuns.get(run.check()) == run;
+        if (underWay && !run.late) {
+            run.late = true;
+            run.letNextStart();
+            Duration timeout = run.check().timing().timeout();
+            count(run.watch, ProbeResult.timedOut(timeout, timeout.plus(GRACE)), now);
+        }
+    }
+
+    private static ProbeResult inTime(HealthCheck check, ProbeResult result) {
+        Duration timeout = check.timing().timeout();
+        boolean late = result.passed() && result.took().compareTo(timeout) > 0;
+        return late ? ProbeResult.timedOut(timeout, result.took()) : result;
+    }
+
+    private void count(Watch watch, ProbeResult result, Moment now) {
+        metrics.ran(watch.check.kind(), result.outcome(), result.took());
+        CheckState before = watch.state();
+        if (watch.take(result, now)) {
+            checkChanges.add(new CheckChange(watch.check, before, watch.state(), watch.verdict()));
+            watch.vips.forEach(vip -> judge(vip, now));
+        } else if (watch.confirming()) {
+            long soon = now.nanos() + CheckMachine.CONFIRM_AFTER.toNanos();
+            if (soon - watch.dueNanos < 0) {
+                schedule(watch, soon);
+            }
+        }
+    }
+
+    private void judge(WatchedVip vip, Moment now) {
+        VipHealth before = vip.health;
+        VipHealth after = VipHealth.of(vip.checks.stream().map(Watch::state).toList());
+        if (after == before) {
+            return;
+        }
+        vip.health = after;
+        vip.since = now;
+        VipChange unreported = vipChanges.remove(vip.name);
+        VipHealth reported = unreported == null ? before : unreported.before();
+        if (reported != after) {
+            vipChanges.put(vip.name, new VipChange(vip.name, reported, after, vip.reason()));
+        }
+    }
+}

@@ -1,8 +1,0 @@
-/**
- * The messages that agents send each other in datagrams, and their byte form. The package {@code datagram} encrypts and
- * sends them.
- */
-@NullMarked
-package dev.quorumvip.agent.protocol;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,251 @@
+package dev.quorumvip.agent.quorum.founding;
+
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.protocol.JoinVerdict;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Outbox;
+import dev.quorumvip.api.MembershipState;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Gets this node into a cluster.
+ *
+ * <ul>
+ *   <li>With --initial-peers, it takes part in the founding until a founder is chosen or there is a cluster.
+ *   <li>With --join, or once a founder or a cluster is known, it asks to be accepted until it gets an answer.
+ *   <li>With --await-founding, it waits for an instruction to do one of these.
+ *   <li>With none of these, it first listens whether a cluster knows this address, because this node is then a member
+ *       that has lost its disk. If there is none, it founds one alone.
+ * </ul>
+ */
+public final class ClusterBootstrap {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
+
+    /**
+     * How long to listen for a cluster. Members send a message to silent ones twice a second, so four in a row are
+     * missed only if there is no cluster.
+     */
+    static final Duration LISTEN = Duration.ofSeconds(2);
+
+    private static final Duration ASK_AGAIN = Duration.ofMillis(250);
+    private static final Duration FOUNDING_TICK = Duration.ofMillis(50);
+    private static final Duration LOG_AGAIN = Duration.ofSeconds(10);
+
+    /** Gets the result, once. */
+    public interface Owner {
+        /** This node is to found the cluster. */
+        void found(UUID clusterId);
+
+        /**
+         * A cluster has accepted this node. Returns false if this node belongs to another one and has to continue
+         * asking.
+         */
+        boolean joined(UUID clusterId, VoterSet voters);
+    }
+
+    private final NodeId self;
+    private final String name;
+    private final ClusterAddress address;
+    private final Optional<NodeId> former;
+    private final AgentLoop loop;
+    private final Outbox outbox;
+    private final FoundingStore store;
+    private final Owner owner;
+    private final SequencedSet<ClusterAddress> contacts = new LinkedHashSet<>();
+    private @Nullable FoundingMachine founding;
+    private MembershipState state;
+    private String lastAnswer = "";
+    private long answerLoggedAt;
+    private boolean asking;
+    private boolean done;
+
+    /**
+     * @param former this node's earlier identity, if that was in a cluster
+     * @param awaits whether it waits for an instruction
+     */
+    public ClusterBootstrap(
+            NodeId self,
+            String name,
+            ClusterAddress address,
+            Optional<NodeId> former,
+            boolean awaits,
+            AgentLoop loop,
+            Outbox outbox,
+            FoundingStore store,
+            Owner owner) {
+        this.self = self;
+        this.name = name;
+        this.address = address;
+        this.former = former;
+        this.state = awaits ? MembershipState.UNFORMED : MembershipState.JOINING;
+        this.loop = loop;
+        this.outbox = outbox;
+        this.store = store;
+        this.owner = owner;
+    }
+
+    public MembershipState state() {
+        return state;
+    }
+
+    /** Why this node is not in a cluster yet, as a text for users. */
+    public String waitingFor() {
+        if (state == MembershipState.UNFORMED) {
+            return "waits for an instruction, by POST /v1/cluster, to found a cluster or to join one";
+        }
+        if (state == MembershipState.FORMING) {
+            return "waits until a majority of the initial peers is there";
+        }
+        return contacts.isEmpty()
+                ? "listens whether a cluster knows this address"
+                : "asks " + contacts + " to accept it" + (lastAnswer.isEmpty() ? "" : "; last answer: " + lastAnswer);
+    }
+
+    /** Takes part in founding a cluster together with others. */
+    public void foundWithPeers(FoundingMachine machine) {
+        founding = machine;
+        state = MembershipState.FORMING;
+        LOG.info("waiting for a majority of the initial peers, to found a cluster with them");
+        tickFounding();
+    }
+
+    /** Founds a cluster alone, unless there is a cluster that knows this address. */
+    public void foundAlone(UUID clusterId) {
+        state = MembershipState.FORMING;
+        loop.after(LISTEN, () -> {
+            if (!done && contacts.isEmpty()) {
+                done = true;
+                owner.found(clusterId);
+            }
+        });
+    }
+
+    /** Asks members to accept this node. This is also used after a restart, to learn the present voters. */
+    public void join(List<ClusterAddress> members) {
+        contacts.addAll(members.stream().filter(m -> !m.equals(address)).toList());
+        state = MembershipState.JOINING;
+        if (!asking) {
+            asking = true;
+            ask();
+        }
+    }
+
+    /** Stops asking, because the cluster was found in another way. */
+    public void stop() {
+        done = true;
+        founding = null;
+    }
+
+    public void received(NodeId sender, ClusterAddress from, Message message) {
+        if (done || (state == MembershipState.UNFORMED && !(message instanceof Message.Join))) {
+            return;
+        }
+        switch (message) {
+            case Message.JoinReply reply -> answered(reply);
+            case Message.Founding step -> founding(sender, from, step);
+            case Message.Beacon beacon ->
+                heardCluster(List.copyOf(beacon.voters().members().values()));
+            case Message.AskLevel ask ->
+                outbox.send(from, new Message.LevelReply(ask.clusterId(), 0, ask.level(), FeatureLevel.NEWEST, false));
+            case Message.InCluster other -> heardCluster(List.of(from));
+            case Message.Join join ->
+                outbox.send(
+                        join.address(),
+                        JoinHandler.no(join, JoinVerdict.NOT_YET, "this node belongs to no cluster itself yet"));
+        }
+    }
+
+    private void heardCluster(List<ClusterAddress> members) {
+        if (!contacts.containsAll(members)) {
+            LOG.atInfo().addKeyValue("members", members).log("a cluster exists already: asking to join it");
+        }
+        founding = null;
+        join(members);
+    }
+
+    private void answered(Message.JoinReply reply) {
+        if (!reply.node().equals(self)) {
+            return;
+        }
+        if (reply.verdict() == JoinVerdict.ACCEPTED
+                && reply.clusterId().isPresent()
+                && reply.voters().isPresent()) {
+            if (owner.joined(reply.clusterId().get(), reply.voters().get())) {
+                stop();
+            }
+            return;
+        }
+        boolean log = !reply.detail().equals(lastAnswer) || loop.now() - answerLoggedAt > LOG_AGAIN.toNanos();
+        lastAnswer = reply.detail();
+        if (log) {
+            answerLoggedAt = loop.now();
+            (reply.verdict() == JoinVerdict.REFUSED ? LOG.atError() : LOG.atInfo())
+                    .addKeyValue("reason", reply.detail())
+                    .log("not accepted into the cluster yet: asking again");
+        }
+    }
+
+    private void ask() {
+        if (done) {
+            asking = false;
+            return;
+        }
+        for (ClusterAddress contact : contacts) {
+            outbox.send(contact, new Message.Join(self, name, address, former));
+        }
+        loop.after(ASK_AGAIN, this::ask);
+    }
+
+    private void tickFounding() {
+        if (founding != null && !done) {
+            step(new FoundingEvent.Tick());
+            loop.after(FOUNDING_TICK, this::tickFounding);
+        }
+    }
+
+    private void founding(NodeId sender, ClusterAddress from, Message.Founding message) {
+        if (founding != null) {
+            step(new FoundingEvent.Received(from, sender, message));
+        }
+    }
+
+    private void step(FoundingEvent event) {
+        FoundingMachine machine = founding;
+        if (machine == null) {
+            return;
+        }
+        for (FoundingEffect effect : machine.step(event, loop.now())) {
+            switch (effect) {
+                case FoundingEffect.Send(ClusterAddress to, Message.Founding message) -> outbox.send(to, message);
+                case FoundingEffect.Persist persist ->
+                    store.founding(persist.record(), () -> step(new FoundingEvent.Persisted(persist.token())));
+                case FoundingEffect.Found(Message.Founder founder) -> {
+                    done = true;
+                    founding = null;
+                    owner.found(founder.clusterId());
+                }
+                case FoundingEffect.JoinFounder(Message.Founder founder) ->
+                    // The founding machine continues, because the founder may crash before it has founded the cluster,
+                    // and then needs this node's answers again.
+                    join(List.of(founder.address()));
+                case FoundingEffect.FounderLost lost ->
+                    LOG.atError()
+                            .addKeyValue("founder", lost.founder().node())
+                            .log(
+                                    "the chosen founder lost its data directory before it founded the cluster: stop the initial peers, empty their data directories, and start them again");
+            }
+        }
+    }
+}

@@ -1,0 +1,233 @@
+package dev.quorumvip.agent.quorum.founding;
+
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.protocol.JoinVerdict;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.model.state.Outcome;
+import dev.quorumvip.agent.model.state.RefusalCause;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Outbox;
+import dev.quorumvip.agent.runtime.log.Consensus;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Accepts new members into this node's cluster. */
+public final class JoinHandler {
+    private static final Logger LOG = LoggerFactory.getLogger(JoinHandler.class);
+
+    /**
+     * After this many unanswered requests for its feature level, a node counts as one of the first release, which does
+     * not know the request. A joining node asks four times a second.
+     */
+    private static final int MAX_LEVEL_REQUESTS = 4;
+
+    /** Requests to join that come closer together have waited on this machine, and so may the answer. */
+    private static final Duration BETWEEN_LEVEL_REQUESTS = Duration.ofMillis(200);
+
+    /** If a node did not ask to join for this long, it may have restarted with another release, and is asked again. */
+    private static final Duration FORGET_AFTER = Duration.ofSeconds(1);
+
+    private final UUID clusterId;
+    private final AgentLoop loop;
+    private final Outbox outbox;
+    private final Consensus consensus;
+    private final Supplier<VoterSet> voters;
+    private final Supplier<FeatureLevel> clusterLevel;
+    private final Function<SessionId, OptionalLong> promisedUntil;
+    private final Set<NodeId> underWay = new HashSet<>();
+    private final Map<NodeId, Unanswered> asked = new HashMap<>();
+
+    /** A joining node, and how often it was asked for its feature level. */
+    private record Unanswered(Message.Join join, int times, long atNanos) {}
+
+    /**
+     * For each joining node that had an earlier identity: the end of this voter's promise to that identity's session
+     * when the node first asked. If the promise is extended later, the earlier identity still runs.
+     */
+    private final Map<NodeId, Long> formerPromise = new HashMap<>();
+
+    /** Whether the earlier identity of a joining node still runs. */
+    private enum Former {
+        ENDED,
+        /** It was heard a moment ago, and may have ended since. */
+        MAYBE_ENDED,
+        /** So the data directory was copied. */
+        RUNS,
+        /** This node cannot tell, because it has no replica of the log and gets no renewals. */
+        UNKNOWN
+    }
+
+    /** @param promisedUntil until when this node as a voter has promised not to close a session; empty if it has not */
+    public JoinHandler(
+            UUID clusterId,
+            AgentLoop loop,
+            Outbox outbox,
+            Consensus consensus,
+            Supplier<VoterSet> voters,
+            Supplier<FeatureLevel> clusterLevel,
+            Function<SessionId, OptionalLong> promisedUntil) {
+        this.clusterId = clusterId;
+        this.loop = loop;
+        this.outbox = outbox;
+        this.consensus = consensus;
+        this.voters = voters;
+        this.clusterLevel = clusterLevel;
+        this.promisedUntil = promisedUntil;
+    }
+
+    /**
+     * A node asks to become a member. It asks again until it is answered, so one proposal at a time is enough.
+     *
+     * <p>After the cluster's feature level has risen, a joining node is first asked for its own. Agents of the first
+     * release do not answer that.
+     */
+    public void handle(Message.Join join) {
+        FeatureLevel level = clusterLevel.get();
+        if (level.equals(FeatureLevel.FIRST)) {
+            admit(join);
+            return;
+        }
+        long now = loop.now();
+        Unanswered before = asked.getOrDefault(join.node(), new Unanswered(join, 0, now - FORGET_AFTER.toNanos()));
+        long since = now - before.atNanos();
+        if (since < BETWEEN_LEVEL_REQUESTS.toNanos()) {
+            return;
+        }
+        int times = since < FORGET_AFTER.toNanos() ? before.times() : 0;
+        if (times >= MAX_LEVEL_REQUESTS) {
+            outbox.send(join.address(), no(join, JoinVerdict.REFUSED, tooOld(level, FeatureLevel.FIRST)));
+        }
+        asked.put(join.node(), new Unanswered(join, times + 1, now));
+        outbox.send(join.address(), new Message.AskLevel(clusterId, level));
+    }
+
+    /** A node reports the feature level that it supports. */
+    public void levelAnswered(NodeId sender, FeatureLevel readable) {
+        Unanswered waits = asked.remove(sender);
+        if (waits == null) {
+            return;
+        }
+        FeatureLevel level = clusterLevel.get();
+        if (readable.covers(level)) {
+            admit(waits.join());
+        } else {
+            outbox.send(waits.join().address(), no(waits.join(), JoinVerdict.REFUSED, tooOld(level, readable)));
+        }
+    }
+
+    private static String tooOld(FeatureLevel level, FeatureLevel readable) {
+        return "the cluster has feature level " + level + ", and this agent reads only " + readable
+                + ": install the release of quorum-vip that the other members run";
+    }
+
+    /** Accepts the node. If it had an earlier identity that has ended, it replaces that member. */
+    private void admit(Message.Join join) {
+        Command addition = new Command.AddMember(join.node(), join.name(), join.address());
+        switch (join.former().map(former -> fateOf(former, join.node())).orElse(Former.ENDED)) {
+            case ENDED ->
+                propose(
+                        join,
+                        join.former()
+                                .<Command>map(former ->
+                                        new Command.SucceedMember(join.node(), join.name(), join.address(), former))
+                                .orElse(addition));
+            case RUNS -> propose(join, addition);
+            case MAYBE_ENDED ->
+                outbox.send(
+                        join.address(),
+                        no(
+                                join,
+                                JoinVerdict.NOT_YET,
+                                "its earlier identity, node " + join.former().orElseThrow()
+                                        + ", was heard a moment ago: waiting to see whether that still runs"));
+            case UNKNOWN -> outbox.send(join.address(), new Message.Beacon(clusterId, voters.get()));
+        }
+    }
+
+    /**
+     * Finds out whether the earlier identity still runs. A node always stops before it takes a new identity. So if the
+     * earlier one still renews its session, the data directory was copied.
+     */
+    private Former fateOf(NodeId former, NodeId successor) {
+        ClusterState state = consensus.applied().state();
+        if (!state.founded()) {
+            return Former.UNKNOWN;
+        }
+        OptionalLong promise =
+                state.member(former).flatMap(Member::session).map(promisedUntil).orElse(OptionalLong.empty());
+        if (promise.isEmpty()) {
+            formerPromise.remove(successor);
+            return Former.ENDED;
+        }
+        long first = formerPromise.computeIfAbsent(successor, node -> promise.getAsLong());
+        return promise.getAsLong() - first > 0 ? Former.RUNS : Former.MAYBE_ENDED;
+    }
+
+    private void propose(Message.Join join, Command admission) {
+        if (!underWay.add(join.node())) {
+            return;
+        }
+        loop.whenDone(consensus.propose(List.of(admission)), (outcomes, failure) -> {
+            underWay.remove(join.node());
+            answer(join, failure == null ? Optional.of(outcomes.getFirst()) : Optional.empty());
+        });
+    }
+
+    private void answer(Message.Join join, Optional<Outcome> outcome) {
+        Message reply = outcome.isEmpty()
+                ? no(join, JoinVerdict.NOT_YET, "the cluster has no quorum now")
+                : switch (outcome.get()) {
+                    case Outcome.Accepted accepted -> {
+                        LOG.atInfo()
+                                .addKeyValue("node", join.node())
+                                .addKeyValue("name", join.name())
+                                .addKeyValue("address", join.address())
+                                .log("node joined the cluster");
+                        yield new Message.JoinReply(
+                                join.node(),
+                                JoinVerdict.ACCEPTED,
+                                Optional.of(clusterId),
+                                Optional.of(voters.get()),
+                                "");
+                    }
+                    case Outcome.Refused(RefusalCause cause) -> no(join, JoinVerdict.REFUSED, explain(join, cause));
+                };
+        outbox.send(join.address(), reply);
+    }
+
+    static Message no(Message.Join join, JoinVerdict verdict, String detail) {
+        return new Message.JoinReply(join.node(), verdict, Optional.empty(), Optional.empty(), detail);
+    }
+
+    private static String explain(Message.Join join, RefusalCause cause) {
+        return switch (cause) {
+            case MEMBER_REMOVED ->
+                "node " + join.node()
+                        + " was removed from the cluster: empty its data directory, and it joins as a new member";
+            case NAME_TAKEN ->
+                "another member is named '" + join.name()
+                        + "': give this node another --node-name, or remove that member";
+            case ADDRESS_CHANGED ->
+                "node " + join.node() + " is known under another address than " + join.address()
+                        + ". Its data directory was copied, or its address changed: 'quorumvip reset' makes it a new node that can join";
+            default -> "the cluster refused: " + cause;
+        };
+    }
+}

@@ -1,0 +1,31 @@
+package dev.quorumvip.agent.quorum.lease;
+
+import java.time.Duration;
+
+/** A named {@link LeaseTiming}: a compromise between a fast failover and tolerance for pauses of a healthy holder. */
+public enum FailoverProfile {
+    /** For machines that never stall: L = 200 ms, H = 40 ms. */
+    FAST(Duration.ofMillis(200), Duration.ofMillis(40)),
+
+    /** L = 500 ms, H = 100 ms. */
+    BALANCED(Duration.ofMillis(500), Duration.ofMillis(100)),
+
+    /** For overcommitted machines and slow networks: L = 2 s, H = 400 ms. */
+    CONSERVATIVE(Duration.ofSeconds(2), Duration.ofMillis(400));
+
+    /** What an agent runs with that is told nothing else. */
+    public static final FailoverProfile DEFAULT = BALANCED;
+
+    private final Duration leaseDuration;
+    private final Duration renewInterval;
+
+    FailoverProfile(Duration leaseDuration, Duration renewInterval) {
+        this.leaseDuration = leaseDuration;
+        this.renewInterval = renewInterval;
+    }
+
+    /** The profile's numbers, each of which the configuration may replace. */
+    public LeaseTiming timing() {
+        return new LeaseTiming(leaseDuration, renewInterval);
+    }
+}

@@ -1,0 +1,130 @@
+package dev.quorumvip.agent.quorum.lease;
+
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.protocol.Message.Knowledge;
+import dev.quorumvip.agent.model.protocol.RefusalReason;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Member;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers, as a voter, the renewal, close and settle requests of all nodes, including this one. Each promise is on disk
+ * before the answer is sent.
+ */
+public final class LeaseVoter {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaseVoter.class);
+
+    /**
+     * A session that was renewed within this time is in use: a busy machine pauses for less, and an agent takes longer
+     * to restart.
+     */
+    private static final Duration LULL = Duration.ofMillis(500);
+
+    private final Map<NodeId, Renewal> renewals = new ConcurrentHashMap<>();
+
+    /** @param intervalNanos the time since the previous renewal; 0 for the first */
+    private record Renewal(SessionId session, long atNanos, long intervalNanos) {}
+
+    private final VoterTable table;
+    private final PromiseStore promises;
+    private final LongSupplier clock;
+    private final Consumer<RefusalReason> refusals;
+
+    public LeaseVoter(VoterTable table, PromiseStore promises, LongSupplier clock, Consumer<RefusalReason> refusals) {
+        this.table = table;
+        this.promises = promises;
+        this.clock = clock;
+        this.refusals = refusals;
+    }
+
+    public VoterTable table() {
+        return table;
+    }
+
+    /**
+     * Why the log must not take a proposal; empty if it may. Opening a session ends the node's older one. If that is
+     * still renewed, another agent runs on a copy of the node's data directory. From any thread.
+     */
+    public Optional<String> objection(ClusterState state, List<Command> proposal) {
+        return proposal.stream()
+                .filter(Command.OpenSession.class::isInstance)
+                .map(command -> ((Command.OpenSession) command).session())
+                .filter(opening -> state.member(opening.node())
+                        .flatMap(Member::session)
+                        .filter(open -> !open.equals(opening) && isRenewed(open))
+                        .isPresent())
+                .findFirst()
+                .map(opening -> "node " + opening.node() + " runs elsewhere, and renews its session");
+    }
+
+    private boolean isRenewed(SessionId session) {
+        Renewal last = renewals.get(session.node());
+        return last != null
+                && last.session.equals(session)
+                && clock.getAsLong() - last.atNanos < Math.max(LULL.toNanos(), 2 * last.intervalNanos);
+    }
+
+    /** Answers a renewal, now or once it is on disk. */
+    public void renew(Message.Renew renew, Knowledge known, Consumer<Message> reply) {
+        long now = clock.getAsLong();
+        Renewal last = renewals.get(renew.session().node());
+        long interval = last != null && last.session.equals(renew.session()) ? now - last.atNanos : 0;
+        renewals.put(renew.session().node(), new Renewal(renew.session(), now, interval));
+        VoterTable.RenewAnswer answer = table.renew(renew.session(), renew.version(), renew.promise(), now);
+        Optional<RefusalReason> refusal = answer.refusal();
+        refusal.ifPresent(refusals);
+        Message message = refusal.isPresent()
+                ? new Message.Refusal(renew.clusterId(), renew.session(), renew.round(), refusal.get(), known)
+                : new Message.Ack(renew.clusterId(), renew.session(), renew.round(), renew.version(), known);
+        send(message, answer.persist(), reply);
+    }
+
+    /**
+     * Answers whether it closes a session, or would.
+     *
+     * @param reply is also given the clock reading before which the answer must not be sent
+     */
+    public void close(Message.Close close, ObjLongConsumer<Message.CloseReply> reply) {
+        PromisedRecord before = table.record();
+        VoterTable.CloseAnswer answer = table.close(close.session(), close.dryRun(), clock.getAsLong());
+        Message.CloseReply message = new Message.CloseReply(
+                close.clusterId(), close.session(), close.version(), close.dryRun(), answer.verdict());
+        boolean closed = !table.record().equals(before);
+        send(message, answer.persist(), told -> reply.accept(told, answer.due()));
+        if (closed) {
+            LOG.atInfo()
+                    .addKeyValue("node", close.session().node())
+                    .addKeyValue("epoch", close.session().epoch())
+                    .log("session closed by this voter");
+        }
+    }
+
+    public void settle(Message.Settle settle, Consumer<Message> reply) {
+        VoterTable.SettleAnswer answer = table.settle(settle.version(), clock.getAsLong());
+        send(new Message.SettleReply(settle.clusterId(), settle.version(), answer.settled()), answer.persist(), reply);
+    }
+
+    private <M extends Message> void send(M message, boolean persist, Consumer<M> reply) {
+        if (persist) {
+            PromisedRecord record = table.record();
+            promises.promised(record, () -> {
+                table.written(record);
+                reply.accept(message);
+            });
+        } else {
+            reply.accept(message);
+        }
+    }
+}

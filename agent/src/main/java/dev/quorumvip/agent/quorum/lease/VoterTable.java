@@ -1,0 +1,185 @@
+package dev.quorumvip.agent.quorum.lease;
+
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.cluster.VoterSetVersion;
+import dev.quorumvip.agent.model.protocol.CloseVerdict;
+import dev.quorumvip.agent.model.protocol.RefusalReason;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The voter's side of the bargain: what this node has promised to which session, and what it has promised never to do
+ * again.
+ *
+ * <pre>
+ * After an ack at t for a promise P: nobody is told before t + P·(1+ρ) that the session is closed.
+ * After a close: no renewal of that session, or of an older one of the node, is acknowledged again, ever.
+ * After a settle for version v: no renewal of version v or older is acknowledged again, ever.
+ * After a restart: nothing is closed and nothing settled for the longest promise ever given, because what was promised
+ *     is forgotten.
+ * </pre>
+ *
+ * Every answer with {@code persist} set may leave this node only once {@link #record()}, as it was when the answer was
+ * made, is on disk, and {@link #written} has been told so. The table itself acts on it at once, so that an ack can
+ * never overtake a close.
+ */
+public final class VoterTable {
+    /**
+     * The longest promise that a voter gives. A typing error in a configuration can then not block an expiry for hours.
+     */
+    public static final Duration LONGEST_PROMISE = Duration.ofMinutes(2);
+
+    /**
+     * A voter closes a session up to this long before its promise to it ends: it refuses renewals, and writes the close to
+     * disk. So the answer can leave as soon as the promise has ended, instead of after the disk.
+     */
+    public static final Duration AHEAD = Duration.ofMillis(15);
+
+    private final long startedAt;
+    private final long quarantineNanos;
+    private final Map<Promised, Long> promisedUntil = new HashMap<>();
+    private PromisedRecord record;
+    private long longestOnDiskNanos;
+
+    /**
+     * @param record what was on disk
+     * @param now the clock reading at this voter's start
+     */
+    public VoterTable(PromisedRecord record, long now) {
+        this.record = record;
+        this.longestOnDiskNanos = record.longestPromiseNanos();
+        this.startedAt = now;
+        this.quarantineNanos = ClockRate.stretch(record.longestPromiseNanos());
+    }
+
+    /** What must be on disk before an answer with {@code persist} leaves. */
+    public PromisedRecord record() {
+        return record;
+    }
+
+    /** The record {@code durable}, an earlier result of {@link #record()}, is on disk. */
+    public void written(PromisedRecord durable) {
+        longestOnDiskNanos = Math.max(longestOnDiskNanos, durable.longestPromiseNanos());
+    }
+
+    /** An answer to a renewal: acknowledged if {@code refusal} is empty. */
+    public record RenewAnswer(Optional<RefusalReason> refusal, boolean persist) {}
+
+    /**
+     * An answer to a close.
+     *
+     * @param due when it may leave at the earliest, as a clock reading
+     */
+    public record CloseAnswer(CloseVerdict verdict, boolean persist, long due) {}
+
+    /** An answer to a settle. */
+    public record SettleAnswer(boolean settled, boolean persist) {}
+
+    /**
+     * A session asks for an ack.
+     *
+     * @param version the voter set under which the ack will be counted
+     */
+    public RenewAnswer renew(SessionId session, VoterSetVersion version, Duration promise, long now) {
+        if (promise.isNegative() || promise.compareTo(LONGEST_PROMISE) > 0) {
+            return refuse(RefusalReason.PROMISE_TOO_LONG);
+        }
+        if (isClosed(session)) {
+            return refuse(RefusalReason.SESSION_CLOSED);
+        }
+        if (version.compareTo(record.lowestVersion()) < 0) {
+            return refuse(RefusalReason.STALE_VOTER_SET);
+        }
+        long nanos = promise.toNanos();
+        // Promises are kept by version, because a later ack under a newer version must not hide this one from a settle.
+        promisedUntil.merge(
+                new Promised(session, version), now + ClockRate.stretch(nanos), (a, b) -> b - a > 0 ? b : a);
+        if (nanos > record.longestPromiseNanos()) {
+            record = record.withLongestPromise(nanos);
+        }
+        // This also applies while an earlier answer's record is still being written: a restart before its end would
+        // forget this promise too.
+        return new RenewAnswer(Optional.empty(), nanos > longestOnDiskNanos);
+    }
+
+    /** The leader asks to close a session, or only whether this voter would close it. */
+    public CloseAnswer close(SessionId session, boolean dryRun, long now) {
+        if (inQuarantine(now)) {
+            // Also if it was closed before the restart: its promise may not have ended yet.
+            return new CloseAnswer(CloseVerdict.QUARANTINED, false, now);
+        }
+        long promised = promisedUntil(session, now).orElse(now);
+        if (!isClosed(session) && promised - now > AHEAD.toNanos()) {
+            return new CloseAnswer(CloseVerdict.STILL_PROMISED, false, now);
+        }
+        if (dryRun) {
+            return new CloseAnswer(CloseVerdict.CLOSED, false, now);
+        }
+        // If it is closed already, the record is written again: the first write may not be on disk yet, and the answer
+        // must not leave before it is.
+        if (!isClosed(session)) {
+            record = record.withClosed(session.node(), session.epoch());
+        }
+        return new CloseAnswer(CloseVerdict.CLOSED, true, promised);
+    }
+
+    /** The leader asks this voter to acknowledge no more renewals under {@code version} or older. */
+    public SettleAnswer settle(VoterSetVersion version, long now) {
+        if (record.lowestVersion().compareTo(version) <= 0) {
+            record = record.withLowestVersion(version.next());
+        }
+        forgetPast(now);
+        boolean outstanding = promisedUntil.keySet().stream().anyMatch(p -> p.version.compareTo(version) <= 0);
+        boolean settled = !outstanding && !inQuarantine(now);
+        return new SettleAnswer(settled, settled);
+    }
+
+    /** When the last ack to {@code session} expires; empty if none is valid. */
+    public OptionalLong promisedUntil(SessionId session, long now) {
+        forgetPast(now);
+        return promisedUntil.entrySet().stream()
+                .filter(p -> p.getKey().session.equals(session))
+                .mapToLong(Map.Entry::getValue)
+                .reduce((a, b) -> a - b >= 0 ? a : b);
+    }
+
+    /**
+     * Whether this voter has restarted so recently that promises from before may still be valid, which it has
+     * forgotten.
+     */
+    public boolean inQuarantine(long now) {
+        return now - startedAt < quarantineNanos;
+    }
+
+    private boolean isClosed(SessionId session) {
+        return session.epoch() <= record.closedThrough().getOrDefault(session.node(), 0L);
+    }
+
+    private void forgetPast(long now) {
+        promisedUntil.values().removeIf(until -> now - until >= 0);
+    }
+
+    private static RenewAnswer refuse(RefusalReason reason) {
+        return new RenewAnswer(Optional.of(reason), false);
+    }
+
+    private record Promised(SessionId session, VoterSetVersion version) {
+        /** By hand, as {@link NodeId#equals}. */
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Promised promised
+                    && session.equals(promised.session)
+                    && version.equals(promised.version);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * session.hashCode() + version.hashCode();
+        }
+    }
+}

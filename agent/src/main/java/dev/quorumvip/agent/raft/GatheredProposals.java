@@ -1,0 +1,109 @@
+package dev.quorumvip.agent.raft;
+
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.LogCodec;
+import dev.quorumvip.agent.model.state.Outcome;
+import dev.quorumvip.agent.runtime.log.Consensus;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Puts the commands of several REST clients into one log entry. Commands that arrive while an entry is being committed
+ * wait for the next one, because each entry costs every node one write to disk, however many commands it has. After an
+ * entry with several commands, the next one waits a moment longer, so that clients that continue immediately can join
+ * it.
+ *
+ * <p>Safe for use by several threads. How many wait is bounded by how many requests are served at a time.
+ */
+public final class GatheredProposals {
+    /** The size at which an entry is full. It may have 128 KiB, and a single definition half of that. */
+    static final int ENTRY_BYTES = 64 * 1024;
+
+    private static final Duration MOMENT = Duration.ofMillis(50);
+
+    private final Consensus consensus;
+    private final Executor aMomentLater;
+    private final Queue<Wanted> waiting = new ArrayDeque<>();
+    private boolean underWay;
+
+    private record Wanted(Command command, int bytes, CompletableFuture<Outcome> outcome) {}
+
+    public GatheredProposals(Consensus consensus) {
+        this(consensus, CompletableFuture.delayedExecutor(MOMENT.toMillis(), TimeUnit.MILLISECONDS));
+    }
+
+    GatheredProposals(Consensus consensus, Executor aMomentLater) {
+        this.consensus = consensus;
+        this.aMomentLater = aMomentLater;
+    }
+
+    /**
+     * Completes with the command's outcome, or fails with the reason why its entry is not in the log. If it is
+     * cancelled early enough, the command is not proposed.
+     */
+    public CompletableFuture<Outcome> propose(Command command) {
+        int bytes = LogCodec.encodeEntry(List.of(command)).length;
+        Wanted wanted = new Wanted(command, bytes, new CompletableFuture<>());
+        synchronized (waiting) {
+            waiting.add(wanted);
+        }
+        proposeNext();
+        return wanted.outcome;
+    }
+
+    private void proposeNext() {
+        List<Wanted> entry = take();
+        if (!entry.isEmpty()) {
+            var unused = consensus
+                    .propose(entry.stream().map(Wanted::command).toList())
+                    .whenComplete((outcomes, failure) -> done(entry, outcomes, failure));
+        }
+    }
+
+    /** The next entry; empty if no command waits or an entry is being committed. */
+    private List<Wanted> take() {
+        List<Wanted> entry = new ArrayList<>();
+        synchronized (waiting) {
+            waiting.removeIf(wanted -> wanted.outcome.isDone());
+            int bytes = 0;
+            while (!underWay && !waiting.isEmpty()) {
+                bytes += waiting.element().bytes;
+                if (!entry.isEmpty() && bytes > ENTRY_BYTES) {
+                    break;
+                }
+                entry.add(waiting.remove());
+            }
+            underWay |= !entry.isEmpty();
+        }
+        return entry;
+    }
+
+    private void goOn() {
+        synchronized (waiting) {
+            underWay = false;
+        }
+        proposeNext();
+    }
+
+    private void done(List<Wanted> entry, @Nullable List<Outcome> outcomes, @Nullable Throwable failure) {
+        if (entry.size() == 1) {
+            goOn();
+        } else {
+            aMomentLater.execute(this::goOn);
+        }
+        for (int i = 0; i < entry.size(); i++) {
+            if (outcomes != null) {
+                entry.get(i).outcome.complete(outcomes.get(i));
+            } else {
+                entry.get(i).outcome.completeExceptionally(failure);
+            }
+        }
+    }
+}

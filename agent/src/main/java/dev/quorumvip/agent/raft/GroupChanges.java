@@ -1,0 +1,197 @@
+package dev.quorumvip.agent.raft;
+
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
+import dev.quorumvip.agent.runtime.log.RaftChangeException;
+import dev.quorumvip.agent.runtime.log.RaftChangeException.Reason;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.protocol.exceptions.LeaderNotReadyException;
+import org.apache.ratis.protocol.exceptions.LeaderSteppingDownException;
+import org.apache.ratis.protocol.exceptions.NotLeaderException;
+import org.apache.ratis.protocol.exceptions.ReconfigurationInProgressException;
+import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
+import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Changes that only the leader can make: to the group's peers, and to who leads. */
+final class GroupChanges implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(GroupChanges.class);
+
+    /** Ratis itself gives up a new peer that does not answer, but may notice it this much later. */
+    private static final Duration ENDED_BY_RATIS = Duration.ofSeconds(3);
+
+    private final LocalPeer local;
+    private final RaftGroupId group;
+    private final Duration timeout;
+    private final Duration transferTimeout;
+    private final ClientId clientId = ClientId.randomId();
+    private final AtomicLong callIds = new AtomicLong();
+    // Ratis handles some of these calls on the caller's thread and may wait for locks.
+    private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
+            Thread.ofVirtual().name("raft-change-", 0).factory());
+
+    GroupChanges(RatisConfig config, LocalPeer local) {
+        this.local = local;
+        this.group = LocalPeer.groupOf(config);
+        this.timeout = config.timing().membership();
+        this.transferTimeout = config.timing().transfer();
+    }
+
+    CompletableFuture<Void> changeMembers(SortedMap<NodeId, RaftMember> members) {
+        List<RaftPeer> next = RaftPeers.peers(members);
+        List<RaftPeerId> nextIds = next.stream().map(RaftPeer::getId).toList();
+        List<RaftPeerId> difference = new ArrayList<>(nextIds);
+        for (RaftPeer peer : local.peers()) {
+            if (!difference.remove(peer.getId())) {
+                difference.add(peer.getId());
+            }
+        }
+        if (next.isEmpty() || difference.size() > 1) {
+            return CompletableFuture.failedFuture(new RaftChangeException(
+                    Reason.REFUSED, "peers change one at a time, and this changes " + difference, null));
+        }
+        SetConfigurationRequest.Arguments arguments = SetConfigurationRequest.Arguments.newBuilder()
+                .setServersInNewConf(next)
+                .build();
+        SetConfigurationRequest request =
+                new SetConfigurationRequest(clientId, local.id(), group, callIds.incrementAndGet(), arguments);
+        CompletableFuture<Void> done =
+                run(() -> local.server().setConfigurationAsync(request), timeout.plus(ENDED_BY_RATIS));
+        var unused = done.exceptionally(failure -> {
+            if (failure instanceof RaftChangeException change) {
+                beginAnew(change.reason(), difference);
+            }
+            return null;
+        });
+        return done;
+    }
+
+    /**
+     * Clears the way for the next attempt: a new peer's connections may be broken. And while a change does not end, Ratis
+     * refuses all others. The next leader knows nothing of it.
+     */
+    private void beginAnew(Reason failure, List<RaftPeerId> changed) {
+        if (failure == Reason.TIMED_OUT && local.info().isLeader()) {
+            log.atWarn()
+                    .addKeyValue("peers", changed)
+                    .log("a change of Raft's peers does not end: stepping down, so that the next leader can make it");
+            var unused = stepDown();
+        }
+        if (failure == Reason.TIMED_OUT || failure == Reason.NOT_CAUGHT_UP) {
+            changed.forEach(local.rpc()::reconnect);
+        }
+    }
+
+    CompletableFuture<Void> transferTo(NodeId node) {
+        RaftPeer to = local.peerOf(node).orElse(null);
+        if (to == null) {
+            return CompletableFuture.failedFuture(
+                    new RaftChangeException(Reason.REFUSED, "node " + node + " has no peer in the Raft group", null));
+        }
+        long begun = System.nanoTime();
+        CompletableFuture<Void> done = run(() -> local.server().transferLeadershipAsync(transfer(to.getId())));
+        var unused = done.exceptionally(failure -> {
+            if (System.nanoTime() - begun < transferTimeout.toNanos()) {
+                unblock(failure);
+            }
+            return null;
+        });
+        return done;
+    }
+
+    /**
+     * Works around a bug of Ratis 3.3.0 ({@code TransferLeadership.start}). If a transfer fails before it has begun,
+     * for example because an entry was appended at that moment, it stays pending and the leader refuses all proposals
+     * from then on. Only an election ends that. A transfer that has timed out does not have this problem.
+     */
+    private void unblock(Throwable failure) {
+        if (local.info().isLeader()) {
+            log.atWarn()
+                    .addKeyValue("reason", failure.getMessage())
+                    .log("leadership transfer failed: stepping down, so that the cluster accepts proposals again");
+            var unused = stepDown();
+        }
+    }
+
+    CompletableFuture<Void> stepDown() {
+        return run(() -> local.server().transferLeadershipAsync(transfer(null)));
+    }
+
+    private TransferLeadershipRequest transfer(@Nullable RaftPeerId to) {
+        return new TransferLeadershipRequest(
+                clientId, local.id(), group, callIds.incrementAndGet(), to, transferTimeout.toMillis());
+    }
+
+    private interface Change {
+        CompletableFuture<RaftClientReply> start() throws IOException;
+    }
+
+    private CompletableFuture<Void> run(Change change) {
+        return run(change, timeout);
+    }
+
+    private CompletableFuture<Void> run(Change change, Duration limit) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        try {
+            threads.execute(() -> {
+                try {
+                    RaftClientReply reply = change.start().get(limit.toMillis(), TimeUnit.MILLISECONDS);
+                    if (reply.isSuccess()) {
+                        done.complete(null);
+                    } else {
+                        done.completeExceptionally(failure(reply.getException()));
+                    }
+                } catch (TimeoutException e) {
+                    done.completeExceptionally(
+                            new RaftChangeException(Reason.TIMED_OUT, "no end within " + limit.toMillis() + " ms", e));
+                } catch (InterruptedException e) {
+                    done.completeExceptionally(new RaftChangeException(Reason.NOT_LEADER, "closed meanwhile", e));
+                } catch (ExecutionException | IOException | RuntimeException e) {
+                    done.completeExceptionally(failure(Causes.of(e)));
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            done.completeExceptionally(new RaftChangeException(Reason.NOT_LEADER, "closed", e));
+        }
+        return done;
+    }
+
+    private static RaftChangeException failure(Throwable e) {
+        Reason reason = switch (e) {
+            case NotLeaderException x -> Reason.NOT_LEADER;
+            case LeaderNotReadyException x -> Reason.NOT_LEADER;
+            case LeaderSteppingDownException x -> Reason.NOT_LEADER;
+            case ServerNotReadyException x -> Reason.NOT_LEADER;
+            case ReconfigurationInProgressException x -> Reason.IN_PROGRESS;
+            case ReconfigurationTimeoutException x -> Reason.NOT_CAUGHT_UP;
+            default -> Reason.REFUSED;
+        };
+        return new RaftChangeException(reason, String.valueOf(e.getMessage()), e);
+    }
+
+    @Override
+    public void close() {
+        threads.shutdownNow();
+    }
+}

@@ -1,0 +1,206 @@
+package dev.quorumvip.agent.raft;
+
+import static dev.quorumvip.agent.raft.RaftService.APPEND_ENTRIES;
+import static dev.quorumvip.agent.raft.RaftService.ASK_LEADER;
+import static dev.quorumvip.agent.raft.RaftService.INSTALL_SNAPSHOT;
+import static dev.quorumvip.agent.raft.RaftService.REQUEST_VOTE;
+import static dev.quorumvip.agent.raft.RaftService.START_ELECTION;
+
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.raft.grpc.GrpcClient;
+import dev.quorumvip.agent.raft.grpc.GrpcMethod;
+import dev.quorumvip.agent.raft.grpc.GrpcServer;
+import dev.quorumvip.agent.raft.grpc.SocketSource;
+import dev.quorumvip.tls.TlsIdentity;
+import dev.quorumvip.tls.TlsRole;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftClientReplyProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.DivisionInfo;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.ProtoUtils;
+
+/** How Raft's peers call each other: by gRPC. {@link RaftService} answers the calls. */
+final class RaftRpc implements RaftServerRpc {
+    /** An election takes less. */
+    private static final Duration VOTE = Duration.ofSeconds(3);
+
+    /**
+     * A peer writes to its disk before it answers, and a new one may be slow at first. If a connection has broken without an
+     * error, {@link SilentPeers} notices it sooner.
+     */
+    private static final Duration ANSWER = Duration.ofSeconds(10);
+
+    private final RpcType type;
+    private final RaftServer raft;
+    private final InetSocketAddress address;
+    private final Optional<SSLContext> tls;
+    private final SocketSource sockets;
+    private final DurableVote ownVote;
+    private final RaftService service;
+    private final GrpcServer server;
+    private final HeartbeatPace pace = new HeartbeatPace();
+    private final Map<RaftPeerId, Link> links = new ConcurrentHashMap<>();
+
+    /** The way to another peer. */
+    private record Link(GrpcClient client, Semaphore reconnected) {
+        void reconnect() {
+            client.reconnect();
+            reconnected.release();
+        }
+    }
+
+    RaftRpc(
+            RpcType type,
+            RaftServer raft,
+            RaftGroupId group,
+            ClusterAddress address,
+            Optional<TlsIdentity> identity,
+            SocketSource sockets)
+            throws IOException {
+        this.type = type;
+        this.raft = raft;
+        this.address = address.toSocketAddress();
+        // Both sides have to prove with their certificates that they are agents.
+        this.tls = identity.map(i -> i.context(i.trusting(TlsRole.AGENT)));
+        this.sockets = sockets;
+        this.ownVote = new DurableVote(raft, group);
+        this.service = new RaftService(raft, ownVote, this::ask);
+        this.server = new GrpcServer(this.address, tls, service.answers());
+    }
+
+    HeartbeatPace pace() {
+        return pace;
+    }
+
+    RaftService service() {
+        return service;
+    }
+
+    @Override
+    public RpcType getRpcType() {
+        return type;
+    }
+
+    @Override
+    public void start() throws IOException {
+        server.start();
+    }
+
+    @Override
+    public InetSocketAddress getInetSocketAddress() {
+        return address;
+    }
+
+    @Override
+    public void addRaftPeers(Collection<RaftPeer> peers) {
+        peers.forEach(this::link);
+    }
+
+    private Link link(RaftPeer peer) {
+        return links.computeIfAbsent(peer.getId(), id -> {
+            ClusterAddress to = ClusterAddress.parse(peer.getAddress());
+            return new Link(new GrpcClient(to.toSocketAddress(), tls, sockets), new Semaphore(0));
+        });
+    }
+
+    /** @param to has the peer's id */
+    private byte[] call(RaftRpcRequestProto to, GrpcMethod method, MessageLite request, Duration limit)
+            throws IOException {
+        RaftPeerId id = RaftPeerId.valueOf(to.getReplyId());
+        Link link = links.get(id);
+        if (link == null) {
+            throw new IOException("peer " + id + " is not known");
+        }
+        return link.client.call(method, request.toByteArray(), limit);
+    }
+
+    @Override
+    public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+        RaftRpcRequestProto to = request.getServerRequest();
+        DivisionInfo self =
+                raft.getDivision(ProtoUtils.toRaftGroupId(to.getRaftGroupId())).getInfo();
+        byte[] reply = VoteRequest.whileCandidate(self::isCandidate, () -> call(to, REQUEST_VOTE, request, VOTE));
+        // A candidate counts its own vote too. Syncing it first would delay the request, and split more votes.
+        ownVote.sync();
+        return RequestVoteReplyProto.parseFrom(reply);
+    }
+
+    @Override
+    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
+            throws IOException {
+        return StartLeaderElectionReplyProto.parseFrom(call(request.getServerRequest(), START_ELECTION, request, VOTE));
+    }
+
+    @Override
+    public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
+        return AppendEntriesReplyProto.parseFrom(call(request.getServerRequest(), APPEND_ENTRIES, request, ANSWER));
+    }
+
+    @Override
+    public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
+        return InstallSnapshotReplyProto.parseFrom(call(request.getServerRequest(), INSTALL_SNAPSHOT, request, ANSWER));
+    }
+
+    /** Sends a request for the leader to a peer. */
+    RaftClientReply ask(RaftPeer peer, RaftClientRequest request) throws IOException {
+        return ClientProtoUtils.toRaftClientReply(RaftClientReplyProto.parseFrom(link(peer)
+                .client
+                .call(
+                        ASK_LEADER,
+                        ClientProtoUtils.toRaftClientRequestProto(request).toByteArray(),
+                        Duration.ofMillis(request.getTimeoutMs()))));
+    }
+
+    /** Ratis calls it for its own log appender only. */
+    @Override
+    public void handleException(RaftPeerId peer, Exception failure, boolean reconnect) {}
+
+    /** Waits before a peer that did not answer is called again. {@link #reconnect} ends the wait. */
+    void awaitReturn(RaftPeerId peer, Duration pause) throws InterruptedException {
+        Link link = links.get(peer);
+        if (link != null && link.reconnected.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
+            link.reconnected.drainPermits();
+        }
+    }
+
+    /** Makes a new connection to a peer. What was asked on the old one fails, and is asked again. */
+    void reconnect(RaftPeerId peer) {
+        Link link = links.get(peer);
+        if (link != null) {
+            link.reconnect();
+        }
+    }
+
+    @Override
+    public void close() {
+        server.close();
+        links.values().forEach(link -> link.client.close());
+    }
+}

@@ -1,0 +1,68 @@
+package dev.quorumvip.agent.serving.fence;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.Collection;
+
+/**
+ * Gates in the kernel, one for each guarded address. Packets to and from the address pass only while its gate is open.
+ * A gate is open while the address is granted and the lease runs. There is one lease for all gates, and the kernel ends
+ * it at its deadline, even if the agent is dead or suspended.
+ *
+ * <ul>
+ *   <li>begin: starts a lease until a deadline, and revokes all earlier grants.
+ *   <li>extend: extends the current lease to a later deadline. One that has expired cannot be extended.
+ *   <li>guard: creates a closed gate, before the address is bound.
+ *   <li>grant: opens the gate for as long as the lease runs, also before the address is bound.
+ *   <li>shut: closes the gate at once.
+ *   <li>remove: deletes the gate, because the address was removed or is to be kept without a lease.
+ * </ul>
+ *
+ * <p>A grant has no deadline of its own. It is valid only under the lease that runs when the kernel gets it, not under
+ * later ones: a new lease starts without any grants.
+ *
+ * <p>A deadline is a reading of the agent's clock. Even if the process is suspended during a call, the lease never runs
+ * past its deadline. All methods throw {@link IOException} when the kernel refuses or does not answer. Not safe for use
+ * by several threads.
+ */
+public interface KernelFence extends AutoCloseable {
+    /**
+     * Revokes all grants and begins a new lease, which replaces the current one, if any.
+     *
+     * @return false if the deadline has passed or the process was suspended. No gate is then open for longer than
+     *     before
+     */
+    boolean begin(long deadlineNanos) throws IOException;
+
+    /**
+     * Extends the current lease to a later deadline. Never begins a new one.
+     *
+     * @return false if the lease has expired, was removed by another program, or cannot be extended in time. Call
+     *     {@link #begin} then, and grant again
+     */
+    boolean extend(long deadlineNanos) throws IOException;
+
+    /** Creates a closed gate for each address. Addresses that are already granted stay so. */
+    void guard(Collection<InetAddress> ips) throws IOException;
+
+    /**
+     * Opens the gates of guarded addresses together, for as long as the lease runs.
+     *
+     * @return false if there was no lease since the gates were created, which may happen after another program has
+     *     removed them. Nothing is granted then
+     */
+    boolean grant(Collection<InetAddress> ips) throws IOException;
+
+    /** Closes the gates now. Closed ones are no error. */
+    void shut(Collection<InetAddress> ips) throws IOException;
+
+    /**
+     * Removes the gates. Without a gate all packets pass. So call it only when the addresses are off the interface, or
+     * are to be served without a lease.
+     */
+    void remove(Collection<InetAddress> ips) throws IOException;
+
+    /** The agent ends. Removes what no address needs any more. */
+    @Override
+    default void close() {}
+}

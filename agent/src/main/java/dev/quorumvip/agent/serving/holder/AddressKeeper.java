@@ -1,0 +1,379 @@
+package dev.quorumvip.agent.serving.holder;
+
+import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
+import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.address.AddressOnLink;
+import dev.quorumvip.agent.serving.address.AddressTable;
+import dev.quorumvip.agent.serving.address.DefaultInterface;
+import dev.quorumvip.agent.serving.address.Link;
+import dev.quorumvip.agent.serving.address.LinkTable;
+import dev.quorumvip.agent.serving.address.LiveLink;
+import dev.quorumvip.agent.serving.address.NetworkEvent;
+import dev.quorumvip.agent.serving.address.RouteTable;
+import dev.quorumvip.agent.serving.fence.FencePlan;
+import dev.quorumvip.agent.serving.fence.KernelFence;
+import dev.quorumvip.agent.serving.layer2.Announcer;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the addresses on this node's interfaces in line with its lease.
+ *
+ * <ul>
+ *   <li>When the lease becomes valid and assignments are known, it opens the VIPs' gates in the kernel, binds the VIPs
+ *       and announces them.
+ *   <li>After each confirmed renewal round, it keeps the gates open until the new deadline and extends the lifetimes
+ *       that are due.
+ *   <li>After the deadline, a revocation or the loss of the interface, it closes the gates and removes the addresses.
+ *       After the deadline, {@link Keeping} may let some stay.
+ *   <li>If another program removes the address of a VIP that is held, it binds it again.
+ * </ul>
+ *
+ * <p>A round that changes nothing takes the same time however many VIPs are held, except for the lifetimes that are
+ * due.
+ */
+public final class AddressKeeper {
+    private static final Logger LOG = LoggerFactory.getLogger(AddressKeeper.class);
+
+    /**
+     * How long to wait for more events before the addresses are listed. Listing some hundred takes about a millisecond,
+     * and many removals arrive together.
+     */
+    static final Duration LOOK_AGAIN = Duration.ofMillis(50);
+
+    private final AddressTable addresses;
+    private final LinkTable links;
+    private final Announcer announcer;
+    private final MonotonicClock clock;
+    private final Gates gates;
+    private final InterfaceChooser interfaces;
+    private final Places places;
+    private final HolderListener listener;
+    private final Holdings holdings = new Holdings();
+    private final Binder binder;
+    private final Keeping keeping;
+    private final OwnFirst ownFirst;
+    private final RouteKeeper routes;
+    private final StrayAddresses strays;
+    private List<AssignedVip> inLine = List.of();
+    private long lookedAt;
+    private boolean lookSoon;
+
+    public AddressKeeper(
+            AddressTable addresses,
+            LinkTable links,
+            RouteTable routes,
+            Announcer announcer,
+            MonotonicClock clock,
+            InstantSource wallClock,
+            KernelFence fence,
+            FencePlan plan,
+            DefaultInterface nodeDefault,
+            HolderRules rules,
+            HolderListener listener) {
+        this.addresses = addresses;
+        this.links = links;
+        this.announcer = announcer;
+        this.clock = clock;
+        this.gates = new Gates(fence);
+        this.listener = listener;
+        this.binder = new Binder(addresses, announcer, clock, gates, plan, holdings, rules, listener);
+        this.interfaces = new InterfaceChooser(links, addresses, nodeDefault);
+        this.places = new Places(interfaces, holdings, binder, clock, wallClock, listener);
+        this.keeping = new Keeping(clock, plan, holdings, binder, rules, listener);
+        this.ownFirst = new OwnFirst(addresses, clock, plan, holdings, binder);
+        this.routes = new RouteKeeper(routes, addresses, links, clock, rules);
+        this.strays = new StrayAddresses(addresses, links, nodeDefault, holdings);
+        this.lookedAt = clock.nanos() - LOOK_AGAIN.toNanos();
+    }
+
+    /** The VIPs on the interfaces now, in the order of grants. The list object stays the same until they change. */
+    public List<Held> held() {
+        return holdings.list();
+    }
+
+    /** The VIP that is held under this grant. */
+    public Optional<Held> held(GrantNumber grant) {
+        return Optional.ofNullable(holdings.of(grant)).map(Holding::what);
+    }
+
+    /** Whether this is the address of a VIP that is held, on the right interface. */
+    public boolean holds(AddressOnLink address) {
+        return holdings.at(address) != null;
+    }
+
+    /** Whether the node's default interface is there, up and connected. */
+    public boolean interfaceUsable() {
+        return interfaces.defaultUsable();
+    }
+
+    /**
+     * The interfaces on which these VIPs could be bound now, one for each address in order. VIPs that could be bound
+     * nowhere are missing.
+     */
+    public Map<GrantNumber, List<LiveLink>> interfacesFor(Collection<AssignedVip> vips) {
+        return places.of(vips);
+    }
+
+    /** The interfaces of this node on which VIPs are, or could be now if they are defined like these. */
+    public List<Link> interfacesOf(Collection<VipDefinition> vips) {
+        List<Link> all = interfaces.all(vips);
+        holdings.list().forEach(held -> all.addAll(held.links()));
+        return all;
+    }
+
+    /** Addresses of VIPs that are on this machine without being held under its lease. */
+    public StrayAddresses strays() {
+        return strays;
+    }
+
+    /**
+     * Names of VIPs that could be bound nowhere on this node now. One that is held, and defined as before, has its
+     * interface.
+     */
+    public Set<String> withoutInterface(Map<String, VipDefinition> vips) {
+        Set<String> names = interfaces.nowhere(vips);
+        for (Held held : holdings.list()) {
+            VipDefinition now = vips.get(held.vip().vip());
+            if (now != null && now.interfaceChoice().equals(held.vip().interfaceChoice())) {
+                names.remove(held.vip().vip());
+            }
+        }
+        return names;
+    }
+
+    /**
+     * Binds what may be bound, and removes everything else.
+     *
+     * @param wanted assignments to the lease's session that are neither revoked nor released. Pass the same list object
+     *     while they do not change, which saves time, and never modify it
+     * @param lease null while no session is open
+     * @return true if something wanted could not be bound yet because the newest confirmed round is too old: renew at
+     *     once
+     */
+    public boolean keep(List<AssignedVip> wanted, @Nullable SessionLease lease) {
+        boolean tooOld = keepAddresses(wanted, lease);
+        keepSurroundings(lease);
+        return tooOld;
+    }
+
+    /** Updates routes and the order of addresses. Call it after the announcements, because it may take some time. */
+    private void keepSurroundings(@Nullable SessionLease lease) {
+        if (lease != null && lease.validAt(clock.nanos())) {
+            ownFirst.keep(lease);
+        }
+        routes.keep(holdings.list());
+    }
+
+    private boolean keepAddresses(List<AssignedVip> wanted, @Nullable SessionLease lease) {
+        if (lease == null) {
+            letGoAll("the lease has expired");
+            return false;
+        }
+        if (!lease.validAt(clock.nanos())) {
+            keeping.withoutLease(wanted, lease);
+            return false;
+        }
+        if (!isInLineWith(wanted)) {
+            binder.letGo(holdings.notAmong(wanted), "no longer assigned");
+        }
+        if (!keeping.underLease(lease)) {
+            return true;
+        }
+        keepGatesOpen(lease);
+        boolean tooOld = lookSoon && !putBackMissing(Set.of(), lease);
+        tooOld |= !places.settle(lease);
+        if (!isInLineWith(wanted)) {
+            tooOld |= !places.bind(missing(wanted), lease);
+            // All VIPs that are held here are wanted, so the two are the same if their numbers are.
+            inLine = holdings.size() == wanted.size() ? wanted : List.of();
+        }
+        if (!binder.extendLifetimes(lease) && !lease.validAt(clock.nanos())) {
+            keeping.withoutLease(wanted, lease);
+        }
+        return tooOld;
+    }
+
+    /** Removes these VIPs from this node. */
+    public void letGo(Collection<GrantNumber> grants, String why) {
+        binder.letGo(grants.stream().map(holdings::of).filter(Objects::nonNull).toList(), why);
+    }
+
+    /** Removes all VIPs from this node. */
+    public void letGoAll(String why) {
+        binder.letGo(holdings.all(), why);
+        routes.keep(holdings.list());
+    }
+
+    /** An interface or an address has changed. */
+    public void observe(NetworkEvent event, @Nullable SessionLease lease) {
+        switch (event) {
+            case NetworkEvent.AddressRemoved(int index, var ip, int prefixLength) ->
+                removed(new AddressOnLink(index, ip, prefixLength), lease);
+            case NetworkEvent.AddressAdded added -> places.lookAgain();
+            case NetworkEvent.LinkChanged(Link link) -> changed(link, lease);
+            case NetworkEvent.LinkRemoved removed -> places.removed(removed.index(), lease);
+            case NetworkEvent.Resync resync -> resync(lease);
+        }
+        ownFirst.addressesChanged();
+        routes.lookAgain();
+        keepSurroundings(lease);
+    }
+
+    /** Warnings, in sentences, about VIPs whose replies leave by another way than they should. */
+    public List<String> answersAstray() {
+        return routes.astray();
+    }
+
+    /**
+     * The VIPs that are held without a lease, because their definition says so and no majority of the voters answers.
+     */
+    public List<Held> kept() {
+        return Keeping.held(holdings.kept());
+    }
+
+    /** Whether something is held without a lease, and may be announced. */
+    public boolean keeps() {
+        return keeping.active();
+    }
+
+    /** Announces all VIPs that are held under the lease again, for example after a partition. */
+    public void announceAgain() {
+        holdings.notKept().stream().map(Holding::what).forEach(announcer::startAgain);
+    }
+
+    /** Definitions have changed, and with them perhaps when announcements are due. */
+    public void rulesChanged() {
+        announcer.lookAgain();
+        routes.rulesChanged();
+    }
+
+    private boolean isInLineWith(List<AssignedVip> wanted) {
+        return holdings.size() == wanted.size() && wanted.equals(inLine);
+    }
+
+    private List<AssignedVip> missing(List<AssignedVip> wanted) {
+        return wanted.stream().filter(vip -> holdings.of(vip.grant()) == null).toList();
+    }
+
+    /**
+     * Extends the lease in the kernel. If the kernel has closed the gates, the VIPs were not served for some time, so
+     * they are bound and announced again. Those that stay without a quorum remain bound meanwhile.
+     */
+    private void keepGatesOpen(SessionLease lease) {
+        if (holdings.isEmpty()) {
+            gates.rest();
+            return;
+        }
+        try {
+            if (!gates.extend(lease)) {
+                binder.letGoUnlessStaying(holdings.all(), "the kernel fence had closed");
+                routes.keep(holdings.list());
+                if (!holdings.isEmpty()) {
+                    binder.bringUnderLease(holdings.all(), lease);
+                }
+            }
+        } catch (IOException e) {
+            listener.fenceFailed(e);
+        }
+    }
+
+    /**
+     * Reacts to a changed interface. Without a valid lease nothing is announced: the process may have been suspended,
+     * and another node may have the VIPs.
+     */
+    private void changed(Link link, @Nullable SessionLease lease) {
+        List<Holding> there = places.changed(link, lease);
+        if (there.isEmpty()) {
+            return;
+        }
+        LOG.atInfo()
+                .addKeyValue("vip", Binder.names(there))
+                .addKeyValue("interface", link.name())
+                .addKeyValue("mac", link.mac())
+                .log("the interface has changed: announcing its VIPs again");
+        if (keeps() || (lease != null && lease.validAt(clock.nanos()))) {
+            there.stream().map(Holding::what).forEach(announcer::startAgain);
+        }
+        listener.boundChanged(holdings.list());
+    }
+
+    private void resync(@Nullable SessionLease lease) {
+        try {
+            links.list().forEach(link -> changed(link, lease));
+        } catch (IOException e) {
+            LOG.atWarn().setCause(e).log("cannot list links after events were lost");
+        }
+        places.lookAgain();
+        var unused = places.settle(lease);
+        putBackMissing(Set.of(), lease);
+    }
+
+    private void removed(AddressOnLink address, @Nullable SessionLease lease) {
+        if (!holds(address)) {
+            places.lookAgain();
+            return;
+        }
+        if (clock.nanos() - lookedAt < LOOK_AGAIN.toNanos()) {
+            lookSoon = true;
+        } else {
+            putBackMissing(Set.of(address), lease);
+        }
+    }
+
+    /**
+     * Binds addresses again that another program has removed. An event may be about an earlier removal, after which the
+     * address was bound again, so what counts is what is on the interfaces now.
+     *
+     * @param believed what to take for removed if the kernel cannot be asked
+     * @return false if some could not be bound because the newest confirmed round is too old
+     */
+    private boolean putBackMissing(Set<AddressOnLink> believed, @Nullable SessionLease lease) {
+        lookSoon = false;
+        lookedAt = clock.nanos();
+        Set<AddressOnLink> there = present(believed);
+        List<Holding> missing = holdings.all().stream()
+                .filter(h -> !there.containsAll(h.addresses()))
+                .toList();
+        if (missing.isEmpty()) {
+            return true;
+        }
+        binder.letGo(missing, "another program had removed it");
+        if (lease == null || !lease.validAt(clock.nanos())) {
+            return true;
+        }
+        List<AssignedVip> vips = missing.stream().map(h -> h.what().vip()).toList();
+        LOG.atWarn()
+                .addKeyValue("vip", vips.stream().map(AssignedVip::vip).collect(Collectors.joining(" ")))
+                .log("another program removed addresses: adding them again");
+        return places.bind(vips, lease);
+    }
+
+    private Set<AddressOnLink> present(Set<AddressOnLink> believedGone) {
+        Set<AddressOnLink> there = new HashSet<>();
+        try {
+            addresses.list().forEach(address -> there.add(address.place()));
+        } catch (IOException e) {
+            LOG.atWarn().setCause(e).log("cannot list addresses: relying on the kernel's notification");
+            there.addAll(Holding.addresses(holdings.all()));
+            there.removeAll(believedGone);
+        }
+        return there;
+    }
+}

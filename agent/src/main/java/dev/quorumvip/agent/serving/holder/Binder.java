@@ -1,0 +1,368 @@
+package dev.quorumvip.agent.serving.holder;
+
+import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.address.AddressOnLink;
+import dev.quorumvip.agent.serving.address.AddressTable;
+import dev.quorumvip.agent.serving.fence.FencePlan;
+import dev.quorumvip.agent.serving.layer2.Announcer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
+/**
+ * Binds and removes many VIPs at a time, with one transaction for all gates and few netlink messages for all addresses.
+ * Either all addresses of a VIP are bound, or none.
+ *
+ * <p>The clock is read before and directly after each call that adds or extends addresses. If the deadline has passed
+ * in between, because the process was suspended, they are removed again (docs/PROTOCOL.md, "With the address lifetime
+ * alone"). VIPs with {@code onQuorumLoss: keep} that are already bound are left to {@link Keeping}.
+ */
+record Binder(
+        AddressTable addresses,
+        Announcer announcer,
+        MonotonicClock clock,
+        Gates gates,
+        FencePlan plan,
+        Holdings holdings,
+        HolderRules rules,
+        HolderListener listener) {
+    private static final Logger LOG = LoggerFactory.getLogger(Binder.class);
+
+    /** This many VIPs are bound, in a millisecond or two, before the clock is read again and they are announced. */
+    private static final int TOGETHER = 50;
+
+    private static final int LOGGED_SINGLY = 10;
+
+    private static final String HELD_UP = "this process was paused while it added or extended the address";
+    private static final String NO_GATES =
+            "this process was paused while it opened the kernel fence, or another program removed the fence";
+
+    /** Whether the newest confirmed renewal round is recent enough to bind new addresses. */
+    boolean mayBind(SessionLease lease) {
+        return isNewerThan(plan.bindWindow(), lease);
+    }
+
+    /** Whether the newest confirmed renewal round is recent enough to set the kernel's timers. */
+    boolean mayTouch(SessionLease lease) {
+        return isNewerThan(plan.setWindow(), lease);
+    }
+
+    private boolean isNewerThan(Duration window, SessionLease lease) {
+        long now = clock.nanos();
+        return lease.validAt(now) && lease.sinceConfirmedSend(now) < window.toNanos();
+    }
+
+    /**
+     * Opens the VIPs' gates, binds them and announces them. VIPs that the kernel refuses are given back.
+     *
+     * @return false if some could not be bound because the newest confirmed round is too old, or is by now
+     */
+    boolean bind(List<Held> vips, SessionLease lease) {
+        if (!mayBind(lease)) {
+            return false;
+        }
+        List<Holding> all = vips.stream().map(Holding::new).toList();
+        all.forEach(holdings::add);
+        if (!openGates(all, lease)) {
+            letGo(all.stream().filter(holdings::has).toList(), NO_GATES);
+            return false;
+        }
+        List<Holding> guarded = all.stream().filter(holdings::has).toList();
+        boolean inTime = true;
+        for (int from = 0; from < guarded.size() && inTime; from += TOGETHER) {
+            int to = Math.min(guarded.size(), from + TOGETHER);
+            List<Holding> some = guarded.subList(from, to);
+            inTime = put(some, lease);
+            some.stream().filter(holdings::has).map(Holding::what).forEach(this::tellAll);
+            if (!inTime) {
+                letGo(guarded.subList(to, guarded.size()), HELD_UP);
+            }
+        }
+        List<Holding> bound = guarded.stream().filter(holdings::has).toList();
+        if (!bound.isEmpty()) {
+            log(bound, "VIP bound", null);
+            listener.boundChanged(holdings.list());
+        }
+        return inTime;
+    }
+
+    private void tellAll(Held held) {
+        listener.bound(held.vip());
+        String name = held.vip().vip();
+        announcer.start(held, () -> rules.announcement(name), () -> listener.announced(held.vip()));
+    }
+
+    /** @return false if it was too late and no gate is open. VIPs whose gates cannot be opened are given back */
+    private boolean openGates(List<Holding> all, SessionLease lease) {
+        try {
+            boolean open = gates.open(Holding.ips(gates.haveBegun(lease) ? all : withAllLeased(all)), lease);
+            if (!open) {
+                letGoUnlessStaying(holdings.all(), NO_GATES);
+            }
+            return open;
+        } catch (IOException e) {
+            LOG.atError().addKeyValue("vip", names(all)).setCause(e).log("cannot open the kernel fence");
+            giveBack(all, "the kernel fence could not be opened for it");
+            return true;
+        }
+    }
+
+    /** A new lease in the kernel also has to open the gates of the VIPs that stayed bound when the last one ended. */
+    private List<Holding> withAllLeased(List<Holding> some) {
+        return Stream.concat(some.stream(), holdings.notKept().stream())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Extends the address lifetimes that are due, if the newest confirmed renewal round is recent enough.
+     *
+     * @return false if the time for that passed meanwhile
+     */
+    boolean extendLifetimes(SessionLease lease) {
+        List<LifetimeBatch> due = holdings.due(clock.nanos(), plan.extendEvery(), plan.lifetime());
+        if (due.isEmpty() || !mayTouch(lease)) {
+            return true;
+        }
+        Map<AddressOnLink, IOException> refused = extend(due);
+        if (!mayTouch(lease)) {
+            letGoUnlessStaying(LifetimeBatch.members(due), HELD_UP);
+            return false;
+        }
+        giveBackRefused(refused, false);
+        return true;
+    }
+
+    private Map<AddressOnLink, IOException> extend(List<LifetimeBatch> due) {
+        long now = clock.nanos();
+        Map<AddressOnLink, IOException> refused = new HashMap<>();
+        for (LifetimeBatch batch : due) {
+            refused.putAll(batch.extend(addresses, plan.lifetime(), now));
+        }
+        return refused;
+    }
+
+    /**
+     * Removes the gates of VIPs that are kept after the end of the lease, because gates close with the lease. A VIP
+     * whose gate cannot be removed cannot be kept.
+     */
+    void keepWithoutLease(List<Holding> some) {
+        gates.rest();
+        try {
+            gates.remove(Holding.ips(some));
+        } catch (IOException e) {
+            LOG.atError()
+                    .addKeyValue("vip", names(some))
+                    .setCause(e)
+                    .log("cannot open the kernel fence without a deadline");
+            letGo(some, "the kernel fence could not be removed for it");
+            return;
+        }
+        some.forEach(h -> holdings.kept(h, true));
+        prolongKept(holdings.batchesOf(some));
+    }
+
+    /**
+     * Extends the lifetimes of VIPs that are held without a lease, and so without a deadline. Those that the kernel
+     * refuses are released. VIPs that need a lease are removed first, because their batch would extend them too.
+     */
+    void prolongKept(List<LifetimeBatch> batches) {
+        letGo(holdings.notKept(), HELD_UP);
+        long before = clock.nanos();
+        Map<AddressOnLink, IOException> refused = extend(batches);
+        if (clock.nanos() - before >= plan.lifetime().toNanos()) {
+            letGo(LifetimeBatch.members(batches), HELD_UP);
+        } else {
+            giveBackRefused(refused, false);
+        }
+    }
+
+    /**
+     * Opens the gates of VIPs that are bound already, and announces them again.
+     *
+     * @return false if it was too late. Then their gates are closed
+     */
+    boolean bringUnderLease(List<Holding> some, SessionLease lease) {
+        if (!openGates(some, lease)) {
+            return false;
+        }
+        for (Holding holding : some) {
+            if (holdings.has(holding)) {
+                holdings.kept(holding, false);
+                announcer.startAgain(holding.what());
+            }
+        }
+        return true;
+    }
+
+    /** Binds addresses. False if the time for that passed meanwhile. */
+    private boolean put(List<Holding> some, SessionLease lease) {
+        Map<AddressOnLink, IOException> refused = addresses.bindAll(Holding.addresses(some), plan.lifetime());
+        if (!mayTouch(lease)) {
+            letGo(some, HELD_UP);
+            return false;
+        }
+        giveBackRefused(refused, true);
+        return true;
+    }
+
+    /** Releases the VIPs whose addresses the kernel refused to add or to extend. */
+    private void giveBackRefused(Map<AddressOnLink, IOException> refused, boolean anew) {
+        if (refused.isEmpty()) {
+            return;
+        }
+        List<Holding> failed = new ArrayList<>();
+        for (Holding holding : holdings.all()) {
+            IOException why = firstOf(holding, refused);
+            if (why != null) {
+                failed.add(holding);
+                listener.refusedByKernel(why);
+                LOG.atError()
+                        .addKeyValue("vip", holding.what().vip().vip())
+                        .addKeyValue("interface", holding.what().interfaces())
+                        .setCause(why)
+                        .log(anew ? "cannot bind the address" : "cannot extend the address's lifetime");
+            }
+        }
+        giveBack(failed, anew ? "it could not be bound" : "it could not be extended");
+    }
+
+    private static @Nullable IOException firstOf(Holding holding, Map<AddressOnLink, IOException> refused) {
+        for (AddressOnLink address : holding.addresses()) {
+            IOException why = refused.get(address);
+            if (why != null) {
+                return why;
+            }
+        }
+        return null;
+    }
+
+    private void giveBack(List<Holding> some, String why) {
+        letGo(some, why);
+        some.forEach(h -> listener.cannotHold(h.what().vip(), TransitionReason.BIND_FAILED));
+    }
+
+    /**
+     * Removes VIPs because this process was late, but not those that stay without a quorum. If the lease expired before
+     * they were bound again, there would be nothing to keep.
+     */
+    void letGoUnlessStaying(List<Holding> some, String why) {
+        letGo(
+                some.stream()
+                        .filter(h -> !rules.staysWithoutQuorum(h.what().vip().vip()))
+                        .toList(),
+                why);
+    }
+
+    /** Closes the gates of these VIPs and removes their addresses, with every prefix. */
+    void letGo(List<Holding> some, String why) {
+        if (some.isEmpty()) {
+            return;
+        }
+        some.forEach(h -> {
+            announcer.stop(h.what());
+            holdings.remove(h);
+        });
+        List<InetAddress> ips = Holding.ips(some);
+        try {
+            gates.shut(ips);
+        } catch (IOException e) {
+            // The gates close by themselves with the lease. The addresses are removed now.
+            LOG.atWarn().addKeyValue("vip", names(some)).setCause(e).log("cannot close the kernel fence");
+        }
+        Map<AddressOnLink, IOException> left = takeOff(Holding.addresses(some));
+        List<Holding> off = new ArrayList<>();
+        for (Holding holding : some) {
+            IOException stays = firstOf(holding, left);
+            if (stays == null) {
+                off.add(holding);
+            } else {
+                listener.unbindFailed(holding.what(), stays);
+            }
+        }
+        log(off, "VIP taken off", why);
+        removeGates(off);
+        listener.boundChanged(holdings.list());
+    }
+
+    /**
+     * Removes addresses, including copies that another program has added: otherwise this node would continue to answer.
+     *
+     * @return those that may still be there, with the reason
+     */
+    private Map<AddressOnLink, IOException> takeOff(List<AddressOnLink> held) {
+        List<AddressOnLink> there = held;
+        try {
+            there = addresses.underEveryPrefix(held);
+        } catch (IOException e) {
+            LOG.atWarn().setCause(e).log("cannot list addresses: removing only those that this agent added");
+        }
+        Map<AddressOnLink, IOException> left = new HashMap<>();
+        addresses.unbindAll(there).forEach((address, why) -> left.put(address.asSingle(), why));
+        List<AddressOnLink> others = there.stream()
+                .filter(address -> !address.equals(address.asSingle()))
+                .toList();
+        if (!others.isEmpty()) {
+            LOG.atWarn()
+                    .addKeyValue("address", others)
+                    .log("another program had added the VIP to this interface too: removed");
+        }
+        return left;
+    }
+
+    private void removeGates(List<Holding> off) {
+        if (off.isEmpty()) {
+            return;
+        }
+        try {
+            gates.remove(Holding.ips(off));
+        } catch (IOException e) {
+            // A closed gate for an address that does not exist does no harm, and is used again when the VIP returns.
+            LOG.atWarn().addKeyValue("vip", names(off)).setCause(e).log("cannot remove the kernel fence");
+        }
+    }
+
+    /**
+     * Logs one line for each VIP, or a single line for many, because writing hundreds of lines takes longer than
+     * binding.
+     */
+    private static void log(List<Holding> some, String what, @Nullable String why) {
+        if (some.size() > LOGGED_SINGLY) {
+            log(LOG.atInfo().addKeyValue("vips", some.size()).addKeyValue("vip", names(some)), what, why);
+            return;
+        }
+        for (Holding holding : some) {
+            Held held = holding.what();
+            log(
+                    LOG.atInfo()
+                            .addKeyValue("vip", held.vip().vip())
+                            .addKeyValue("address", held.vip().addresses())
+                            .addKeyValue("interface", held.interfaces())
+                            .addKeyValue("grant", held.vip().grant()),
+                    what,
+                    why);
+        }
+    }
+
+    private static void log(LoggingEventBuilder line, String what, @Nullable String why) {
+        (why == null ? line : line.addKeyValue("reason", why)).log(what);
+    }
+
+    static String names(Collection<Holding> some) {
+        return some.stream().map(h -> h.what().vip().vip()).collect(Collectors.joining(" "));
+    }
+}

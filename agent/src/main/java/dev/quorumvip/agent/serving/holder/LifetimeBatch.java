@@ -1,0 +1,64 @@
+package dev.quorumvip.agent.serving.holder;
+
+import dev.quorumvip.agent.serving.address.AddressOnLink;
+import dev.quorumvip.agent.serving.address.AddressTable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** VIPs whose address lifetimes are extended together. The request to the kernel is reused until a VIP joins or leaves. */
+final class LifetimeBatch {
+    private static final int CAPACITY = 100;
+
+    private final List<Holding> members = new ArrayList<>();
+    private AddressTable.@Nullable Extension extension;
+    private long extendedAt;
+
+    LifetimeBatch(Holding first) {
+        members.add(first);
+        extendedAt = first.what().boundAtNanos();
+    }
+
+    /** Returns false if the batch is full. */
+    boolean offer(Holding holding) {
+        if (members.size() == CAPACITY) {
+            return false;
+        }
+        extension = null;
+        return members.add(holding);
+    }
+
+    void remove(Holding holding) {
+        members.remove(holding);
+        extension = null;
+    }
+
+    boolean isEmpty() {
+        return members.isEmpty();
+    }
+
+    static List<Holding> members(List<LifetimeBatch> batches) {
+        return batches.stream().flatMap(batch -> batch.members.stream()).toList();
+    }
+
+    /** The nanoseconds since the oldest lifetime began. */
+    long age(long now) {
+        return now - extendedAt;
+    }
+
+    /**
+     * Starts the lifetimes anew. Each call must pass the same table and lifetime.
+     *
+     * @return the addresses that the kernel refused, with the reason
+     */
+    Map<AddressOnLink, IOException> extend(AddressTable table, Duration lifetime, long now) {
+        if (extension == null) {
+            extension = table.extension(Holding.addresses(members), lifetime);
+        }
+        extendedAt = now;
+        return extension.run();
+    }
+}

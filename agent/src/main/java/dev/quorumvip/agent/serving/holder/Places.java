@@ -1,0 +1,160 @@
+package dev.quorumvip.agent.serving.holder;
+
+import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
+import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.address.Link;
+import dev.quorumvip.agent.serving.address.LiveLink;
+import java.net.InetAddress;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps each VIP on its interface. A VIP is bound on the interface that its definition chooses. If that becomes another
+ * one, the VIP moves there; if there is none any more, it is given back.
+ */
+final class Places {
+    private final InterfaceChooser chooser;
+    private final Holdings holdings;
+    private final Binder binder;
+    private final MonotonicClock clock;
+    private final InstantSource wallClock;
+    private final HolderListener listener;
+    private final Map<Integer, LiveLink> inUse = new HashMap<>();
+    /** Whether some VIP may have to move to another interface. */
+    private boolean due;
+
+    Places(
+            InterfaceChooser chooser,
+            Holdings holdings,
+            Binder binder,
+            MonotonicClock clock,
+            InstantSource wallClock,
+            HolderListener listener) {
+        this.chooser = chooser;
+        this.holdings = holdings;
+        this.binder = binder;
+        this.clock = clock;
+        this.wallClock = wallClock;
+        this.listener = listener;
+    }
+
+    /**
+     * The interfaces on which these VIPs could be bound now, one for each address in order. VIPs that could be bound
+     * nowhere are missing.
+     */
+    Map<GrantNumber, List<LiveLink>> of(Collection<AssignedVip> vips) {
+        Map<GrantNumber, List<LiveLink>> places = new HashMap<>();
+        chooser.choose(vips)
+                .forEach((grant, links) ->
+                        places.put(grant, links.stream().map(this::live).toList()));
+        return places;
+    }
+
+    /**
+     * Binds each VIP on its interface. Returns false if some could not be bound because the newest confirmed renewal
+     * round is too old.
+     */
+    boolean bind(List<AssignedVip> vips, SessionLease lease) {
+        if (vips.isEmpty()) {
+            return true;
+        }
+        if (!binder.mayBind(lease)) {
+            return false;
+        }
+        Map<GrantNumber, List<LiveLink>> places = of(vips);
+        List<Held> held = new ArrayList<>();
+        for (AssignedVip vip : vips) {
+            List<LiveLink> place = places.get(vip.grant());
+            if (place == null) {
+                listener.cannotHold(vip, TransitionReason.INTERFACE_LOST);
+            } else {
+                List<InetAddress> ips =
+                        vip.addresses().stream().map(VipAddress::ip).toList();
+                held.add(new Held(vip, ips, place, clock.nanos(), wallClock.millis()));
+            }
+        }
+        return held.isEmpty() || binder.bind(held, lease);
+    }
+
+    /**
+     * The kernel has reported a change of an interface.
+     *
+     * @return the VIPs on it that have to be announced again because of the change
+     */
+    List<Holding> changed(Link now, @Nullable SessionLease lease) {
+        LiveLink live = inUse.get(now.index());
+        if (live == null) {
+            due = true;
+            return List.of();
+        }
+        if (live.now().equals(now)) {
+            return List.of();
+        }
+        live.is(now);
+        List<Holding> there = holdings.those(held -> held.places().contains(live));
+        follow(lease);
+        return there.stream().filter(holdings::has).toList();
+    }
+
+    /** An interface was removed, together with the VIPs on it. */
+    void removed(int index, @Nullable SessionLease lease) {
+        LiveLink gone = inUse.remove(index);
+        if (gone != null) {
+            gone.is(new Link(index, gone.now().name(), gone.now().mac(), false, false));
+            follow(lease);
+        }
+    }
+
+    /** Something has changed that the choice of interfaces depends on. */
+    void lookAgain() {
+        due = true;
+    }
+
+    /**
+     * Moves VIPs to other interfaces if changes since the last call require it.
+     *
+     * @return false if some could not be moved because the newest confirmed round is too old
+     */
+    boolean settle(@Nullable SessionLease lease) {
+        return !due || follow(lease);
+    }
+
+    /** Moves VIPs that belong on another interface, and gives back those that belong on none. */
+    private boolean follow(@Nullable SessionLease lease) {
+        Map<GrantNumber, List<Link>> now = chooser.chooseAgain(holdings.list());
+        List<Holding> lost = holdings.those(held -> !now.containsKey(held.vip().grant()));
+        binder.letGo(lost, "the interface was lost");
+        lost.forEach(h -> listener.cannotHold(h.what().vip(), TransitionReason.INTERFACE_LOST));
+        List<Holding> elsewhere = holdings.those(held -> {
+            List<Link> places = now.get(held.vip().grant());
+            return places != null
+                    && !places.stream()
+                            .map(Link::index)
+                            .toList()
+                            .equals(held.places().stream()
+                                    .map(place -> place.now().index())
+                                    .toList());
+        });
+        due = !elsewhere.isEmpty() && (lease == null || !binder.mayBind(lease));
+        if (elsewhere.isEmpty() || due || lease == null) {
+            return !due;
+        }
+        binder.letGo(elsewhere, "it now belongs on another interface");
+        return bind(elsewhere.stream().map(h -> h.what().vip()).toList(), lease);
+    }
+
+    /** Returns the interface as an object that follows the kernel's events. */
+    private LiveLink live(Link link) {
+        return inUse.computeIfAbsent(link.index(), index -> new LiveLink(link));
+    }
+}

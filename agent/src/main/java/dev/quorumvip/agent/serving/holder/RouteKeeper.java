@@ -1,0 +1,149 @@
+package dev.quorumvip.agent.serving.holder;
+
+import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.address.AddressTable;
+import dev.quorumvip.agent.serving.address.Link;
+import dev.quorumvip.agent.serving.address.LinkTable;
+import dev.quorumvip.agent.serving.address.NextHop;
+import dev.quorumvip.agent.serving.address.RouteTable;
+import dev.quorumvip.agent.serving.address.VipRoute;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes sure that replies from VIPs leave by the interface that they are on.
+ *
+ * <ul>
+ *   <li>After VIPs were bound, it adds routes to their subnets and, if they have gateways, routes by those.
+ *   <li>It checks them after each change of an address, an interface or a definition, and every second, because other
+ *       programs may remove routes.
+ *   <li>It removes a route when the last VIP that needs it has left, or when the machine has one of its own.
+ * </ul>
+ *
+ * <p>It also asks the kernel for the way of a reply, to be able to warn if that is still the wrong one.
+ */
+final class RouteKeeper {
+    private static final Logger LOG = LoggerFactory.getLogger(RouteKeeper.class);
+
+    private static final Duration LOOK = Duration.ofSeconds(1);
+
+    private final RouteTable table;
+    private final AddressTable addresses;
+    private final LinkTable links;
+    private final MonotonicClock clock;
+    private final HolderRules rules;
+    /** The routes that this agent has added. */
+    private final Set<VipRoute> there = new HashSet<>();
+
+    private List<Held> held = List.of();
+    private Collection<WayBack> ways = List.of();
+    private List<String> astray = List.of();
+    private long lookedAt;
+    private boolean changed;
+    private boolean rulesChanged;
+
+    RouteKeeper(RouteTable table, AddressTable addresses, LinkTable links, MonotonicClock clock, HolderRules rules) {
+        this.table = table;
+        this.addresses = addresses;
+        this.links = links;
+        this.clock = clock;
+        this.rules = rules;
+    }
+
+    /** An address or an interface has changed, and with it perhaps the kernel's routes. */
+    void lookAgain() {
+        changed = true;
+    }
+
+    /** Definitions have changed, and with them perhaps the gateways. */
+    void rulesChanged() {
+        rulesChanged = true;
+    }
+
+    /** Warnings about VIPs whose replies leave by another way in spite of the routes. */
+    List<String> astray() {
+        return astray;
+    }
+
+    /** @param now all VIPs that are held. Pass the same list object while they do not change */
+    void keep(List<Held> now) {
+        boolean due = !now.isEmpty() && clock.nanos() - lookedAt >= LOOK.toNanos();
+        if (now != held || rulesChanged) {
+            ways = WayBack.of(now, rules);
+        } else if (!changed && !due) {
+            return;
+        }
+        held = now;
+        changed = false;
+        rulesChanged = false;
+        lookedAt = clock.nanos();
+        try {
+            look();
+        } catch (IOException e) {
+            LOG.atWarn().setCause(e).log("cannot read the kernel's routes: replies of VIPs may take a wrong one");
+        }
+    }
+
+    private void look() throws IOException {
+        Set<VipRoute> wanted = new HashSet<>();
+        ways.forEach(way -> wanted.addAll(way.routes()));
+        takeAway(there.stream().filter(route -> !wanted.contains(route)).toList());
+        List<String> news = new ArrayList<>();
+        for (WayBack way : ways) {
+            Optional<NextHop> hop = table.nextHop(way.from(), way.to());
+            boolean leads = way.leadsBy(hop);
+            if (leads ? !hop.orElseThrow().ours() : way.isForTheMachineToSay(hop, addresses)) {
+                takeAway(way.routes());
+            } else if (!leads || !there.containsAll(way.routes())) {
+                Map<VipRoute, IOException> refused = table.addAll(way.routes());
+                there.addAll(way.routes());
+                hop = table.nextHop(way.from(), way.to());
+                if (!way.leadsBy(hop)) {
+                    news.add(way.insteadOf(nameOf(hop))
+                            + refused.values().stream()
+                                    .findFirst()
+                                    .map(e -> ": " + e.getMessage())
+                                    .orElse(""));
+                }
+            }
+        }
+        if (!news.equals(astray)) {
+            news.forEach(LOG::warn);
+            astray = List.copyOf(news);
+        }
+    }
+
+    private void takeAway(Collection<VipRoute> routes) {
+        List<VipRoute> ours = routes.stream().filter(there::contains).toList();
+        if (!ours.isEmpty()) {
+            table.removeAll(ours)
+                    .forEach((route, why) -> LOG.atWarn()
+                            .addKeyValue("route", route)
+                            .setCause(why)
+                            .log("cannot remove a route"));
+            ours.forEach(there::remove);
+        }
+    }
+
+    private String nameOf(Optional<NextHop> hop) throws IOException {
+        if (hop.isEmpty()) {
+            return "nowhere";
+        }
+        int index = hop.get().interfaceIndex();
+        return links.list().stream()
+                .filter(link -> link.index() == index)
+                .map(Link::name)
+                .findFirst()
+                .orElse("several interfaces");
+    }
+}

@@ -1,0 +1,91 @@
+package dev.quorumvip.agent.serving.holder;
+
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.address.AddressTable;
+import dev.quorumvip.agent.serving.address.Link;
+import dev.quorumvip.agent.serving.address.NextHop;
+import dev.quorumvip.agent.serving.address.RouteTable;
+import dev.quorumvip.agent.serving.address.VipRoute;
+import dev.quorumvip.api.IpText;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The intended way of replies from VIPs on one interface: directly to their own subnet, and by a gateway to all others.
+ *
+ * @param gateway empty if replies need none
+ * @param vip the name of one of the VIPs
+ * @param from its address
+ * @param to a destination for which the kernel's route is checked. For a subnet that is the subnet's address, which has
+ *     the same route
+ * @param routes the routes that are needed for it
+ */
+record WayBack(
+        Link link, Optional<InetAddress> gateway, String vip, InetAddress from, InetAddress to, List<VipRoute> routes) {
+    /** The ways that these VIPs need, without duplicates. */
+    static Collection<WayBack> of(Collection<Held> all, HolderRules rules) {
+        Map<Object, WayBack> ways = new LinkedHashMap<>();
+        for (Held held : all) {
+            String name = held.vip().vip();
+            for (VipAddress address : held.vip().addresses()) {
+                InetAddress ip = address.ip();
+                Link link = held.linkOf(ip);
+                if (ip.isLinkLocalAddress()) {
+                    continue; // it has its route with the interface
+                }
+                if (address.prefixLength() < ip.getAddress().length * Byte.SIZE - 1) { // subnets of two have no clients
+                    VipRoute route = new VipRoute.OnLink(link.index(), address.subnet(), address.prefixLength());
+                    ways.computeIfAbsent(
+                            route,
+                            r -> new WayBack(link, Optional.empty(), name, ip, address.subnet(), List.of(route)));
+                }
+                rules.gateways(name).stream()
+                        .filter(gateway -> gateway.getClass() == ip.getClass())
+                        .forEach(gateway -> ways.computeIfAbsent(
+                                        new NextHop(link.index(), Optional.of(gateway), true),
+                                        h -> new WayBack(
+                                                link,
+                                                Optional.of(gateway),
+                                                name,
+                                                ip,
+                                                RouteTable.farAway(ip),
+                                                new ArrayList<>()))
+                                .routes
+                                .add(new VipRoute.ByGateway(link.index(), ip, gateway)));
+            }
+        }
+        return ways.values();
+    }
+
+    boolean leadsBy(Optional<NextHop> hop) {
+        return hop.filter(h -> h.interfaceIndex() == link.index() && h.gateway().equals(gateway))
+                .isPresent();
+    }
+
+    /**
+     * Whether the machine has an address in the VIPs' subnet but reaches its neighbours through a router on the same
+     * interface. Some clouds do that because they pass no Ethernet frames between machines. A direct route would cut
+     * the machine off there.
+     */
+    boolean isForTheMachineToSay(Optional<NextHop> hop, AddressTable addresses) throws IOException {
+        return routes.getFirst() instanceof VipRoute.OnLink(int index, InetAddress subnet, int prefixLength)
+                && hop.filter(h -> h.interfaceIndex() == index).isPresent()
+                && addresses.list().stream()
+                        .filter(own -> !own.ours() && own.interfaceIndex() == index)
+                        .anyMatch(own -> new Subnet(subnet, prefixLength).contains(own.ip()));
+    }
+
+    /** @param way the way by which replies leave instead */
+    String insteadOf(String way) {
+        return "what virtual IP " + vip + " answers "
+                + gateway.map(ip -> "by its gateway " + IpText.of(ip)).orElse("to its subnet")
+                + " should leave by " + link.name() + ", and leaves by " + way;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.quorumvip.agent.serving.hook;
+
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * What the programs are told.
+ *
+ * @param priority this machine's priority for the virtual IP
+ * @param addresses the virtual IP's addresses; none while the agent does not know them
+ */
+public record HookCall(String vip, HookState state, int priority, List<VipAddress> addresses) {
+    public HookCall {
+        addresses = List.copyOf(addresses);
+    }
+
+    HookCall in(HookState other) {
+        return new HookCall(vip, other, priority, addresses);
+    }
+
+    /** What keepalived appends to the command of its {@code notify}. */
+    List<String> withArguments(List<String> program) {
+        List<String> command = new ArrayList<>(program);
+        command.addAll(List.of("INSTANCE", vip, state.name(), Integer.toString(priority)));
+        return command;
+    }
+
+    Map<String, String> environment() {
+        return Map.of(
+                "VIP_NAME", vip,
+                "VIP_STATE", state.name(),
+                "VIP_PRIORITY", Integer.toString(priority),
+                "VIP_ADDRESSES", addresses.stream().map(VipAddress::toString).collect(Collectors.joining(" ")));
+    }
+}

@@ -1,0 +1,152 @@
+package dev.quorumvip.agent.serving.hook;
+
+import dev.quorumvip.agent.linux.process.Program;
+import dev.quorumvip.agent.model.MonotonicClock;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Runs the programs of hooks in the background; the agent never waits for them. The programs of one virtual IP run one
+ * after the other. While one runs, only the newest state is kept for the next, and states in between are skipped.
+ */
+public final class HookRunner implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HookRunner.class);
+
+    /** How long to wait for killed programs to end. */
+    private static final Duration KILLED = Duration.ofSeconds(1);
+
+    private final Map<String, Hook> hooks;
+    private final MonotonicClock clock;
+    private final Duration patience;
+    private final Consumer<ProcessHandle> kill;
+    private final Map<String, Turn> turns = new HashMap<>();
+
+    /** The queue of one virtual IP's states. */
+    private static final class Turn {
+        private @Nullable HookCall next;
+        private @Nullable Thread running;
+
+        /** Used only by the thread that runs the programs, of which there is one at a time. */
+        private Optional<HookState> told = Optional.empty();
+    }
+
+    /**
+     * @param patience how long {@link #close} waits for programs before it kills them
+     * @param kill kills a process and its descendants
+     */
+    public HookRunner(Map<String, Hook> hooks, MonotonicClock clock, Duration patience, Consumer<ProcessHandle> kill) {
+        this.hooks = Map.copyOf(hooks);
+        this.clock = clock;
+        this.patience = patience;
+        this.kill = kill;
+    }
+
+    /** Runs the virtual IP's programs as soon as earlier ones have ended. */
+    public synchronized void tell(HookCall call) {
+        Turn turn = turns.computeIfAbsent(call.vip(), vip -> new Turn());
+        if (turn.next != null) {
+            LOG.atInfo()
+                    .addKeyValue("vip", call.vip())
+                    .addKeyValue("state", turn.next.state())
+                    .log("no hook is run for a state that is over: the one before still runs");
+        }
+        turn.next = call;
+        if (turn.running == null) {
+            turn.running = Thread.ofVirtual().name("hook-" + call.vip()).start(() -> run(turn));
+        }
+    }
+
+    private void run(Turn turn) {
+        try {
+            for (HookCall call = next(turn); call != null; call = next(turn)) {
+                Hook hook = hooks.get(call.vip());
+                if (hook != null) {
+                    run(call, hook, turn.told);
+                }
+                turn.told = Optional.of(call.state());
+            }
+        } catch (InterruptedException e) {
+            LOG.atWarn().log("a hook was killed, because the agent ends");
+            end(turn);
+        }
+    }
+
+    private void run(HookCall call, Hook hook, Optional<HookState> told) throws InterruptedException {
+        Optional<List<String>> own = hook.programFor(call.state(), told);
+        if (own.isPresent()) {
+            run(call, own.get(), hook.timeout());
+        }
+        if (!hook.always().isEmpty()) {
+            run(call, call.withArguments(hook.always()), hook.timeout());
+        }
+    }
+
+    private void run(HookCall call, List<String> command, Duration timeout) throws InterruptedException {
+        long begun = clock.nanos();
+        String reason;
+        boolean well = false;
+        try {
+            Program.Ended ended = new Program(command, call.environment(), timeout, kill).run(clock);
+            reason = ended.reason();
+            well = ended.status().orElse(-1) == 0;
+        } catch (IOException e) {
+            reason = String.valueOf(e.getMessage());
+        }
+        LOG.atLevel(well ? Level.INFO : Level.WARN)
+                .addKeyValue("vip", call.vip())
+                .addKeyValue("state", call.state())
+                .addKeyValue("program", command.getFirst())
+                .addKeyValue("duration_ms", (clock.nanos() - begun) / 1_000_000)
+                .addKeyValue("reason", reason)
+                .log(well ? "a hook has run" : "a hook has failed");
+    }
+
+    /** The next call, or null if there is none. The calling thread must end then. */
+    private synchronized @Nullable HookCall next(Turn turn) {
+        HookCall next = turn.next;
+        turn.next = null;
+        if (next == null) {
+            end(turn);
+        }
+        return next;
+    }
+
+    private synchronized void end(Turn turn) {
+        turn.running = null;
+        notifyAll();
+    }
+
+    /** Waits for a limited time until all programs have run. Call it when there will be no more changes. */
+    @Override
+    public synchronized void close() {
+        awaitRest(patience);
+        for (Turn turn : turns.values()) {
+            if (turn.running != null) {
+                turn.running.interrupt();
+            }
+        }
+        awaitRest(KILLED);
+    }
+
+    private void awaitRest(Duration limit) {
+        long begun = clock.nanos();
+        long left = limit.toMillis();
+        try {
+            while (left > 0 && turns.values().stream().anyMatch(turn -> turn.running != null)) {
+                wait(left);
+                left = limit.minusNanos(clock.nanos() - begun).toMillis();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,363 @@
+package dev.quorumvip.agent.serving.layer2;
+
+import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
+import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.address.Link;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Announces VIPs on the network: a short burst first, and then repeated announcements for as long as the VIP is held.
+ * For IPv4 it sends gratuitous ARP requests and replies, because some devices accept only one of them, and for IPv6
+ * unsolicited neighbour advertisements. Only a few are sent at a time, because very many would block the sender.
+ */
+public final class Announcer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
+
+    /**
+     * How many VIPs are announced at a time, with 64 frames. On a bridge with six machines that takes 3 to 4 ms. The
+     * announcements of 200 VIPs are sent within 35 to 50 ms; all at once they would block the sender for 20 to 30 ms.
+     */
+    private static final int TOGETHER = 32;
+
+    private static final Duration PAUSE = Duration.ofMillis(5);
+
+    /**
+     * How much of its interval a refresh may come early, together with another announcement. A batch wakes
+     * this agent once.
+     */
+    private static final int EARLY_PERCENT = 10;
+
+    private final FramePorts ports;
+    private final MonotonicClock clock;
+    private final RouterRole role;
+    private final FrameListener listener;
+    private final Consumer<String> announced;
+    /** Open ports by the interface's index, which stays the same when the interface is renamed. */
+    private final Map<Integer, Open> open = new HashMap<>();
+    /** Interfaces on which the last announcement could not be sent. That is logged only once. */
+    private final Set<Integer> failing = new HashSet<>();
+
+    private final Map<GrantNumber, Course> courses = new TreeMap<>();
+    private final Map<InetAddress, Course> byAddress = new HashMap<>();
+    private final AnnouncementPace pace = new AnnouncementPace(TOGETHER, PAUSE);
+    private long nextLook;
+    /** Null while the listener gets all frames. */
+    private @Nullable Interest interest;
+
+    private record Open(String name, FramePort port) {}
+
+    /**
+     * @param role tells whether this machine is a router, which announcements of IPv6 addresses contain
+     * @param listener gets the ARP and neighbour discovery messages of other machines
+     * @param announced is given the kind of each frame that was sent: {@code request}, {@code reply} or {@code
+     *     advertisement}
+     */
+    public Announcer(
+            FramePorts ports,
+            MonotonicClock clock,
+            RouterRole role,
+            FrameListener listener,
+            Consumer<String> announced) {
+        this.ports = ports;
+        this.clock = clock;
+        this.role = role;
+        this.listener = listener;
+        this.announced = announced;
+    }
+
+    /** Opens an interface ahead of time, because that takes tens of milliseconds. */
+    public void prepare(Link link) throws FramePortException {
+        port(link);
+    }
+
+    /** From now on the listener needs only these frames, on every interface. */
+    public void listenFor(Interest now) {
+        interest = now;
+        for (Map.Entry<Integer, Open> each : Map.copyOf(open).entrySet()) {
+            try {
+                each.getValue().port.listenFor(now);
+            } catch (FramePortException e) {
+                LOG.atDebug().addKeyValue("reason", e.getMessage()).log("the interface is opened again when needed");
+                forget(each.getKey());
+            }
+        }
+    }
+
+    /**
+     * Starts a burst for this VIP: immediately, or with the next {@link #tick} if many others have just started.
+     *
+     * @param schedule is read again after each announcement and by {@link #lookAgain}, because the definition may
+     *     change while the VIP is held
+     * @param firstSent runs once, after the first announcement was sent
+     */
+    public void start(Held held, Supplier<AnnouncementSchedule> schedule, Runnable firstSent) {
+        Course course = new Course(held, schedule, clock.nanos(), firstSent);
+        stop(held);
+        courses.put(held.vip().grant(), course);
+        held.ips().forEach(ip -> byAddress.put(ip, course));
+        sendOrLeaveToTick(course);
+    }
+
+    /** Starts a new burst for a VIP that is already announced. */
+    public void startAgain(Held held) {
+        Course course = courses.get(held.vip().grant());
+        if (course != null) {
+            course.beginAgain();
+            sendOrLeaveToTick(course);
+        }
+    }
+
+    /** Reads all schedules again, because they may have changed. */
+    public void lookAgain() {
+        courses.values().forEach(Course::schedule);
+        nextLook = clock.nanos();
+    }
+
+    public void stop(Held held) {
+        Course course = courses.remove(held.vip().grant());
+        if (course != null) {
+            course.held.ips().forEach(ip -> byAddress.remove(ip, course));
+        }
+    }
+
+    /** Whether this node announces {@code ip} now. */
+    public boolean announces(InetAddress ip) {
+        return byAddress.containsKey(ip);
+    }
+
+    /** Starts a new burst for {@code ip} because another machine claims it. Does nothing during a burst. */
+    public void insist(InetAddress ip) {
+        Course course = byAddress.get(ip);
+        if (course != null && course.sent >= course.schedules.get().burstCount()) {
+            course.beginAgain();
+            sendOrLeaveToTick(course);
+        }
+    }
+
+    /**
+     * Announces {@code ip} once, outside its schedule: the single announcement with which a conflict may be answered
+     * (RFC 5227 §2.4 (c)). The caller decides how often.
+     */
+    public void defend(InetAddress ip) {
+        Course course = byAddress.get(ip);
+        if (course != null) {
+            send(course.held, List.of(ip));
+        }
+    }
+
+    /** Sends an address probe to a segment. One that cannot be sent counts as lost. */
+    public void ask(Link link, NeighbourPacket question) {
+        try {
+            port(link).send(question.toBytes());
+        } catch (FramePortException e) {
+            forget(link.index());
+            LOG.atDebug()
+                    .addKeyValue("interface", link.name())
+                    .addKeyValue("reason", e.getMessage())
+                    .log("an address probe could not be sent");
+        }
+    }
+
+    /**
+     * Sends the announcements that are due, a few at a time. VIPs that were never announced come first, and then those
+     * that have waited longest.
+     *
+     * @return the clock reading at which to call this again, empty if nothing is announced
+     */
+    public OptionalLong tick() {
+        long now = clock.nanos();
+        if (courses.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        if (now - nextLook >= 0) {
+            long wait = sendDue(now);
+            nextLook = wait > 0 ? now + wait : pace.nextNanos();
+        }
+        return OptionalLong.of(nextLook);
+    }
+
+    /** Returns the nanoseconds from now to the next announcement. */
+    private long sendDue(long now) {
+        long wait = Long.MAX_VALUE;
+        List<Course> due = new ArrayList<>();
+        for (Course course : courses.values()) {
+            if (now - course.earliest >= 0) {
+                due.add(course);
+            } else {
+                wait = Math.min(wait, course.next - now);
+            }
+        }
+        due.sort((a, b) ->
+                (a.sent > 0) == (b.sent > 0) ? Long.signum(a.next - b.next) : Integer.compare(a.sent, b.sent));
+        for (Course course : due) {
+            if (pace.take(now)) {
+                send(course);
+            }
+            wait = Math.min(wait, course.next - now);
+        }
+        return wait;
+    }
+
+    private void sendOrLeaveToTick(Course course) {
+        if (pace.take(clock.nanos())) {
+            send(course);
+        }
+        nextLook = courses.size() == 1 || course.next - nextLook < 0 ? course.next : nextLook;
+    }
+
+    /** Closes the port of an interface that does not exist any more. */
+    public void forget(int interfaceIndex) {
+        Open gone = open.remove(interfaceIndex);
+        if (gone != null) {
+            gone.port.close();
+        }
+    }
+
+    /** Closes a port that has failed. The interface is opened again when needed. */
+    public void failed(FramePortException failure) {
+        open.entrySet().stream()
+                .filter(entry -> entry.getValue().name.equals(failure.interfaceName()))
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(this::forget);
+    }
+
+    @Override
+    public void close() {
+        open.values().forEach(each -> each.port.close());
+        open.clear();
+    }
+
+    private void send(Course course) {
+        course.sent(clock.nanos());
+        if (send(course.held, course.held.ips())) {
+            course.left();
+        }
+    }
+
+    /** @return false if not all of it could be sent */
+    private boolean send(Held held, List<InetAddress> ips) {
+        boolean all = true;
+        for (Link link : held.links()) {
+            all &= send(held, link, ips);
+        }
+        return all;
+    }
+
+    /** Sends the announcements of those addresses that are on this interface. */
+    private boolean send(Held held, Link link, List<InetAddress> ips) {
+        try {
+            FramePort port = port(link);
+            for (InetAddress ip : ips) {
+                if (held.linkOf(ip).index() == link.index()) {
+                    send(port, link, ip);
+                }
+            }
+            failing.remove(link.index());
+            return true;
+        } catch (FramePortException e) {
+            if (e.reason() == FramePortException.Reason.CLOSED) {
+                forget(link.index());
+            }
+            // A broken port reports that to its listener. Any other refusal means that the kernel had no room for the
+            // frame, and opening the port again would take long and not help.
+            if (failing.add(link.index())) {
+                LOG.atWarn()
+                        .addKeyValue("vip", held.vip().vip())
+                        .addKeyValue("interface", link.name())
+                        .addKeyValue("reason", e.getMessage())
+                        .log(
+                                "an announcement could not be sent: clients may still use the former holder until the next one");
+            }
+            return false;
+        }
+    }
+
+    private void send(FramePort port, Link link, InetAddress ip) throws FramePortException {
+        boolean router = ip instanceof Inet6Address && role.forwards(link.name());
+        for (NeighbourPacket packet : NeighbourPacket.announcements(link.mac(), ip, router)) {
+            port.send(packet.toBytes());
+            announced.accept(kind(packet));
+        }
+    }
+
+    private static String kind(NeighbourPacket packet) {
+        return switch (packet) {
+            case ArpPacket arp -> arp.operation() == ArpPacket.Operation.REQUEST ? "request" : "reply";
+            case NdpPacket advertisement -> "advertisement";
+        };
+    }
+
+    private FramePort port(Link link) throws FramePortException {
+        Open known = open.get(link.index());
+        if (known == null) {
+            known = new Open(link.name(), ports.open(link.name(), listener));
+            open.put(link.index(), known);
+            if (interest != null) {
+                known.port.listenFor(interest);
+            }
+        }
+        return known.port;
+    }
+
+    private static final class Course {
+        private final Held held;
+        private final Supplier<AnnouncementSchedule> schedules;
+        private Runnable firstSent;
+        private int sent;
+        private long lastNanos;
+        /** Stored, because every tick reads it for all VIPs. */
+        private long next;
+
+        /** From when on it is sent together with another one that is due. */
+        private long earliest;
+
+        Course(Held held, Supplier<AnnouncementSchedule> schedules, long now, Runnable firstSent) {
+            this.held = held;
+            this.schedules = schedules;
+            this.lastNanos = now;
+            this.firstSent = firstSent;
+            schedule();
+        }
+
+        void sent(long now) {
+            sent++;
+            lastNanos = now;
+            schedule();
+        }
+
+        void beginAgain() {
+            sent = 0;
+            schedule();
+        }
+
+        void schedule() {
+            AnnouncementSchedule schedule = schedules.get();
+            next = schedule.nextSendNanos(lastNanos, sent);
+            earliest = sent < schedule.burstCount() ? next : next - (next - lastNanos) / 100 * EARLY_PERCENT;
+        }
+
+        void left() {
+            Runnable tell = firstSent;
+            firstSent = () -> {};
+            tell.run();
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package dev.quorumvip.agent.serving.layer2;
+
+import dev.quorumvip.agent.model.cluster.MacAddress;
+import dev.quorumvip.agent.model.protocol.PacketFormatException;
+import java.net.InetAddress;
+
+/** What another machine says about an IP address, by ARP or by IPv6 neighbour discovery. */
+public sealed interface NeighbourMessage permits NeighbourClaim, NeighbourProbe {
+    InetAddress address();
+
+    /** The hardware address of the other machine. */
+    MacAddress mac();
+
+    /**
+     * Reads an Ethernet frame. A question with a sender address is a claim to that address. What it asks for concerns
+     * only the kernel, so a client that asks for a VIP does not wake the agent's loop.
+     *
+     * @throws PacketFormatException if it is neither ARP nor neighbour discovery, or invalid
+     */
+    static NeighbourMessage read(byte[] frame) throws PacketFormatException {
+        return switch (NeighbourPacket.parse(frame)) {
+            case ArpPacket arp -> of(arp);
+            case NdpPacket ndp -> of(ndp);
+        };
+    }
+
+    private static NeighbourMessage of(ArpPacket arp) {
+        return arp.isProbe()
+                ? new NeighbourProbe(arp.targetIp(), arp.senderMac())
+                : new NeighbourClaim(arp.senderIp(), arp.senderMac(), kind(arp));
+    }
+
+    private static NeighbourClaim.Kind kind(ArpPacket arp) {
+        if (arp.isGratuitous()) {
+            return NeighbourClaim.Kind.ANNOUNCEMENT;
+        }
+        return arp.operation() == ArpPacket.Operation.REPLY ? NeighbourClaim.Kind.ANSWER : NeighbourClaim.Kind.USE;
+    }
+
+    private static NeighbourMessage of(NdpPacket ndp) {
+        MacAddress mac = ndp.linkLayer().orElse(ndp.source());
+        if (ndp.kind() == NdpPacket.Kind.ADVERTISEMENT) {
+            boolean asked = ndp.has(NdpPacket.SOLICITED);
+            return new NeighbourClaim(
+                    ndp.target(), mac, asked ? NeighbourClaim.Kind.ANSWER : NeighbourClaim.Kind.ANNOUNCEMENT);
+        }
+        return ndp.isProbe()
+                ? new NeighbourProbe(ndp.target(), mac)
+                : new NeighbourClaim(ndp.sender(), mac, NeighbourClaim.Kind.USE);
+    }
+}

@@ -1,0 +1,73 @@
+package dev.quorumvip.agent.serving.layer2;
+
+import dev.quorumvip.agent.model.cluster.MacAddress;
+import dev.quorumvip.agent.model.protocol.PacketFormatException;
+import dev.quorumvip.agent.model.protocol.PacketReader;
+import java.net.Inet4Address;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.nio.ByteOrder;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An Ethernet frame with which machines ask and tell each other which of them has an IP address: ARP for IPv4, neighbour
+ * solicitations and advertisements for IPv6. The static methods build the right frames for an address of either kind.
+ */
+public sealed interface NeighbourPacket permits ArpPacket, NdpPacket {
+    /** The frame with its Ethernet header and without padding. */
+    byte[] toBytes();
+
+    /** The machine that the frame says it is from. */
+    MacAddress source();
+
+    /**
+     * Reads an Ethernet frame and ignores padding after the packet.
+     *
+     * @throws PacketFormatException if it is neither ARP nor neighbour discovery, or invalid
+     */
+    static NeighbourPacket parse(byte[] frame) throws PacketFormatException {
+        PacketReader in = new PacketReader(frame, ByteOrder.BIG_ENDIAN);
+        in.bytes(2 * MacAddress.LENGTH, "Ethernet addresses");
+        return switch (in.u16("EtherType")) {
+            case NdpPacket.ETHERTYPE_IPV6 -> NdpPacket.parse(frame);
+            default -> ArpPacket.parse(frame);
+        };
+    }
+
+    /** Asks whether any machine has {@code ip}, without claiming it. The frame has no sender address. */
+    static NeighbourPacket probe(MacAddress mac, InetAddress ip) {
+        return switch (ip) {
+            case Inet4Address v4 -> ArpPacket.probe(mac, v4);
+            case Inet6Address v6 -> NdpPacket.probe(mac, v6);
+            default -> throw new IllegalArgumentException(ip + " is of no known IP version");
+        };
+    }
+
+    /**
+     * Asks which machine has {@code ip}, so that no machine caches an address because of the question: for IPv4 by a
+     * probe, for IPv6 from {@code from}.
+     *
+     * @param from a link-local address of this machine. If there is none, the answer goes to all machines
+     */
+    static NeighbourPacket question(MacAddress mac, Optional<Inet6Address> from, InetAddress ip) {
+        if (ip instanceof Inet6Address v6 && from.isPresent()) {
+            return NdpPacket.question(mac, from.get(), v6);
+        }
+        return probe(mac, ip);
+    }
+
+    /**
+     * The frames that tell all machines that {@code ip} is at {@code mac}. For IPv4 a request and a reply, because some
+     * devices accept only one of them; for IPv6 one advertisement.
+     *
+     * @param router whether this machine forwards IPv6 packets from that interface
+     */
+    static List<NeighbourPacket> announcements(MacAddress mac, InetAddress ip, boolean router) {
+        return switch (ip) {
+            case Inet4Address v4 -> List.of(ArpPacket.gratuitousRequest(mac, v4), ArpPacket.gratuitousReply(mac, v4));
+            case Inet6Address v6 -> List.of(NdpPacket.unsolicited(mac, v6, router));
+            default -> throw new IllegalArgumentException(ip + " is of no known IP version");
+        };
+    }
+}

@@ -1,0 +1,17 @@
+package dev.quorumvip.agent.serving.layer2.conflict;
+
+import dev.quorumvip.agent.model.cluster.MacAddress;
+import java.net.InetAddress;
+import java.util.Set;
+
+/**
+ * An address that another node holds.
+ *
+ * @param vip the VIP's name
+ * @param holder the holder's hardware addresses: a reply from any of them is right. Empty while they are unknown
+ */
+public record Watched(String vip, InetAddress address, Set<MacAddress> holder) {
+    public Watched {
+        holder = Set.copyOf(holder);
+    }
+}

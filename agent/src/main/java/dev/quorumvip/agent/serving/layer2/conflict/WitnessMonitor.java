@@ -1,0 +1,158 @@
+package dev.quorumvip.agent.serving.layer2.conflict;
+
+import dev.quorumvip.agent.model.cluster.MacAddress;
+import dev.quorumvip.agent.model.protocol.Message.Claimant;
+import dev.quorumvip.agent.model.state.ConflictKind;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Alarm;
+import dev.quorumvip.agent.serving.address.LiveLink;
+import dev.quorumvip.agent.serving.layer2.NeighbourClaim;
+import dev.quorumvip.api.IpText;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs on nodes that do not hold a VIP. It regularly asks which machine has the VIP's address, and reports a conflict
+ * if another one than the holder answers.
+ *
+ * <p>While a VIP moves, its former holder may still answer. So a wrong answer of a member counts only if the next
+ * request has the same result. An answer from outside the cluster counts immediately. Call it only on the loop's
+ * thread.
+ */
+final class WitnessMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(WitnessMonitor.class);
+
+    private static final Duration REVIEW = Duration.ofSeconds(1);
+
+    /** An address that another node holds, and the interface on which to ask for it. */
+    record Target(Watched watched, LiveLink link) {}
+
+    private final AgentLoop loop;
+    private final SegmentMonitor segment;
+    private final Witness witness;
+    private final Alarm tick;
+    private final Alarm review;
+    private final Map<String, Raised> alarms = new HashMap<>();
+    private Map<InetAddress, LiveLink> links = Map.of();
+    private KnownMacs known = new KnownMacs(Set.of(), Set.of());
+
+    private record Raised(Claimant claimant, long toldNanos) {}
+
+    WitnessMonitor(AgentLoop loop, SegmentMonitor segment) {
+        this.loop = loop;
+        this.segment = segment;
+        this.witness = new Witness(loop.now());
+        this.tick = new Alarm(loop, this::tick);
+        this.review = new Alarm(loop, this::review);
+    }
+
+    /** Sets the hardware addresses of the cluster's nodes. */
+    void knows(KnownMacs now) {
+        known = now;
+    }
+
+    /** From now on, other nodes hold exactly these addresses. */
+    void watch(List<Target> targets) {
+        Map<InetAddress, LiveLink> now = new HashMap<>();
+        targets.forEach(target -> now.put(target.watched.address(), target.link));
+        links = now;
+        witness.watch(targets.stream().map(Target::watched).toList());
+        next();
+        if (!now.isEmpty() || !alarms.isEmpty()) {
+            review.within(REVIEW);
+        }
+    }
+
+    /**
+     * The addresses whose ARP and neighbour discovery frames this class needs now: those that it has just asked for. A set that
+     * was returned never changes.
+     */
+    Set<InetAddress> addresses() {
+        return witness.asked();
+    }
+
+    /** A claim was heard on the segment. */
+    void heard(NeighbourClaim claim) {
+        witness.heard(claim);
+    }
+
+    /** The last sighting of an address of {@code vip}; empty if it was not asked for yet. */
+    Optional<Sighting> sighting(String vip, InetAddress address) {
+        return witness.sighting(address).filter(seen -> seen.vip().equals(vip));
+    }
+
+    private void tick() {
+        List<InetAddress> due = witness.tick(loop.now());
+        segment.listen();
+        due.forEach(ip -> Optional.ofNullable(links.get(ip)).ifPresent(link -> segment.askWho(link.now(), ip)));
+        next();
+    }
+
+    private void next() {
+        witness.nextTickNanos().ifPresent(at -> tick.within(Duration.ofNanos(Math.max(0, at - loop.now()))));
+    }
+
+    private void review() {
+        if (segment.followsLog()) {
+            judge();
+        }
+        if (!links.isEmpty() || !alarms.isEmpty()) {
+            review.within(REVIEW);
+        }
+    }
+
+    private void judge() {
+        Map<String, Claimant> now = new HashMap<>();
+        for (Sighting seen : witness.doubtful()) {
+            intruder(seen).ifPresent(claimant -> now.putIfAbsent(seen.vip(), claimant));
+        }
+        now.forEach(this::alarm);
+        for (String vip : Set.copyOf(alarms.keySet())) {
+            if (!now.containsKey(vip)) {
+                alarms.remove(vip);
+                LOG.atInfo().addKeyValue("vip", vip).log("only the holder answers for the VIP again");
+                segment.tellLeader(vip, Optional.empty());
+            }
+        }
+    }
+
+    private void alarm(String vip, Claimant claimant) {
+        Raised before = alarms.get(vip);
+        boolean same = before != null && before.claimant.equals(claimant);
+        if (before != null && same && loop.now() - before.toldNanos < SegmentMonitor.TELL_AGAIN.toNanos()) {
+            return;
+        }
+        alarms.put(vip, new Raised(claimant, loop.now()));
+        if (!same) {
+            LOG.atWarn()
+                    .addKeyValue("vip", vip)
+                    .addKeyValue("address", IpText.of(claimant.address()))
+                    .addKeyValue("mac", new MacAddress(claimant.mac()))
+                    .log("a machine other than the holder answers for the VIP");
+            segment.noticed(ConflictKind.SEEN_BY_WITNESS);
+        }
+        segment.tellLeader(vip, Optional.of(claimant));
+    }
+
+    /** A machine that answered, and is neither the holder at the time of the request nor the present one. */
+    private Optional<Claimant> intruder(Sighting seen) {
+        if (seen.holder().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean twice = seen.askedNanos() - seen.sinceNanos() > 0;
+        return seen.macs().stream()
+                .filter(mac -> !seen.holder().contains(mac)
+                        && !segment.holderOf(seen.vip()).contains(mac))
+                .filter(mac -> twice || known.whose(mac) == KnownMacs.Whose.STRANGER)
+                .min(Comparator.comparingLong(MacAddress::bits))
+                .map(mac -> new Claimant(seen.address(), mac.bits(), ConflictKind.SEEN_BY_WITNESS));
+    }
+}

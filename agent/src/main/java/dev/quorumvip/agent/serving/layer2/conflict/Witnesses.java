@@ -1,0 +1,40 @@
+package dev.quorumvip.agent.serving.layer2.conflict;
+
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.model.state.Vip;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+
+/**
+ * Chooses the nodes that watch a VIP from outside. Each VIP has only a few, so that the number of requests does not
+ * grow with the cluster.
+ *
+ * <p>All nodes that have applied the same log choose the same ones without asking each other, and little changes when a
+ * node joins or leaves (rendezvous hashing).
+ */
+public final class Witnesses {
+    /** Two, because one may be cut off from the network or have just died. */
+    static final int FOR_EACH_VIP = 2;
+
+    private Witnesses() {}
+
+    /** Chooses among the live voters, without the VIP's holder. Only voters have the log and know the holders. */
+    public static Set<NodeId> of(Vip vip, ClusterState state) {
+        return state.voters().stream()
+                .flatMap(voters -> voters.members().keySet().stream())
+                .filter(node -> state.member(node).filter(Member::open).isPresent())
+                .filter(node -> vip.holder().filter(node::equals).isEmpty())
+                .sorted(Comparator.comparingLong(node -> rank(vip.name(), node)))
+                .limit(FOR_EACH_VIP)
+                .collect(Collectors.toSet());
+    }
+
+    /** The first number of a random generator is used as a hash of its seed. */
+    private static long rank(String vip, NodeId node) {
+        return new SplittableRandom(node.value() ^ ((long) vip.hashCode() << Integer.SIZE)).nextLong();
+    }
+}

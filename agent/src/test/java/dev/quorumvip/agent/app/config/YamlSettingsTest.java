@@ -1,0 +1,238 @@
+package dev.quorumvip.agent.app.config;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.serving.hook.Hook;
+import dev.quorumvip.agent.serving.hook.HookState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class YamlSettingsTest {
+    private final Path file;
+
+    YamlSettingsTest(@TempDir Path temp) {
+        file = temp.resolve("quorumvip.yaml");
+    }
+
+    @Test
+    void allowsEmptyFile() throws IOException {
+        write("# nothing yet\n");
+
+        assertThat(ConfigFixture.complete().config(file.toString()).load().nodeName())
+                .isEqualTo("node1");
+    }
+
+    @Test
+    void takesListsInBothStyles() throws IOException {
+        write("join: [ '192.0.2.2:8800', 192.0.2.3:8800 ]\n");
+        List<ClusterAddress> flow =
+                ConfigFixture.complete().config(file.toString()).load().join();
+
+        write("join: 192.0.2.2:8800, 192.0.2.3:8800\n");
+        List<ClusterAddress> commas =
+                ConfigFixture.complete().config(file.toString()).load().join();
+
+        assertThat(flow).hasSize(2).isEqualTo(commas);
+    }
+
+    @Test
+    void refusesUnknownKeyEvenWithoutANearOne() throws IOException {
+        write("\n\nservers:\n  - a\n  - b\n");
+
+        assertThat(problems()).containsExactly("servers (" + file + " line 3): is not a known key");
+    }
+
+    @Test
+    void refusesKeyWithoutValue() throws IOException {
+        write("node-name:\niface: ~\n");
+
+        assertThat(ConfigFixture.complete()
+                        .without(ConfigKey.IFACE)
+                        .config(file.toString())
+                        .inspect()
+                        .problems())
+                .extracting(ConfigProblem::toString)
+                .containsExactly(
+                        "iface (" + file + " line 2): has no value: give one, or leave the key out",
+                        "node-name (" + file + " line 1): has no value: give one, or leave the key out");
+    }
+
+    @Test
+    void refusesListForOneValue() throws IOException {
+        write("node-name: [a]\n");
+
+        assertThat(problems()).containsExactly("node-name (" + file + " line 1): takes one value, not a list");
+    }
+
+    @Test
+    void refusesEmptyList() throws IOException {
+        write("join: []\n");
+
+        assertThat(problems())
+                .containsExactly(
+                        "join (" + file + " line 1): is an empty list: name at least one peer, or leave it out");
+    }
+
+    @Test
+    void refusesNestedValues() throws IOException {
+        write("node-name:\n  first: a\njoin:\n  - [a]\n  - null\n");
+
+        assertThat(problems())
+                .containsExactly(
+                        "join (" + file + " line 4): must be a plain value or a list of plain values",
+                        "join (" + file + " line 5): has no value: give one, or leave the key out",
+                        "node-name (" + file + " line 1): must be a plain value or a list of plain values");
+    }
+
+    @Test
+    void resolvesAliasesAndMergeKeys() throws IOException {
+        write("""
+                node-name: &name a
+                zone-label: *name
+                vips:
+                  web: &usual {address: 10.0.0.5/24, paused: true}
+                  db:
+                    <<: *usual
+                    address: 10.0.0.6/24
+                """);
+
+        AgentConfig config = ConfigFixture.complete().config(file.toString()).load();
+        VipDefinition db = requireNonNull(config.foundingVips().get("db"));
+        assertThat(config.zoneLabel()).isEqualTo("a");
+        assertThat(db.addresses()).hasToString("[10.0.0.6/24]");
+        assertThat(db.paused()).isTrue();
+    }
+
+    @Test
+    void readsHooks() throws IOException {
+        write("""
+                hooks:
+                  web:
+                    master: [/usr/local/sbin/promote, --now]
+                    notify: [/etc/keepalived/notify.sh]
+                    timeout: 5s
+                  db: {backup: [/bin/true]}
+                """);
+
+        assertThat(ConfigFixture.complete().config(file.toString()).load().hooks())
+                .containsExactly(
+                        entry(
+                                "db",
+                                new Hook(
+                                        Map.of(HookState.BACKUP, List.of("/bin/true")),
+                                        List.of(),
+                                        Hook.DEFAULT_TIMEOUT)),
+                        entry(
+                                "web",
+                                new Hook(
+                                        Map.of(HookState.MASTER, List.of("/usr/local/sbin/promote", "--now")),
+                                        List.of("/etc/keepalived/notify.sh"),
+                                        Duration.ofSeconds(5))));
+    }
+
+    @Test
+    void saysAllThatIsWrongWithHooks() throws IOException {
+        write("""
+                hooks:
+                  web:
+                    master: promote
+                    notify: [notify.sh]
+                    timeout: 1h
+                    bound: [/bin/true]
+                  Db: {}
+                  mail: /bin/true
+                """);
+
+        assertThat(problems())
+                .containsExactlyInAnyOrder(
+                        "hooks.web.bound (" + file + " line 2): unknown field 'bound'; there are master, backup, fault,"
+                                + " stop, notify, timeout",
+                        "hooks.web.master (" + file + " line 2): 'master' must be a list of strings",
+                        "hooks.web.notify[0] (" + file + " line 2): 'notify.sh' is not the absolute path of a program",
+                        "hooks.web.timeout (" + file + " line 2): 'timeout' is 1h, and must be 100ms to 10m",
+                        "hooks.Db (" + file
+                                + " line 7): the name must be 1 to 63 of a-z, 0-9 and '-', and begin and end"
+                                + " with a letter or digit",
+                        "hooks.mail (" + file + " line 8): must be a mapping with master, backup, fault, stop, notify,"
+                                + " timeout");
+    }
+
+    @Test
+    void takesKeysInCapitals() throws IOException {
+        write("Node-Name: a\n");
+
+        assertThat(ConfigFixture.complete().config(file.toString()).load().nodeName())
+                .isEqualTo("a");
+    }
+
+    @Test
+    void refusesRootThatIsNoMapping() throws IOException {
+        write("- iface\n");
+
+        assertThat(problems())
+                .containsExactly("config (" + file + " line 1): must be a mapping, with lines such as 'iface: eth0'");
+    }
+
+    @Test
+    void refusesSecondDocument() throws IOException {
+        write("node-name: a\n---\nnode-name: b\n");
+
+        assertThat(problems())
+                .containsExactly(
+                        "config (" + file + " line 2): is not YAML that can be read: expected a single document in the"
+                                + " stream, but found another document");
+    }
+
+    @Test
+    void refusesSameKeyTwice() throws IOException {
+        write("node-name: a\nnode-name: b\n");
+
+        assertThat(problems())
+                .containsExactly("config (" + file
+                        + " line 2): is not YAML that can be read: while constructing a mapping, found"
+                        + " duplicate key node-name");
+    }
+
+    @Test
+    void namesTheLineOfASyntaxError() throws IOException {
+        write("node-name: a\niface: [eth0\nlog-level: info\n");
+
+        assertThat(problems())
+                .singleElement()
+                .asString()
+                .startsWith("config (" + file + " line ")
+                .contains("is not YAML that can be read: ");
+    }
+
+    @Test
+    void refusesFileThatCannotBeRead() {
+        assertThat(problems())
+                .containsExactly("config (" + file + "): cannot be read: java.nio.file.NoSuchFileException: " + file);
+    }
+
+    @Test
+    void refusesEmptyOrImpossiblePath() {
+        assertThat(ConfigFixture.complete().config("").problems())
+                .containsExactly("config (--config): is empty: give the path of a YAML file, or leave it out");
+        assertThat(ConfigFixture.complete().env("QUORUMVIP_CONFIG", "a\0b").problems())
+                .containsExactly("config (QUORUMVIP_CONFIG): is not a path: Nul character not allowed: a\0b");
+    }
+
+    private void write(String content) throws IOException {
+        Files.writeString(file, content);
+    }
+
+    private List<String> problems() {
+        return ConfigFixture.complete().config(file.toString()).problems();
+    }
+}

@@ -1,0 +1,229 @@
+package dev.quorumvip.agent.app.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.config.AgentConfigLoader;
+import dev.quorumvip.agent.app.config.ConfigFlags;
+import dev.quorumvip.agent.app.config.ConfigKey;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.MacAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.runtime.AgentStartException;
+import dev.quorumvip.agent.storage.DataDirectory;
+import dev.quorumvip.agent.storage.FoundingPromise;
+import dev.quorumvip.agent.storage.MachineMarks;
+import dev.quorumvip.agent.storage.Membership;
+import dev.quorumvip.agent.storage.StoredInstruction;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which node lives in a data directory, and what it may be started with. */
+class NodeDirectoryTest {
+    private static final String A = "192.0.2.1:8800";
+    private static final String B = "192.0.2.2:8800";
+    private static final Membership MEMBER = new Membership(new UUID(1, 2), List.of(A), 1, false);
+
+    private static final MachineMarks MACHINE = marks("id", "1", "mac", "a");
+
+    private final Random random = new Random(3);
+    private MachineMarks machine = MACHINE;
+    private Optional<MacAddress> otherOwner = Optional.empty();
+    private final Path temp;
+
+    NodeDirectoryTest(@TempDir Path temp) {
+        this.temp = temp;
+    }
+
+    private static MachineMarks marks(String... kindsAndValues) {
+        TreeMap<String, String> marks = new TreeMap<>();
+        for (int i = 0; i < kindsAndValues.length; i += 2) {
+            marks.put(kindsAndValues[i], kindsAndValues[i + 1]);
+        }
+        return new MachineMarks(marks);
+    }
+
+    private AgentConfig config(String address, Map<ConfigKey, String> more) throws Exception {
+        EnumMap<ConfigKey, String> flags = new EnumMap<>(ConfigKey.class);
+        flags.put(ConfigKey.DATA_DIR, temp.resolve("data").toString());
+        flags.put(ConfigKey.BIND_CLUSTER, address);
+        flags.put(ConfigKey.IFACE, "eth0");
+        flags.putAll(more);
+        return new AgentConfigLoader(Map.of(), () -> "n1")
+                .load(new ConfigFlags(flags, Optional.empty()))
+                .config();
+    }
+
+    private AgentConfig awaiting(String address) throws Exception {
+        return config(address, Map.of(ConfigKey.AWAIT_FOUNDING, "true"));
+    }
+
+    /** Starts, does this, and tells who it was. */
+    private NodeId live(AgentConfig config, Consumer<DataDirectory> life) throws Exception {
+        try (DataDirectory data =
+                NodeDirectory.open(config, machine, () -> otherOwner, random, InstantSource.system())) {
+            life.accept(data);
+            return data.identity().id();
+        }
+    }
+
+    @Test
+    void aNodeThatIsToldGoesOnAsAnotherWhereItsAddressIsAnother() throws Exception {
+        NodeId first = live(awaiting(A), data -> data.membership().write(MEMBER));
+        assertThat(live(awaiting(A), data -> assertThat(data.boot()).isEqualTo(2)))
+                .isEqualTo(first);
+        NodeId second = live(awaiting(B), data -> {
+            assertThat(data.membership().value()).isEmpty();
+            assertThat(data.former()).contains(first);
+        });
+        assertThat(second).isNotEqualTo(first);
+        assertThat(live(awaiting(B), data -> {})).isEqualTo(second);
+    }
+
+    @Test
+    void aNodeThatIsToldGoesOnAsAnotherAfterItWasRemoved() throws Exception {
+        NodeId first =
+                live(awaiting(A), data -> data.membership().write(new Membership(new UUID(1, 2), List.of(A), 1, true)));
+        assertThat(live(awaiting(A), data -> assertThat(data.former()).contains(first)))
+                .isNotEqualTo(first);
+    }
+
+    @Test
+    void aMemberIsNobodyAtAnotherAddressAndStaysWhoItIsAtItsOwn() throws Exception {
+        NodeId first = live(config(A, Map.of()), data -> data.membership().write(MEMBER));
+        refuses(config(B, Map.of()), first + " at " + A);
+        assertThat(live(config(A, Map.of()), data -> {})).isEqualTo(first);
+        assertThat(live(awaiting(A), data -> {}))
+                .as("the setting counts for nothing in a cluster")
+                .isEqualTo(first);
+    }
+
+    /** As the release before left it: started at A for the first time, and let into a cluster at B. */
+    @Test
+    void aMemberThatOnlyCameToBeElsewhereGoesOn() throws Exception {
+        String other = "192.0.2.9:8800";
+        for (List<String> voters : List.of(List.of(B, other), List.of(other))) {
+            try (DataDirectory data =
+                    DataDirectory.open(config(A, Map.of()).dataDir(), random, InstantSource.system())) {
+                data.settleAt(ClusterAddress.parse(A));
+                data.membership().write(new Membership(new UUID(1, 2), voters, 1, false));
+            }
+            NodeId first = live(config(B, Map.of()), data -> {});
+            assertThat(live(config(B, Map.of()), data -> {})).isEqualTo(first);
+            refuses(config(A, Map.of()), first + " at " + B);
+            DataDirectory.reset(config(A, Map.of()).dataDir());
+        }
+    }
+
+    @Test
+    void aMemberThatWasRemovedIsNobody() throws Exception {
+        live(config(A, Map.of()), data -> data.membership().write(new Membership(new UUID(1, 2), List.of(A), 1, true)));
+        refuses(config(A, Map.of()), "removed");
+    }
+
+    @Test
+    void aMemberOnAnotherMachineIsNobodyIfSomebodyElseHasItsAddress() throws Exception {
+        NodeId first = live(config(A, Map.of()), data -> data.membership().write(MEMBER));
+        otherOwner = Optional.of(MacAddress.parse("02:00:00:00:00:07"));
+        assertThat(live(config(A, Map.of()), data -> {}))
+                .as("on its own machine nobody is asked")
+                .isEqualTo(first);
+        for (MachineMarks other : List.of(marks("id", "1", "mac", "b"), marks("id", "2", "mac", "b"))) {
+            machine = other;
+            refuses(config(A, Map.of()), "02:00:00:00:00:07");
+        }
+        otherOwner = Optional.empty();
+        assertThat(live(config(A, Map.of()), data -> {}))
+                .as("a disk that was put into another machine")
+                .isEqualTo(first);
+        otherOwner = Optional.of(MacAddress.parse("02:00:00:00:00:07"));
+        assertThat(live(config(A, Map.of()), data -> {}))
+                .as("which is its own from then on")
+                .isEqualTo(first);
+    }
+
+    @Test
+    void aMarkThatCannotBeReadNowSaysNothing() throws Exception {
+        NodeId first = live(config(A, Map.of()), data -> data.membership().write(MEMBER));
+        otherOwner = Optional.of(MacAddress.parse("02:00:00:00:00:07"));
+        for (MachineMarks read : List.of(marks("id", "1"), marks(), marks("mac", "a", "uuid", "x"))) {
+            machine = read;
+            assertThat(live(config(A, Map.of()), data -> {})).isEqualTo(first);
+        }
+        machine = marks("uuid", "y");
+        refuses(config(A, Map.of()), "02:00:00:00:00:07");
+    }
+
+    /** All machines made of one template would be one node. */
+    @Test
+    void aNodeInNoClusterIsAnotherOneOnAnotherMachine() throws Exception {
+        AgentConfig founder = config(A, Map.of(ConfigKey.INITIAL_PEERS, A + "," + B));
+        NodeId template = live(founder, data -> {});
+        assertThat(live(founder, data -> {})).isEqualTo(template);
+        NodeId moved = live(config(B, Map.of(ConfigKey.INITIAL_PEERS, A + "," + B)), data -> {
+            assertThat(data.former()).isEmpty();
+            assertThat(data.boot()).isEqualTo(1);
+        });
+        assertThat(moved).isNotEqualTo(template);
+        machine = marks("id", "2", "mac", "b");
+        assertThat(live(config(B, Map.of()), data -> {})).isNotIn(template, moved);
+    }
+
+    /** Its promise may be all that keeps a second cluster from being founded. */
+    @Test
+    void whoHasPromisedSomethingInAFoundingIsNobodyElse() throws Exception {
+        AgentConfig founder = config(A, Map.of(ConfigKey.INITIAL_PEERS, A + "," + B));
+        NodeId first = live(founder, data -> data.foundingPromise().write(new FoundingPromise("promised")));
+        machine = marks("id", "2", "mac", "b");
+        assertThat(live(founder, data -> {})).isEqualTo(first);
+        refuses(config(B, Map.of(ConfigKey.INITIAL_PEERS, A + "," + B)), A);
+    }
+
+    private void refuses(AgentConfig config, String because) {
+        assertThatExceptionOfType(AgentStartException.class)
+                .isThrownBy(() -> live(config, data -> {}))
+                .withMessageContaining(because)
+                .withMessageContaining("quorumvip reset --data-dir")
+                .satisfies(refusal -> assertThat(refusal.exitStatus()).isEqualTo(AgentStartException.NOT_THIS_NODE));
+    }
+
+    @Test
+    void whatWasToldIsNotContradictedByTheConfiguration() throws Exception {
+        Instruction told = new Instruction.Found(List.of(ClusterAddress.parse(A), ClusterAddress.parse(B)));
+        live(awaiting(A), data -> data.instruction().write(StoredInstruction.of(told)));
+        for (Map<ConfigKey, String> otherwise : List.of(
+                Map.<ConfigKey, String>of(),
+                Map.of(ConfigKey.JOIN, B),
+                Map.of(ConfigKey.INITIAL_PEERS, A + ",192.0.2.3:8800"))) {
+            assertThatExceptionOfType(AgentStartException.class)
+                    .isThrownBy(() -> live(config(A, otherwise), data -> {}))
+                    .withMessageContaining("--await-founding");
+        }
+        live(config(A, Map.of(ConfigKey.INITIAL_PEERS, B + "," + A)), data -> {});
+        live(awaiting(A), data -> assertThat(NodeDirectory.told(data)).contains(told));
+        live(awaiting(A), data -> data.membership().write(MEMBER));
+        live(config(A, Map.of()), data -> {});
+    }
+
+    @Test
+    void whoHasPromisedSomethingInAFoundingGoesOnWithItsList() throws Exception {
+        AgentConfig founder = config(A, Map.of(ConfigKey.INITIAL_PEERS, A + "," + B));
+        live(founder, data -> data.foundingPromise().write(new FoundingPromise("promised")));
+        assertThatExceptionOfType(AgentStartException.class)
+                .isThrownBy(() -> live(awaiting(A), data -> {}))
+                .withMessageContaining("--initial-peers");
+        live(founder, data -> {});
+    }
+}

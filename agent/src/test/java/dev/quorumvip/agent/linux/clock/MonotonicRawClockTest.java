@@ -1,0 +1,82 @@
+package dev.quorumvip.agent.linux.clock;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class MonotonicRawClockTest {
+    private static final long SECOND = 1_000_000_000;
+
+    private long raw = 5 * SECOND;
+    private long monotonic = 6 * SECOND;
+    private long suspended;
+
+    /** How long the process is paused between the readings of the two clocks. */
+    private long pause;
+
+    private final MonotonicRawClock clock = new MonotonicRawClock(() -> raw, this::boot, () -> monotonic);
+
+    private long boot() {
+        long now = monotonic + suspended;
+        pass(pause);
+        pause = 0;
+        return now;
+    }
+
+    private void pass(long nanos) {
+        raw += nanos;
+        monotonic += nanos;
+    }
+
+    @Test
+    void isNotSlewedByNtp() {
+        long before = clock.nanos();
+        raw += SECOND;
+        monotonic += SECOND / 10 * 9;
+        assertThat(clock.nanos() - before).isEqualTo(SECOND);
+    }
+
+    @Test
+    void countsSuspendedTime() {
+        long before = clock.nanos();
+        suspended += 3 * SECOND;
+        assertThat(clock.nanos() - before).isEqualTo(3 * SECOND);
+        assertThat(clock.nanos() - before).isEqualTo(3 * SECOND);
+    }
+
+    @Test
+    void isRightAfterAPauseBetweenTwoReadings() {
+        pause = SECOND;
+        long before = clock.nanos();
+        assertThat(clock.nanos() - before).as("paused in the first reading").isEqualTo(SECOND);
+        pause = SECOND;
+        assertThat(clock.nanos() - before).as("the time when the call began").isEqualTo(SECOND);
+        assertThat(clock.nanos() - before).isEqualTo(2 * SECOND);
+        suspended += 3 * SECOND;
+        pause = SECOND;
+        assertThat(clock.nanos() - before).as("the same after a resume").isEqualTo(5 * SECOND);
+        assertThat(clock.nanos() - before).isEqualTo(6 * SECOND);
+    }
+
+    @Test
+    void theRealClockRunsAndNeverGoesBack() {
+        MonotonicRawClock real = new MonotonicRawClock();
+        long begun = real.nanos();
+        long jvm = System.nanoTime();
+        long last = begun;
+        while (System.nanoTime() - jvm < 20_000_000) {
+            long now = real.nanos();
+            assertThat(now).isGreaterThanOrEqualTo(last);
+            last = now;
+        }
+        // NTP may adjust System.nanoTime on this machine.
+        assertThat(real.nanos() - begun).isGreaterThan(Duration.ofMillis(17).toNanos());
+    }
+
+    @Test
+    void shortensTimeoutsOfTheKernelIfNtpMaySlowItsClock() {
+        assertThat(clock.timeoutWithin(1_000)).as("just booted").isEqualTo(899);
+        assertThat(new MonotonicRawClock().timeoutWithin(1_000)).isIn(899L, 1_000L);
+    }
+}

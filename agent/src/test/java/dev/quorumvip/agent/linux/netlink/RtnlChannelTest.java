@@ -1,0 +1,61 @@
+package dev.quorumvip.agent.linux.netlink;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import dev.quorumvip.agent.linux.Errno;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** Sends requests to this machine's kernel that change nothing and need no privilege. */
+class RtnlChannelTest {
+    private static final int NO_SUCH_INTERFACE = 99_999;
+    private static final int SEQUENCE_OF_ANOTHER = 4711;
+
+    @Test
+    void ignoresALateAnswer() throws Exception {
+        try (NetlinkSocket socket = NetlinkSocket.forRequests(NetlinkSocket.Family.ROUTE, Duration.ofSeconds(2));
+                RtnlChannel channel = new RtnlChannel(socket)) {
+            // As after a timeout, the answer to this request is still in the socket when the next one is sent.
+            socket.send(byIndex(NO_SUCH_INTERFACE).toBytes(SEQUENCE_OF_ANOTHER), "another request");
+            assertThat(channel.exchange(byIndex(1), "look up the loopback", LinkMessage::parse))
+                    .extracting(LinkMessage::name)
+                    .containsExactly("lo");
+        }
+    }
+
+    @Test
+    void throwsTheErrorOfItsRequest() throws Exception {
+        try (RtnlChannel channel = RtnlChannel.open()) {
+            assertThatExceptionOfType(NetlinkException.class)
+                    .isThrownBy(() ->
+                            channel.exchange(byIndex(NO_SUCH_INTERFACE), "look up an interface", LinkMessage::parse))
+                    .withMessage("look up an interface: ENODEV 19")
+                    .satisfies(e -> assertThat(e.isNoSuchInterface()).isTrue());
+            assertThat(channel.exchange(byIndex(1), "look up the loopback", LinkMessage::parse))
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void timesOutIfTheKernelDoesNotAnswer() throws Exception {
+        try (RtnlChannel channel =
+                new RtnlChannel(NetlinkSocket.forRequests(NetlinkSocket.Family.ROUTE, Duration.ofMillis(50)))) {
+            NetlinkWriter withoutAnswer = new NetlinkWriter(Netlink.NLMSG_NOOP, Netlink.NLM_F_REQUEST);
+            assertThatExceptionOfType(NetlinkException.class)
+                    .isThrownBy(() -> channel.exchange(withoutAnswer, "say nothing", LinkMessage::parse))
+                    .withMessageContaining("say nothing")
+                    .satisfies(e -> assertThat(e.errno()).isEqualTo(Errno.ETIMEDOUT));
+        }
+    }
+
+    private static NetlinkWriter byIndex(int index) {
+        return new NetlinkWriter(Rtnetlink.RTM_GETLINK, Netlink.NLM_F_REQUEST | Netlink.NLM_F_ACK)
+                .u8(Rtnetlink.AF_UNSPEC)
+                .u8(0) // padding
+                .u16(0) // ifi_type
+                .u32(index)
+                .u32(0) // ifi_flags
+                .u32(0); // ifi_change
+    }
+}

@@ -1,0 +1,352 @@
+package dev.quorumvip.agent.linux.nftables;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import dev.quorumvip.agent.linux.netlink.RtnlLinkTable;
+import dev.quorumvip.agent.model.cluster.MacAddress;
+import dev.quorumvip.agent.serving.address.Link;
+import dev.quorumvip.agent.testkit.VethPair;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What really comes through: the near machine has the addresses and the fence, and the far one tries to reach them. */
+class NftFenceKernelTest {
+    private static final String TABLE = "quorumvip_8800";
+    private static final int PORT = 5353;
+    private static final Duration LONG = Duration.ofSeconds(60);
+
+    /** Far longer than a datagram takes from one end of the cable to the other, with neighbour discovery. */
+    private static final int PATIENCE_MILLIS = 300;
+
+    /** On a busy machine, a short lease can be over before it is used. */
+    private static final int ATTEMPTS = 20;
+
+    private VethPair net;
+    private Link link;
+    private NftFence fence;
+
+    @BeforeEach
+    void open() throws Exception {
+        net = VethPair.create();
+        net.ipNear("address add 192.0.2.1/24 dev eth0");
+        net.ipNear("address add 192.0.2.10/32 dev eth0 noprefixroute");
+        net.ipNear("address add 2001:db8::1/64 dev eth0 nodad");
+        net.ipNear("address add 2001:db8::10/128 dev eth0 nodad noprefixroute");
+        net.ipFar("address add 192.0.2.2/24 dev eth0");
+        net.ipFar("address add 2001:db8::2/64 dev eth0 nodad");
+        try (RtnlLinkTable links = net.inNear(RtnlLinkTable::open)) {
+            link = links.byName(VethPair.INTERFACE).orElseThrow();
+        }
+        fence = net.inNear(() -> NftFence.open(TABLE, System::nanoTime));
+    }
+
+    @AfterEach
+    void close() {
+        if (net != null) {
+            fence.close();
+            net.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"192.0.2.10", "2001:db8::10"})
+    void aGuardedAddressIsReachedOnlyWhileItIsGrantedAndTheLeaseRuns(String address) throws Exception {
+        InetAddress ip = InetAddress.ofLiteral(address);
+        assertThat(reaches(ip)).as("nothing is guarded yet").isTrue();
+        fence.guard(List.of(ip));
+        assertThat(reaches(ip)).isFalse();
+        assertThat(fence.begin(in(LONG))).isTrue();
+        assertThat(reaches(ip)).as("a lease alone opens nothing").isFalse();
+        assertThat(fence.grant(List.of(ip))).isTrue();
+        assertThat(reaches(ip)).isTrue();
+        assertThat(fence.extend(in(LONG))).isTrue();
+        assertThat(reaches(ip)).isTrue();
+        fence.shut(List.of(ip));
+        assertThat(reaches(ip)).isFalse();
+        assertThat(fence.extend(in(LONG))).isTrue();
+        assertThat(reaches(ip)).as("an extension opens nothing").isFalse();
+        fence.shut(List.of(ip));
+        fence.remove(List.of(ip));
+        assertThat(reaches(ip)).isTrue();
+        fence.remove(List.of(ip));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"192.0.2.10", "2001:db8::10"})
+    void whatWasGrantedUnderAFormerLeaseStaysClosedUnderTheNext(String address) throws Exception {
+        InetAddress ip = InetAddress.ofLiteral(address);
+        open(Duration.ofMillis(200), ip);
+        Thread.sleep(200);
+        assertThat(fence.extend(in(LONG))).as("it has run out").isFalse();
+        assertThat(reaches(ip)).isFalse();
+        assertThat(fence.begin(in(LONG))).isTrue();
+        assertThat(reaches(ip)).isFalse();
+        assertThat(fence.grant(List.of(ip))).isTrue();
+        assertThat(reaches(ip)).isTrue();
+        assertThat(fence.begin(in(LONG))).as("while one runs").isTrue();
+        assertThat(reaches(ip)).isFalse();
+    }
+
+    @Test
+    void otherAddressesOfTheMachineAreLeftAlone() throws Exception {
+        fence.guard(List.of(InetAddress.ofLiteral("192.0.2.10"), InetAddress.ofLiteral("2001:db8::10")));
+        assertThat(reaches(InetAddress.ofLiteral("192.0.2.1"))).isTrue();
+        assertThat(reaches(InetAddress.ofLiteral("2001:db8::1"))).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"192.0.2.10", "2001:db8::10"})
+    void isNotReachedByOneWhoKnowsWhereItWas(String address) throws Exception {
+        InetAddress ip = InetAddress.ofLiteral(address);
+        fence.guard(List.of(ip));
+        net.ipFar("neighbour replace " + address + " lladdr " + link.mac() + " dev eth0 nud permanent");
+        assertThat(reachesWithoutAsking(ip)).isFalse();
+        open(LONG, ip);
+        assertThat(reachesWithoutAsking(ip)).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"192.0.2.10, 192.0.2.2", "2001:db8::10, 2001:db8::2"})
+    void nothingIsSentFromIt(String address, String other) throws Exception {
+        InetAddress ip = InetAddress.ofLiteral(address);
+        InetAddress far = InetAddress.ofLiteral(other);
+        fence.guard(List.of(ip));
+        net.ipNear("neighbour replace " + other + " lladdr " + farMac() + " dev eth0 nud permanent");
+        try (DatagramSocket receiver = net.inFar(() -> new DatagramSocket(new InetSocketAddress(far, PORT)));
+                DatagramSocket sender = net.inNear(() -> new DatagramSocket(new InetSocketAddress(ip, 0)))) {
+            assertThatIOException().isThrownBy(() -> send(sender, far, 0)).withMessageContaining("not permitted");
+            assertThat(fence.begin(in(LONG))).isTrue();
+            assertThatIOException().as("without a grant").isThrownBy(() -> send(sender, far, 0));
+            fence.grant(List.of(ip));
+            assertThat(arrives(sender, receiver)).isTrue();
+        }
+    }
+
+    /** With nobody doing anything about it: that is what the fence is for. */
+    @ParameterizedTest
+    @ValueSource(ints = {200, 500})
+    void nothingThatIsSentAfterTheDeadlineArrives(int millis) throws Exception {
+        InetAddress ip = InetAddress.ofLiteral("192.0.2.10");
+        fence.guard(List.of(ip));
+        try (DatagramSocket receiver = net.inNear(() -> new DatagramSocket(new InetSocketAddress(ip, PORT)));
+                DatagramSocket sender = net.inFar(() -> new DatagramSocket())) {
+            receiver.setSoTimeout(PATIENCE_MILLIS);
+            boolean extended = false;
+            for (int attempt = 1; attempt <= ATTEMPTS && !extended; attempt++) {
+                long begun = System.nanoTime();
+                long former = begun + Duration.ofMillis(100).toNanos();
+                long deadline = begun + Duration.ofMillis(millis).toNanos();
+                if (fence.begin(former) && fence.grant(List.of(ip)) && fence.extend(deadline)) {
+                    while (System.nanoTime() - deadline < 100_000_000) {
+                        send(sender, ip, System.nanoTime());
+                        // So few that they fit the receiver's buffer.
+                        Thread.sleep(millis / 100);
+                    }
+                    long last = last(receiver);
+                    assertThat(last - deadline)
+                            .as("the last one, ns after the deadline")
+                            .isNegative();
+                    extended = last - former > 0;
+                }
+            }
+            assertThat(extended)
+                    .as("something arrives after the former deadline")
+                    .isTrue();
+        }
+    }
+
+    /** What the last datagram says that has arrived, which is when it was sent. */
+    private static long last(DatagramSocket receiver) throws IOException {
+        long last = Long.MIN_VALUE;
+        try {
+            while (true) {
+                last = Math.max(last, receive(receiver));
+            }
+        } catch (SocketTimeoutException e) {
+            return last;
+        }
+    }
+
+    @Test
+    void makesTheTableAnewThatSomebodyTookAway() throws Exception {
+        InetAddress ip = InetAddress.ofLiteral("192.0.2.10");
+        InetAddress other = InetAddress.ofLiteral("2001:db8::10");
+        open(LONG, ip);
+        takeTheTableAway();
+        assertThat(fence.extend(in(LONG))).isFalse();
+        assertThat(reaches(ip)).isFalse();
+        assertThat(fence.begin(in(LONG))).isTrue();
+        assertThat(fence.grant(List.of(ip))).isTrue();
+        assertThat(reaches(ip)).isTrue();
+        takeTheTableAway();
+        fence.guard(List.of(other));
+        assertThat(fence.grant(List.of(other))).as("no lease runs").isFalse();
+        assertThat(reaches(ip)).isFalse();
+        assertThat(reaches(other)).isFalse();
+        takeTheTableAway();
+        assertThat(fence.grant(List.of(other))).isFalse();
+        fence.shut(List.of(ip, other));
+        fence.remove(List.of(ip, other));
+        assertThat(fence.begin(in(LONG))).isTrue();
+    }
+
+    /** Of which a chain of the netdev family would lose its hook. */
+    @ParameterizedTest
+    @ValueSource(strings = {"192.0.2.10", "2001:db8::10"})
+    void staysClosedWhateverBecomesOfTheInterface(String address) throws Exception {
+        InetAddress ip = InetAddress.ofLiteral(address);
+        fence.guard(List.of(ip));
+        net.ipNear("link set eth0 name wan0");
+        assertThat(reaches(ip)).as("renamed").isFalse();
+        net.ipNear("link add br0 type bridge");
+        net.ipNear("link set br0 up");
+        net.ipNear("link set wan0 master br0");
+        net.ipNear("address add " + address + (address.contains(":") ? "/64 nodad" : "/24") + " dev br0");
+        assertThat(reaches(ip)).as("a bridge's port").isFalse();
+        open(LONG, ip);
+        assertThat(reaches(ip)).isTrue();
+    }
+
+    @Test
+    void replacesTheTableOfAnEarlierLife() throws Exception {
+        InetAddress ip = InetAddress.ofLiteral("192.0.2.10");
+        fence.guard(List.of(ip));
+        try (NftFence next = net.inNear(() -> NftFence.open(TABLE, System::nanoTime))) {
+            assertThat(reaches(ip)).isTrue();
+            next.guard(List.of(ip));
+            assertThat(reaches(ip)).isFalse();
+            next.remove(List.of(ip));
+        }
+        assertThat(reaches(ip)).isTrue();
+        fence.remove(List.of(ip));
+    }
+
+    @Test
+    void removesTheTableOfAnEarlierRelease() throws Exception {
+        try (NftChannel earlier = net.inNear(() -> NftChannel.open(TABLE))) {
+            earlier.commit(List.of(new NftChange.NewTable(Nft.NFPROTO_NETDEV)));
+            net.inNear(() -> NftFence.open(TABLE, System::nanoTime)).close();
+            assertThat(earlier.commitUnlessMissing(List.of(new NftChange.DeleteTable(Nft.NFPROTO_NETDEV))))
+                    .isPresent();
+        }
+    }
+
+    @Test
+    void theTableOfAnEarlierLifeIsRemovedForOneThatDoesWithout() throws Exception {
+        InetAddress ip = InetAddress.ofLiteral("192.0.2.10");
+        fence.guard(List.of(ip));
+        net.inNear(() -> {
+            NftFence.removeLeftover(TABLE);
+            NftFence.removeLeftover(TABLE);
+            NftFence.removeLeftover("quorumvip_1");
+            return true;
+        });
+        assertThat(reaches(ip)).isTrue();
+        fence.remove(List.of(ip));
+    }
+
+    /** More than fit one message, of both families. */
+    @Test
+    void manyAddressesAreGuardedGrantedAndLetGoTogether() throws Exception {
+        InetAddress four = InetAddress.ofLiteral("192.0.2.10");
+        InetAddress six = InetAddress.ofLiteral("2001:db8::10");
+        List<InetAddress> all = new ArrayList<>();
+        for (int i = 0; i < 1_500; i++) {
+            all.add(InetAddress.ofLiteral("10.1." + i / 250 + "." + i % 250));
+            all.add(InetAddress.ofLiteral("2001:db8:1::" + Integer.toHexString(i + 1)));
+        }
+        all.add(four);
+        all.add(six);
+        fence.guard(all);
+        assertThat(reaches(four)).isFalse();
+        assertThat(reaches(six)).isFalse();
+        assertThat(fence.begin(in(LONG))).isTrue();
+        assertThat(fence.grant(all)).isTrue();
+        assertThat(fence.extend(in(LONG))).isTrue();
+        assertThat(reaches(four)).isTrue();
+        assertThat(reaches(six)).isTrue();
+        fence.shut(List.of(four));
+        assertThat(reaches(four)).isFalse();
+        assertThat(reaches(six)).isTrue();
+        assertThat(fence.begin(in(LONG))).isTrue();
+        assertThat(reaches(six)).isFalse();
+        fence.remove(all);
+        assertThat(reaches(four)).isTrue();
+        assertThat(reaches(six)).isTrue();
+    }
+
+    private void open(Duration lease, InetAddress ip) throws Exception {
+        fence.guard(List.of(ip));
+        boolean open = false;
+        for (int attempt = 1; attempt <= ATTEMPTS && !open; attempt++) {
+            open = fence.begin(in(lease)) && fence.grant(List.of(ip));
+        }
+        assertThat(open).isTrue();
+    }
+
+    private void takeTheTableAway() throws Exception {
+        try (NftChannel somebody = net.inNear(() -> NftChannel.open(TABLE))) {
+            somebody.commit(FenceTable.gone());
+        }
+    }
+
+    /** As one does who has never heard of the address, and asks first who has it. */
+    private boolean reaches(InetAddress ip) throws Exception {
+        net.ipFar("neighbour flush dev eth0");
+        return reachesWithoutAsking(ip);
+    }
+
+    private MacAddress farMac() throws Exception {
+        try (RtnlLinkTable links = net.inFar(RtnlLinkTable::open)) {
+            return links.byName(VethPair.INTERFACE).orElseThrow().mac();
+        }
+    }
+
+    private boolean reachesWithoutAsking(InetAddress ip) throws Exception {
+        try (DatagramSocket receiver = net.inNear(() -> new DatagramSocket(new InetSocketAddress(ip, PORT)));
+                DatagramSocket sender = net.inFar(() -> new DatagramSocket())) {
+            return arrives(sender, receiver);
+        }
+    }
+
+    private static boolean arrives(DatagramSocket sender, DatagramSocket receiver) throws IOException {
+        receiver.setSoTimeout(PATIENCE_MILLIS);
+        send(sender, receiver.getLocalAddress(), 0);
+        try {
+            receive(receiver);
+            return true;
+        } catch (SocketTimeoutException e) {
+            return false;
+        }
+    }
+
+    private static void send(DatagramSocket sender, InetAddress to, long content) throws IOException {
+        byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(content).array();
+        sender.send(new DatagramPacket(bytes, bytes.length, to, PORT));
+    }
+
+    private static long receive(DatagramSocket receiver) throws IOException {
+        byte[] bytes = new byte[Long.BYTES];
+        receiver.receive(new DatagramPacket(bytes, bytes.length));
+        return ByteBuffer.wrap(bytes).getLong();
+    }
+
+    private static long in(Duration span) {
+        return System.nanoTime() + span.toNanos();
+    }
+}

@@ -1,0 +1,238 @@
+package dev.quorumvip.agent.linux.nftables;
+
+import dev.quorumvip.agent.linux.netlink.NetlinkException;
+import dev.quorumvip.agent.model.MonotonicClock;
+import java.net.InetAddress;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the kernel makes of transactions: sets whose elements end by its clock, which ticks each 4 ms, and outlive the
+ * process that made them.
+ */
+public final class SimulatedNft implements NftTransactions {
+    private static final long TICK_NANOS = 4_000_000;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    private final MonotonicClock clock;
+    private final Runnable beforeEach;
+    private final Runnable afterEach;
+    private final boolean strict;
+    private int transactions;
+    private final Map<Element, Long> elements = new HashMap<>();
+    private final Deque<Runnable> undo = new ArrayDeque<>();
+    /** By family. */
+    private Map<Integer, Set<String>> tables = Map.of();
+
+    private record Element(int family, String set, Key key) {}
+
+    /**
+     * @param beforeEach what happens between a transaction's leaving the process and the kernel's taking it
+     * @param afterEach what happens before the process goes on
+     */
+    public SimulatedNft(MonotonicClock clock, Runnable beforeEach, Runnable afterEach) {
+        this(clock, beforeEach, afterEach, true);
+    }
+
+    /** @param strict false for a kernel that deletes elements whose time is over as if it were not */
+    public SimulatedNft(MonotonicClock clock, Runnable beforeEach, Runnable afterEach, boolean strict) {
+        this.strict = strict;
+        this.clock = clock;
+        this.beforeEach = beforeEach;
+        this.afterEach = afterEach;
+    }
+
+    /** The fence of a process on this kernel. */
+    public NftFence fence() {
+        return fence(clock);
+    }
+
+    /** @param process how the process reads the kernel's clock: it may be held up before it goes on */
+    public NftFence fence(MonotonicClock process) {
+        try {
+            return NftFence.open(this, "simulated", process);
+        } catch (NetlinkException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    /** Whether any packet passes now that comes for this address, or from it: one kind alone would be too many. */
+    public boolean passes(InetAddress ip) {
+        return Arrays.stream(PacketFamily.values())
+                .filter(family -> family.has(ip))
+                .anyMatch(family -> !has(family, FenceTable.GUARDED, Key.of(ip))
+                        || (has(family, FenceTable.GRANTED, Key.of(ip)) && leaseRuns(family))
+                        || !has(family, FenceTable.AGENT, protocol(family)));
+    }
+
+    public boolean isGuarded(InetAddress ip) {
+        return isIn(FenceTable.GUARDED, ip);
+    }
+
+    /** Whether what comes for this address passes while the lease runs. */
+    public boolean isGranted(InetAddress ip) {
+        return isIn(FenceTable.GRANTED, ip);
+    }
+
+    private boolean isIn(String set, InetAddress ip) {
+        return Arrays.stream(PacketFamily.values())
+                .filter(family -> family.has(ip))
+                .anyMatch(family -> has(family, set, Key.of(ip)));
+    }
+
+    boolean leaseRuns() {
+        return Arrays.stream(PacketFamily.values()).anyMatch(this::leaseRuns);
+    }
+
+    private boolean leaseRuns(PacketFamily family) {
+        return has(family, FenceTable.LEASE, protocol(family));
+    }
+
+    private static Key protocol(PacketFamily family) {
+        return Key.ofProtocol(family.etherType());
+    }
+
+    /** How many transactions there were. */
+    int transactions() {
+        return transactions;
+    }
+
+    /** As by {@code nft flush ruleset}. */
+    public void flushRuleset() {
+        tables = Map.of();
+        elements.clear();
+    }
+
+    /** What there is, as {@code nft list ruleset} writes it to a file: running it loads that in the place of all. */
+    Runnable save() {
+        Map<Integer, Set<String>> savedTables = tables;
+        Map<Element, Long> savedElements = new HashMap<>(elements);
+        long savedAt = tick();
+        return () -> {
+            flushRuleset();
+            tables = savedTables;
+            savedElements.forEach((element, until) ->
+                    elements.put(element, until == Long.MAX_VALUE ? until : until - savedAt + tick()));
+        };
+    }
+
+    /** Whether the table is there. */
+    public boolean hasTable() {
+        return !tables.isEmpty();
+    }
+
+    @Override
+    public OptionalInt commitUnlessMissing(List<NftChange> changes) {
+        beforeEach.run();
+        transactions++;
+        Map<Integer, Set<String>> tablesBefore = tables;
+        undo.clear();
+        OptionalInt missing = OptionalInt.empty();
+        for (int i = 0; i < changes.size() && missing.isEmpty(); i++) {
+            missing = make(changes.get(i)) ? OptionalInt.empty() : OptionalInt.of(i);
+        }
+        if (missing.isPresent()) {
+            tables = tablesBefore;
+            undo.forEach(Runnable::run);
+        }
+        afterEach.run();
+        return missing;
+    }
+
+    @Override
+    public void close() {}
+
+    private boolean make(NftChange change) {
+        return switch (change) {
+            case NftChange.NewTable(int family) -> {
+                with(family, setsOf(family));
+                yield true;
+            }
+            case NftChange.DeleteTable(int family) -> {
+                boolean was = tables.containsKey(family);
+                setsOf(family).forEach(set -> flush(family, set));
+                Map<Integer, Set<String>> others = new HashMap<>(tables);
+                others.remove(family);
+                tables = others;
+                yield was;
+            }
+            case NftChange.NewSet set -> {
+                Set<String> sets = new HashSet<>(setsOf(set.family()));
+                boolean added = tables.containsKey(set.family()) && sets.add(set.name());
+                with(set.family(), sets);
+                yield added;
+            }
+            case NftChange.NewChain chain -> tables.containsKey(chain.family());
+            case NftChange.NewRule rule -> tables.containsKey(rule.family());
+            case NftChange.AddElements(int family, String set, List<Key> keys, long timeoutMillis) -> {
+                keys.forEach(key -> add(new Element(family, set, key), timeoutMillis));
+                yield setsOf(family).contains(set);
+            }
+            case NftChange.DeleteElements(int family, String set, List<Key> keys) ->
+                keys.stream().allMatch(key -> delete(new Element(family, set, key)));
+            case NftChange.FlushSet(int family, String set) -> {
+                flush(family, set);
+                yield setsOf(family).contains(set);
+            }
+        };
+    }
+
+    private Set<String> setsOf(int family) {
+        return tables.getOrDefault(family, Set.of());
+    }
+
+    private void with(int family, Set<String> sets) {
+        tables = new HashMap<>(tables);
+        tables.put(family, sets);
+    }
+
+    private void add(Element element, long timeoutMillis) {
+        if (!has(element)) {
+            put(element, timeoutMillis == 0 ? Long.MAX_VALUE : tick() + timeoutMillis * NANOS_PER_MILLI);
+        }
+    }
+
+    private boolean delete(Element element) {
+        return (has(element) || !strict) && put(element, null) != null;
+    }
+
+    private void flush(int family, String set) {
+        elements.keySet().stream()
+                .filter(element -> element.family() == family && element.set().equals(set))
+                .toList()
+                .forEach(element -> put(element, null));
+    }
+
+    private @Nullable Long put(Element element, @Nullable Long until) {
+        Long was = until == null ? elements.remove(element) : elements.put(element, until);
+        undo.push(() -> {
+            elements.remove(element);
+            if (was != null) {
+                elements.put(element, was);
+            }
+        });
+        return was;
+    }
+
+    private boolean has(PacketFamily family, String set, Key key) {
+        return has(new Element(family.number(), set, key));
+    }
+
+    private boolean has(Element element) {
+        Long until = elements.get(element);
+        return until != null && (until == Long.MAX_VALUE || tick() - until < 0);
+    }
+
+    /** jiffies: the last tick. */
+    private long tick() {
+        return Math.floorDiv(clock.nanos(), TICK_NANOS) * TICK_NANOS;
+    }
+}

@@ -1,0 +1,156 @@
+package dev.quorumvip.agent.net.rest;
+
+import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
+import dev.quorumvip.tls.TlsIdentity;
+import dev.quorumvip.tls.TlsRole;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
+
+/** A real server on a free loopback port, with a fake agent behind it. */
+public final class RunningServer implements AutoCloseable {
+    static {
+        // The JDK's server reads this only once. On a busy machine the first TLS handshake takes more than a second.
+        System.setProperty("sun.net.httpserver.maxReqTime", "4");
+    }
+
+    static final Duration HEARTBEAT = Duration.ofMillis(200);
+
+    /** Enough for a normal client on a busy machine, and tests can wait for it. */
+    private static final Duration WRITING = Duration.ofSeconds(4);
+
+    private static final Duration ENDING = Duration.ofSeconds(10);
+
+    /** True if one with TLS has answered in this process, false if one without has. */
+    private static final Set<Boolean> WARM = new HashSet<>();
+
+    public final FakeControlPlane plane = new FakeControlPlane();
+    private final RestServer server;
+    private final Optional<SSLContext> secured;
+    private final HttpClient client;
+
+    public RunningServer() {
+        this(Optional.empty(), Optional.empty());
+    }
+
+    /** With HTTPS. The requests of this class have the certificate of {@code caller}. */
+    public RunningServer(TlsIdentity self, TlsIdentity caller) {
+        this(Optional.of(self), Optional.of(caller.context(caller.trusting(TlsRole.AGENT))));
+    }
+
+    private RunningServer(Optional<TlsIdentity> tls, Optional<SSLContext> secured) {
+        this.secured = secured;
+        HttpClient.Builder builder =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5));
+        secured.ifPresent(builder::sslContext);
+        this.client = builder.build();
+        PrometheusMeterRegistry registry = AgentMetrics.newRegistry();
+        new AgentMetrics(registry, "1.2.3");
+        server = new RestServer(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                RestServer.routes(plane, registry, HEARTBEAT),
+                tls,
+                WRITING,
+                ENDING);
+        try {
+            server.start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        if (WARM.add(secured.isPresent())) {
+            warmUp();
+        }
+    }
+
+    /** On a busy machine, the first handshake and the first answer of a process take longer than the server allows. */
+    private void warmUp() {
+        for (int attempt = 1; attempt <= 5; attempt++) {
+            try {
+                if (get("/v1/status").statusCode() != HttpURLConnection.HTTP_UNAVAILABLE) {
+                    return;
+                }
+            } catch (IOException e) {
+                // The server hung up.
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
+            }
+        }
+    }
+
+    /** {@code HOST:PORT}. */
+    public String hostPort() {
+        return "127.0.0.1:" + server.address().getPort();
+    }
+
+    HttpResponse<String> get(String path) throws IOException, InterruptedException {
+        return send("GET", path, "");
+    }
+
+    HttpResponse<String> put(String path, String body) throws Exception {
+        return send("PUT", path, body);
+    }
+
+    HttpResponse<String> post(String path, String body) throws Exception {
+        return send("POST", path, body);
+    }
+
+    HttpResponse<String> delete(String path) throws Exception {
+        return send("DELETE", path, "");
+    }
+
+    HttpResponse<String> send(String method, String path, String body) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(
+                        URI.create((secured.isPresent() ? "https://" : "http://") + hostPort() + path))
+                .timeout(Duration.ofSeconds(10))
+                .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
+                .build();
+        return client.send(request, BodyHandlers.ofString());
+    }
+
+    /** Opens a connection for a client that misbehaves. Its reads time out after 15 s. */
+    Socket connect() throws IOException {
+        SocketFactory sockets =
+                secured.<SocketFactory>map(SSLContext::getSocketFactory).orElse(SocketFactory.getDefault());
+        return connect(sockets);
+    }
+
+    /** The same, but always without TLS. */
+    Socket connectInClear() throws IOException {
+        return connect(SocketFactory.getDefault());
+    }
+
+    private Socket connect(SocketFactory sockets) throws IOException {
+        Socket socket = sockets.createSocket(
+                InetAddress.getLoopbackAddress(), server.address().getPort());
+        socket.setSoTimeout(15_000);
+        return socket;
+    }
+
+    /** Stops the server, but not the client. */
+    public void stop() {
+        server.close();
+    }
+
+    @Override
+    public void close() {
+        client.close();
+        stop();
+    }
+}

@@ -1,0 +1,727 @@
+package dev.quorumvip.agent.raft;
+
+import static dev.quorumvip.agent.raft.TestPeer.again;
+import static dev.quorumvip.agent.raft.TestPeer.change;
+import static dev.quorumvip.agent.raft.TestPeer.eventually;
+import static dev.quorumvip.agent.raft.TestPeer.founder;
+import static dev.quorumvip.agent.raft.TestPeer.grow;
+import static dev.quorumvip.agent.raft.TestPeer.handOver;
+import static dev.quorumvip.agent.raft.TestPeer.isDone;
+import static dev.quorumvip.agent.raft.TestPeer.joiner;
+import static dev.quorumvip.agent.raft.TestPeer.leaderOf;
+import static dev.quorumvip.agent.raft.TestPeer.members;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Outcome;
+import dev.quorumvip.agent.model.state.RefusalCause;
+import dev.quorumvip.agent.runtime.log.Consensus.Applied;
+import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
+import dev.quorumvip.agent.runtime.log.LeaderRefusedException;
+import dev.quorumvip.agent.runtime.log.NoQuorumException;
+import dev.quorumvip.agent.runtime.log.RaftChangeException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(300)
+class RatisConsensusTest {
+    /** Where Ratis runs a test's code: when entries have arrived at a follower, and before it takes them. */
+    private static final String APPEND_ENTRIES = "RaftServerImpl.appendEntries";
+
+    /** The same for a request for a vote. */
+    private static final String REQUEST_VOTE = "RaftServerImpl.requestVote";
+
+    private static final Outcome ACCEPTED = new Outcome.Accepted();
+
+    private final Path directory;
+    private final List<TestPeer> open = new ArrayList<>();
+
+    RatisConsensusTest(@TempDir Path directory) {
+        this.directory = directory;
+    }
+
+    @AfterEach
+    void closeAll() {
+        open.forEach(TestPeer::close);
+    }
+
+    private Path dir(long id) {
+        return directory.resolve("n" + id);
+    }
+
+    private TestPeer opened(TestPeer peer) {
+        open.add(peer);
+        return peer;
+    }
+
+    private TestPeer newFounder() throws Exception {
+        return newFounder(TestPeer.TIMING);
+    }
+
+    private TestPeer newFounder(RatisConfig.Timing timing) throws Exception {
+        TestPeer one = opened(TestPeer.timed(timing, 1, dir(1), RatisConfig.Start.FOUND));
+        one.foundCluster();
+        return one;
+    }
+
+    private static Command.SetVip vip(String name, int last) {
+        return new Command.SetVip(
+                name, VipDefinition.of(VipAddress.parse("192.0." + (2 + last / 200) + "." + (1 + last % 200) + "/24")));
+    }
+
+    @Test
+    void founderCommitsABatchInOrderAndTellsItsListener() throws Exception {
+        TestPeer one = opened(founder(1, dir(1)));
+
+        assertThat(one.leads()).isTrue();
+        assertThat(one.propose(one.found(), vip("a", 1), vip("b", 1)))
+                .containsExactly(ACCEPTED, ACCEPTED, new Outcome.Refused(RefusalCause.ADDRESS_IN_USE));
+        assertThat(one.consensus.applied().state().vips()).containsOnlyKeys("a");
+        assertThat(one.applied).isEqualTo(one.consensus.applied());
+        assertThat(one.told.leading()).isTrue();
+        assertThat(one.told.leader()).isEqualTo(one.id);
+        assertThat(one.consensus.raftMembers()).isEqualTo(members(one));
+    }
+
+    @Test
+    void tellsOfEveryEntryByItselfWithTheStateBeforeIt() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        grow(one, two);
+        for (int i = 1; i <= 10; i++) {
+            one.propose(vip("v" + i, i), vip("w" + i, 100 + i));
+        }
+        eventually("both are told of all", () -> one.steps.size() >= 11 && two.steps.size() >= 11);
+
+        for (TestPeer peer : List.of(one, two)) {
+            assertThat(peer.restored).isEmpty();
+            assertThat(peer.steps).hasSize(11);
+            for (int i = 1; i < peer.steps.size(); i++) {
+                assertThat(peer.steps.get(i).before())
+                        .isSameAs(peer.steps.get(i - 1).now().state());
+                assertThat(peer.steps.get(i).now().state().vips()).hasSize(2 * i);
+            }
+        }
+        assertThat(two.steps).isEqualTo(one.steps);
+    }
+
+    @Test
+    void growsByWaitingPeersWhichThenHaveTheState() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        TestPeer three = opened(joiner(3, dir(3), one));
+        assertThat(two.consensus.applied().state().founded()).isFalse();
+
+        grow(one, two, three);
+        assertThat(one.propose(vip("a", 1))).containsExactly(ACCEPTED);
+
+        eventually("the followers apply it", () -> two.hasVip("a") && three.hasVip("a"));
+        eventually(
+                "all know the peers",
+                () -> List.of(one, two, three).stream()
+                        .allMatch(p -> p.consensus.raftMembers().equals(members(one, two, three))));
+        eventually("all are told who leads, and only that one that it does", () -> {
+            TestPeer leader = leaderOf(one, two, three);
+            return List.of(one, two, three).stream()
+                    .allMatch(p -> leader.id.equals(p.told.leader()) && p.told.leading() == (p == leader));
+        });
+    }
+
+    @Test
+    void proposalsAndQuestionsReachTheLeaderFromFollowersAndFromPeersOutsideTheGroup() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        TestPeer outside = opened(joiner(9, dir(9), one));
+        grow(one, two);
+
+        assertThat(two.propose(vip("a", 1))).containsExactly(ACCEPTED);
+        assertThat(outside.propose(vip("b", 2))).containsExactly(ACCEPTED);
+        byte[] answer = outside.consensus
+                .query("hello".getBytes(StandardCharsets.UTF_8))
+                .get(60, TimeUnit.SECONDS);
+        assertThat(new String(answer, StandardCharsets.UTF_8))
+                .as("from whoever leads")
+                .matches("[12] heard hello");
+        assertThat(outside.consensus.applied().state().founded()).isFalse();
+        eventually("both apply it", () -> one.hasVip("b") && two.hasVip("b"));
+    }
+
+    @Test
+    void whatTheLeadersListenerObjectsToIsNoEntry() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer outsider = opened(joiner(2, dir(2), one));
+        one.objection = Optional.of("a test objects");
+        for (TestPeer peer : List.of(one, outsider)) {
+            assertThat(peer.consensus.propose(List.of(vip("a", 1))))
+                    .failsWithin(Duration.ofSeconds(60))
+                    .withThrowableOfType(ExecutionException.class)
+                    .havingCause()
+                    .isInstanceOf(LeaderRefusedException.class)
+                    .withMessageContaining("a test objects");
+        }
+        one.objection = Optional.empty();
+        assertThat(outsider.propose(vip("b", 1))).containsExactly(ACCEPTED);
+        assertThat(one.consensus.applied().state().vips()).containsOnlyKeys("b");
+    }
+
+    @Test
+    void anotherLeadsWhenTheLeaderIsGoneAndEverybodyFindsIt() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        TestPeer three = opened(joiner(3, dir(3), one));
+        TestPeer outside = opened(joiner(9, dir(9), one));
+        grow(one, two, three);
+        assertThat(outside.propose(vip("a", 1))).containsExactly(ACCEPTED);
+        outside.consensus.useVoters(members(one, two, three));
+
+        one.close();
+
+        TestPeer leader = leaderOf(two, three);
+        TestPeer follower = leader == two ? three : two;
+        assertThat(follower.propose(vip("b", 2))).containsExactly(ACCEPTED);
+        assertThat(outside.propose(vip("c", 3))).containsExactly(ACCEPTED);
+        eventually("the leader has them all", () -> leader.hasVip("a") && leader.hasVip("b") && leader.hasVip("c"));
+    }
+
+    @Test
+    void withoutAMajorityProposalsFailInTimeAndTheLeaderStepsDown() throws Exception {
+        TestPeer one = newFounder(TestPeer.IMPATIENT);
+        TestPeer two = opened(joiner(2, dir(2), one));
+        TestPeer three = opened(joiner(3, dir(3), one));
+        grow(one, two, three);
+
+        two.close();
+        three.close();
+        long start = System.nanoTime();
+
+        assertThatThrownBy(() -> one.propose(vip("a", 1)))
+                .isInstanceOf(ExecutionException.class)
+                .cause()
+                .isInstanceOf(NoQuorumException.class)
+                .hasMessageContaining("within 3000 ms");
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(2));
+        eventually("it leads no more", () -> !one.told.leading());
+        assertThat(one.failure).isNotDone();
+    }
+
+    @Test
+    void tooManyProposalsAtOnceFailFast() throws Exception {
+        TestPeer one = newFounder(TestPeer.IMPATIENT);
+        TestPeer two = opened(joiner(2, dir(2), one));
+        grow(one, two);
+        two.close();
+
+        List<CompletableFuture<List<Outcome>>> waiting = new ArrayList<>();
+        for (int i = 0; i < LeaderCalls.IN_FLIGHT_MAX; i++) {
+            waiting.add(one.consensus.propose(List.of(vip("a", 1))));
+        }
+
+        assertThat(one.consensus.propose(List.of(vip("b", 2))))
+                .isCompletedExceptionally()
+                .failsWithin(Duration.ZERO)
+                .withThrowableOfType(ExecutionException.class)
+                .withMessageContaining("256 requests are waiting");
+        assertThat(waiting).allSatisfy(f -> assertThat(f).failsWithin(Duration.ofSeconds(60)));
+        opened(again(two, dir(2)));
+        eventually("there is room again", () -> isDone(one.consensus.propose(List.of(vip("c", 3)))) && one.hasVip("c"));
+    }
+
+    @Test
+    void noThreadWatchesForPauses() throws Exception {
+        newFounder();
+        assertThat(Thread.getAllStackTraces().keySet())
+                .extracting(Thread::getName)
+                .anyMatch(name -> name.contains("StateMachineUpdater"))
+                .noneMatch(name -> name.startsWith("JvmPauseMonitor"));
+    }
+
+    @Test
+    void entriesAreAppliedAfterASignalThatIsNotLost() throws Exception {
+        newFounder();
+        eventually(
+                "the thread waits for it",
+                () -> Thread.getAllStackTraces().values().stream()
+                        .flatMap(Arrays::stream)
+                        .anyMatch(frame -> frame.getClassName().endsWith("$KeptSignal")));
+    }
+
+    @Test
+    void ratisRegistersNoMBean() throws Exception {
+        newFounder();
+        assertThat(ManagementFactory.getPlatformMBeanServer().getDomains()).doesNotContain("Ratis");
+    }
+
+    @Test
+    void restartKeepsStateAndPeers() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        grow(one, two);
+        assertThat(one.propose(vip("a", 1))).containsExactly(ACCEPTED);
+        one.close();
+        two.close();
+
+        TestPeer oneAgain = opened(again(one, dir(1)));
+        assertThat(oneAgain.consensus.raftMembers()).isEqualTo(members(one, two));
+        TestPeer twoAgain = opened(again(two, dir(2)));
+
+        leaderOf(oneAgain, twoAgain);
+        eventually("both have it again", () -> oneAgain.hasVip("a") && twoAgain.hasVip("a"));
+    }
+
+    @Test
+    void afterAStartFromASnapshotItTellsTheEntriesBeforeAsWell() throws Exception {
+        TestPeer one = newFounder();
+        for (int i = 1; i <= 25; i++) {
+            one.propose(vip("v" + i, i));
+        }
+        eventually("a quiet log gets a snapshot", () -> hasSnapshot(dir(1)));
+        one.close();
+
+        TestPeer again = opened(again(one, dir(1)));
+        assertThat(again.restored).hasSize(1);
+        assertThat(again.steps).isEmpty();
+        List<TestPeer.Step> earlier = new ArrayList<>();
+        assertThat(again.consensus.applyEarlier((before, now) -> earlier.add(new TestPeer.Step(before, now))))
+                .as("nothing is missing")
+                .isEqualTo(-1);
+        assertThat(earlier).isEqualTo(one.steps);
+    }
+
+    private static boolean hasSnapshot(Path directory) {
+        try (Stream<Path> files = Files.walk(directory)) {
+            return files.anyMatch(file -> file.getFileName().toString().matches("snapshot\\.\\d+_\\d+\\.md5"));
+        } catch (IOException | UncheckedIOException e) {
+            return false; // files come and go
+        }
+    }
+
+    @Test
+    void founderThatIsStartedAsFounderAgainGoesOnWithItsLog() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        grow(one, two);
+        one.close();
+        two.close();
+
+        TestPeer again = opened(TestPeer.started(1, dir(1), one.member, RatisConfig.Start.FOUND, new TreeMap<>()));
+
+        assertThat(again.consensus.raftMembers()).isEqualTo(members(one, two));
+        assertThat(again.leads()).isFalse();
+    }
+
+    @Test
+    void logStaysSmallAndALaggingFollowerIsSentASnapshot() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        TestPeer three = opened(joiner(3, dir(3), one));
+        grow(one, two, three);
+        three.close();
+
+        int batchSize = 25;
+        List<CompletableFuture<List<Outcome>>> batch = new ArrayList<>();
+        for (int i = 0; i < 4_000; i++) {
+            int first = 5 * (i % 20);
+            batch.add(one.consensus.propose(IntStream.range(first, first + 5)
+                    .<Command>mapToObj(number -> vip("v" + number, number))
+                    .toList()));
+            if (batch.size() == batchSize) {
+                CompletableFuture.allOf(batch.toArray(CompletableFuture[]::new)).get(60, TimeUnit.SECONDS);
+                batch.clear();
+                // A peer that falls behind applies all that it has missed before its next snapshot. It may then have no
+                // snapshot old enough to tell earlier entries from.
+                int allButTheLastBatch = i - batchSize;
+                eventually("the follower keeps up", () -> two.applied.index() >= allButTheLastBatch);
+            }
+        }
+        eventually("the follower has all", () -> two.applied.index() >= 4_000);
+
+        // Ratis deletes old log segments a moment after each snapshot. Up to 1,000 entries of 1.7 kB may stay: 750 that
+        // it always keeps, 100 written since the last snapshot, and 150 more because it deletes only whole segments.
+        // Ten snapshots of 50 kB stay too.
+        long limit = 2_300_000;
+        eventually("the logs are small", () -> bytesBelow(dir(1)) < limit && bytesBelow(dir(2)) < limit);
+        TestPeer back = opened(again(three, dir(3)));
+        eventually(
+                "the one that was away has all",
+                () -> back.consensus
+                        .applied()
+                        .state()
+                        .equals(one.consensus.applied().state()));
+        eventually("and not one by one", () -> !back.restored.isEmpty());
+        assertThat(one.propose(vip("last", 200))).containsExactly(ACCEPTED);
+        eventually("and goes on applying", () -> back.hasVip("last"));
+        assertThat(back.failure).isNotDone();
+
+        back.close();
+        TestPeer restarted = opened(again(three, dir(3)));
+        eventually("and has it after a restart", () -> restarted.hasVip("last"));
+
+        two.close();
+        TestPeer follower = opened(again(two, dir(2)));
+        List<TestPeer.Step> earlier = new ArrayList<>();
+        long after = follower.consensus.applyEarlier((before, now) -> earlier.add(new TestPeer.Step(before, now)));
+        Applied restored = follower.restored.getFirst();
+        assertThat(after).as("older entries are deleted").isBetween(0L, restored.index() - 500);
+        assertThat(earlier)
+                .as("and the rest is told again")
+                .isEqualTo(two.steps.stream()
+                        .filter(step -> step.now().index() > after && step.now().index() <= restored.index())
+                        .toList());
+    }
+
+    /** Files come and go meanwhile: one that is gone counts for nothing. */
+    private static long bytesBelow(Path directory) {
+        AtomicLong bytes = new AtomicLong();
+        try {
+            Files.walkFileTree(directory, new SimpleFileVisitor<>() {
+                @Override
+                public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                    bytes.addAndGet(attributes.size());
+                    return FileVisitResult.CONTINUE;
+                }
+
+                @Override
+                public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                    if (e instanceof NoSuchFileException) {
+                        return FileVisitResult.CONTINUE;
+                    }
+                    throw e;
+                }
+            });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.get();
+    }
+
+    @Test
+    void removedPeerIsToldAndComesBackUnderANewIncarnation() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        TestPeer three = opened(joiner(3, dir(3), one));
+        grow(one, two, three);
+
+        change(members(one, two), one, two, three);
+
+        three.removed.get(60, TimeUnit.SECONDS);
+        assertThat(three.failure).isNotDone();
+        assertThat(three.propose(vip("a", 1))).containsExactly(ACCEPTED);
+        three.close();
+        RaftMember next = new RaftMember(three.member.address(), 2);
+        TestPeer back = opened(TestPeer.started(3, dir(3), next, RatisConfig.Start.JOIN, members(one, two)));
+        assertThat(dir(3).resolve("1")).doesNotExist();
+        grow(one, two, back);
+        eventually("it has the state", () -> back.hasVip("a"));
+        eventually(
+                "it knows itself a member",
+                () -> next.equals(back.consensus.raftMembers().get(new NodeId(3))));
+    }
+
+    @Test
+    void aPeerThatEndsWhenItIsRemovedIsToldSoAfterItsNextStart() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        TestPeer three = opened(joiner(3, dir(3), one));
+        grow(one, two, three);
+
+        // Once the others have committed the entry, the leader sends nothing more to this peer. So they wait for it.
+        LocalPeer leaving = three.consensus.localPeer();
+        CodeInjectionForTesting.put(APPEND_ENTRIES, (follower, leader, request) -> {
+            eventually("it has the entry", () -> leaving.id().equals(follower) || leaving.wasRemoved());
+            return true;
+        });
+        // The answer to a request for votes would tell it before its restart.
+        CodeInjectionForTesting.put(REQUEST_VOTE, (voter, candidate, request) -> {
+            if (leaving.id().equals(candidate)) {
+                throw new IllegalStateException("lost");
+            }
+            return true;
+        });
+        try {
+            change(members(one, two), one, two, three);
+            assertThat(leaving.wasRemoved()).isTrue();
+            three.close();
+        } finally {
+            CodeInjectionForTesting.remove(APPEND_ENTRIES);
+            CodeInjectionForTesting.remove(REQUEST_VOTE);
+        }
+        assertThat(three.removed).isNotDone();
+        TestPeer back = opened(TestPeer.again(three, dir(3)));
+
+        eventually("it has been told", () -> {
+            NodeId leader = leaderOf(one, two).id;
+            back.consensus.heard(leader, leader, 0);
+            return back.removed.isDone();
+        });
+        assertThat(back.failure).isNotDone();
+    }
+
+    @Test
+    void leaderThatIsRemovedIsToldSo() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        TestPeer three = opened(joiner(3, dir(3), one));
+        grow(one, two, three);
+
+        List<TestPeer> gone = new ArrayList<>();
+        eventually("a leader takes itself out", () -> {
+            TestPeer leader = leaderOf(one, two, three);
+            TreeMap<NodeId, RaftMember> others = new TreeMap<>(leader.consensus.raftMembers());
+            others.remove(leader.id);
+            return isDone(leader.consensus.changeRaftMembers(others)) && gone.add(leader);
+        });
+
+        gone.getFirst().removed.get(60, TimeUnit.SECONDS);
+        assertThat(leaderOf(one, two, three)).isNotSameAs(gone.getFirst());
+        assertThat(two.propose(vip("a", 1))).containsExactly(ACCEPTED);
+    }
+
+    private static RatisConfig.Timing waitsForDays() {
+        return new RatisConfig.Timing(
+                Duration.ofMillis(500),
+                Duration.ofDays(10),
+                Duration.ofSeconds(30),
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(2));
+    }
+
+    @Test
+    void aPeerThatIsAloneWaitsForNobody() throws Exception {
+        TestPeer one = opened(TestPeer.timed(waitsForDays(), 1, dir(1), RatisConfig.Start.FOUND));
+        assertThat(one.leads()).isTrue();
+        one.close();
+
+        TestPeer again = opened(TestPeer.timed(waitsForDays(), 1, dir(1), RatisConfig.Start.FOUND));
+        eventually("it leads again", again::leads);
+    }
+
+    @Test
+    void aVoterLeadsInThePlaceOfASilentLeaderOnly() throws Exception {
+        RatisConfig.Timing waitsForDays = waitsForDays();
+        TestPeer one = newFounder();
+        TestPeer two = opened(TestPeer.timed(waitsForDays, 2, dir(2), RatisConfig.Start.JOIN, one));
+        TestPeer three = opened(TestPeer.timed(waitsForDays, 3, dir(3), RatisConfig.Start.JOIN, one));
+        grow(one, two, three);
+        eventually(
+                "one leads, and is heard",
+                () -> two.consensus.succeed(Duration.ZERO).toMillis() < 500);
+        assertThat(one.leads()).isTrue();
+
+        one.close();
+
+        eventually("two leads", () -> {
+            two.consensus.succeed(Duration.ZERO);
+            return two.leads();
+        });
+        assertThat(two.propose(vip("a", 1))).containsExactly(ACCEPTED);
+    }
+
+    @Test
+    void leadershipIsHandedOver() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        TestPeer three = opened(joiner(3, dir(3), one));
+        grow(one, two, three);
+
+        handOver(two, one, two, three);
+
+        assertThat(one.propose(vip("a", 1))).containsExactly(ACCEPTED);
+        assertThatThrownBy(() -> one.consensus.transferLeadership(three.id).get(60, TimeUnit.SECONDS))
+                .cause()
+                .isInstanceOfSatisfying(
+                        RaftChangeException.class,
+                        e -> assertThat(e.reason()).isEqualTo(RaftChangeException.Reason.NOT_LEADER));
+    }
+
+    /** Two can be reached by the relay alone. One and three are the majority. */
+    private TcpRelay relayTo(TestPeer two, TestPeer one, TestPeer three) throws Exception {
+        TcpRelay relay = new TcpRelay(two.member.address());
+        SortedMap<NodeId, RaftMember> members = through(relay, one, two);
+        change(members, one);
+        members.put(three.id, three.member);
+        change(members, one, two, three);
+        return relay;
+    }
+
+    /** Its connection is left alone until then: with it the answer would be lost. */
+    @Test
+    void aNewPeerMayTakeItsTimeToAnswer() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        try (TcpRelay relay = new TcpRelay(two.member.address())) {
+            relay.holdAnswers();
+            CompletableFuture<Void> change = one.consensus.changeRaftMembers(through(relay, one, two));
+            eventually("it has the state", () -> two.consensus.applied().state().founded());
+            Thread.sleep(5_000);
+
+            relay.release();
+
+            change.get(60, TimeUnit.SECONDS);
+        }
+    }
+
+    @Test
+    void aNewPeerWhoseAnswerWasLostIsAskedAgain() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        try (TcpRelay relay = new TcpRelay(two.member.address())) {
+            relay.holdAnswers();
+            CompletableFuture<Void> change = one.consensus.changeRaftMembers(through(relay, one, two));
+            eventually("it has the state", () -> two.consensus.applied().state().founded());
+
+            relay.loseAnswers();
+
+            change.get(60, TimeUnit.SECONDS);
+        }
+    }
+
+    private static SortedMap<NodeId, RaftMember> through(TcpRelay relay, TestPeer one, TestPeer two) {
+        SortedMap<NodeId, RaftMember> members = new TreeMap<>(members(one));
+        members.put(two.id, new RaftMember(relay.address(), two.member.incarnation()));
+        return members;
+    }
+
+    @Test
+    void nobodyWaitsForAFormerLeaderThatIsCutOff() throws Exception {
+        // An attempt to reach a leader may take three of the longest silences: as long as a proposal.
+        RatisConfig.Timing patient = new RatisConfig.Timing(
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(5),
+                Duration.ofSeconds(15),
+                Duration.ofSeconds(20),
+                Duration.ofSeconds(5));
+        TestPeer one = newFounder(patient);
+        TestPeer two = opened(TestPeer.timed(patient, 2, dir(2), RatisConfig.Start.JOIN, one));
+        TestPeer three = opened(TestPeer.timed(patient, 3, dir(3), RatisConfig.Start.JOIN, one));
+        try (TcpRelay relay = relayTo(two, one, three)) {
+            handOver(two, one, two, three);
+            assertThat(one.propose(vip("a", 1))).containsExactly(ACCEPTED);
+            handOver(three, one, two, three);
+
+            relay.cut();
+
+            assertThat(one.propose(vip("b", 2))).containsExactly(ACCEPTED);
+        }
+    }
+
+    @Test
+    void aPeerThatCanBeReachedAgainHasItAllByNewConnections() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        TestPeer three = opened(joiner(3, dir(3), one));
+        try (TcpRelay relay = relayTo(two, one, three)) {
+            // The second could go on to lead, since its own connections do not go by the relay.
+            handOver(one, one, two, three);
+            relay.cut();
+            assertThat(one.propose(vip("a", 1))).containsExactly(ACCEPTED);
+            assertThat(two.hasVip("a")).isFalse();
+
+            relay.heal();
+            one.consensus.reachableAgain(two.id);
+            three.consensus.reachableAgain(two.id);
+
+            eventually("it has what it missed", () -> two.hasVip("a"));
+        }
+    }
+
+    @Test
+    void anHeirThatIsDeadDoesNotStopTheLogForLong() throws Exception {
+        TestPeer one =
+                newFounder(TestPeer.changingWithin(TestPeer.TIMING.proposal().multipliedBy(5)));
+        TestPeer two = opened(joiner(2, dir(2), one));
+        TestPeer three = opened(joiner(3, dir(3), one));
+        grow(one, two, three);
+        three.close();
+
+        assertThatThrownBy(() -> one.consensus.transferLeadership(three.id).get(60, TimeUnit.SECONDS))
+                .cause()
+                .isInstanceOf(RaftChangeException.class);
+
+        assertThat(one.propose(vip("a", 1)))
+                .as("long before a change of peers would be given up")
+                .containsExactly(ACCEPTED);
+        leaderOf(one, two);
+    }
+
+    @Test
+    void changesOfPeersAreRefusedWhereTheyWouldNotBeSafe() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        TestPeer three = opened(joiner(3, dir(3), one));
+
+        assertThatThrownBy(() -> one.consensus
+                        .changeRaftMembers(members(one, two, three))
+                        .get(60, TimeUnit.SECONDS))
+                .cause()
+                .isInstanceOf(RaftChangeException.class)
+                .hasMessageContaining("REFUSED: peers change one at a time");
+        assertThatThrownBy(() -> two.consensus.changeRaftMembers(members(two)).get(60, TimeUnit.SECONDS))
+                .cause()
+                .isInstanceOf(RaftChangeException.class)
+                .hasMessageContaining("NOT_LEADER");
+        assertThatThrownBy(() -> one.consensus.transferLeadership(three.id).get(60, TimeUnit.SECONDS))
+                .cause()
+                .isInstanceOf(RaftChangeException.class)
+                .hasMessageContaining("REFUSED");
+    }
+
+    @Test
+    void proposalThatIsNoEntryIsNotSent() throws Exception {
+        TestPeer one = newFounder();
+
+        assertThat(one.consensus.propose(List.of()))
+                .failsWithin(Duration.ZERO)
+                .withThrowableOfType(ExecutionException.class)
+                .withCauseInstanceOf(IllegalArgumentException.class);
+        List<Command> huge = java.util.Collections.nCopies(20_000, vip("a", 1));
+        assertThat(one.consensus.propose(huge))
+                .failsWithin(Duration.ZERO)
+                .withThrowableOfType(ExecutionException.class)
+                .withCauseInstanceOf(IllegalArgumentException.class);
+        assertThat(one.consensus.propose(huge.subList(0, 300))).succeedsWithin(Duration.ofSeconds(60));
+        assertThat(one.consensus.applied().state().vips()).containsOnlyKeys("a");
+    }
+
+    @Test
+    void closedConsensusAnswersAtOnce() throws Exception {
+        TestPeer one = newFounder();
+        one.close();
+        one.close();
+
+        assertThat(one.consensus.propose(List.of(vip("a", 1))))
+                .failsWithin(Duration.ZERO)
+                .withThrowableOfType(ExecutionException.class)
+                .withCauseInstanceOf(NoQuorumException.class);
+        assertThat(one.failure).isNotDone();
+    }
+}
