@@ -65,7 +65,7 @@ class ArchitectureTest {
             "TakeoverReport",
             "TimingRecorder",
             "LeaseVoter",
-            "WitnessMonitor");
+            "ObserverMonitor");
 
     /** Acts through ports and asks a clock that it was given. */
     private static final String[] PORTS_AND_THEIR_USERS = {

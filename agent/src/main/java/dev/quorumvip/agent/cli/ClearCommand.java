@@ -9,7 +9,7 @@ import dev.quorumvip.agent.linux.netlink.RtnlRouteTable;
 import dev.quorumvip.agent.linux.nftables.NftFence;
 import dev.quorumvip.agent.linux.nftables.NftPortFilter;
 import dev.quorumvip.agent.linux.nftables.NftSourceNat;
-import dev.quorumvip.agent.serving.holder.Leftovers;
+import dev.quorumvip.agent.serving.holder.StaleAddresses;
 import dev.quorumvip.agent.storage.DataDirectory;
 import java.io.IOException;
 import java.util.List;
@@ -40,7 +40,7 @@ final class ClearCommand extends PrintingCommand {
                 RtnlLinkTable links = RtnlLinkTable.open();
                 RtnlRouteTable routes = RtnlRouteTable.open()) {
             routes.removeOurs();
-            Leftovers.clear(addresses, links, List.of());
+            StaleAddresses.clear(addresses, links, List.of());
             // An agent's table has the name of its cluster port.
             String table =
                     "quorumvip_" + config.bindCluster().map(own -> own.port()).orElse(USUAL_PORT);

@@ -5,7 +5,7 @@ import dev.quorumvip.agent.elect.consul.ConsulClient;
 import dev.quorumvip.agent.elect.consul.ConsulException;
 import dev.quorumvip.agent.elect.consul.ConsulTrouble;
 import dev.quorumvip.agent.elect.consul.KeyState;
-import dev.quorumvip.agent.elect.consul.Sent;
+import dev.quorumvip.agent.elect.consul.SentRequest;
 import dev.quorumvip.agent.elect.election.ElectionEvent;
 import dev.quorumvip.agent.elect.election.ElectionRules;
 import java.net.URI;
@@ -81,7 +81,7 @@ final class ConsulRequests {
     void open() {
         background("elect-ask", () -> {
             try {
-                Sent<String> session = opener.open();
+                SentRequest<String> session = opener.open();
                 log.opened(session.value(), session.endpoint());
                 renewedAt = OptionalLong.of(session.sentAt());
                 tell(new ElectionEvent.Opened(answered(session).value(), session.sentAt()));
@@ -97,7 +97,7 @@ final class ConsulRequests {
     void renew(String session) {
         send(
                 () -> {
-                    Sent<Boolean> exists = answered(consul.renewSession(session));
+                    SentRequest<Boolean> exists = answered(consul.renewSession(session));
                     if (!exists.value()) {
                         return new ElectionEvent.SessionGone(session);
                     }
@@ -110,7 +110,7 @@ final class ConsulRequests {
     void acquire(String session) {
         send(
                 () -> {
-                    Sent<ConsulClient.Attempt> attempt = answered(consul.acquire(session, hostname));
+                    SentRequest<ConsulClient.Attempt> attempt = answered(consul.acquire(session, hostname));
                     return switch (attempt.value()) {
                         case TAKEN -> new ElectionEvent.AcquireAnswered(session, attempt.sentAt(), true);
                         case NOT_NOW -> new ElectionEvent.AcquireAnswered(session, attempt.sentAt(), false);
@@ -123,7 +123,7 @@ final class ConsulRequests {
     void prove(String session) {
         send(
                 () -> {
-                    Sent<KeyState> key = answered(consul.read(patience));
+                    SentRequest<KeyState> key = answered(consul.read(patience));
                     return new ElectionEvent.Proven(session, key.sentAt(), key.value());
                 },
                 e -> new ElectionEvent.ProofFailed(session, limitedOr(e)));
@@ -132,7 +132,7 @@ final class ConsulRequests {
     void rewrite(String session) {
         send(
                 () -> {
-                    Sent<ConsulClient.Attempt> written = consul.rewrite(session, hostname, patience);
+                    SentRequest<ConsulClient.Attempt> written = consul.rewrite(session, hostname, patience);
                     return switch (written.value()) {
                         case TAKEN -> new ElectionEvent.Rewritten(session, written.sentAt());
                         case NOT_NOW ->
@@ -161,7 +161,7 @@ final class ConsulRequests {
 
     private ElectionEvent watched(String session, long index) throws InterruptedException {
         try {
-            Sent<KeyState> key = answered(consul.watch(index, LONGEST_WATCH));
+            SentRequest<KeyState> key = answered(consul.watch(index, LONGEST_WATCH));
             return new ElectionEvent.Watched(session, key.sentAt(), key.value());
         } catch (ConsulException e) {
             return new ElectionEvent.WatchFailed(session, limitedOr(e));
@@ -236,7 +236,7 @@ final class ConsulRequests {
     }
 
     /** Remembers which agent has answered. If it is another one than before, a watch at that one may never return. */
-    private <T> Sent<T> answered(Sent<T> sent) {
+    private <T> SentRequest<T> answered(SentRequest<T> sent) {
         URI before = agent.getAndSet(sent.endpoint());
         if (before != null && !before.equals(sent.endpoint())) {
             tell(new ElectionEvent.AgentChanged());

@@ -98,8 +98,8 @@ public final class ElectLifecycle {
                 config.key(),
                 config.tenancy(),
                 answer.compareTo(LONGEST_ANSWER) < 0 ? answer : LONGEST_ANSWER);
-        SessionOpener opener = new SessionOpener(
-                consul, config, ThisMachine::of, HexFormat.of().toHexDigits(random.nextLong()));
+        SessionOpener opener =
+                new SessionOpener(consul, config, LocalHost::of, HexFormat.of().toHexDigits(random.nextLong()));
         ElectionRules rules = ElectionRules.keyOnly(config.hostname(), config.ttl());
         @Nullable BoundVip vip = null;
         if (config.bind().isPresent()) {

@@ -6,7 +6,7 @@ import dev.quorumvip.agent.elect.consul.ConsulException;
 import dev.quorumvip.agent.elect.consul.ConsulTrouble;
 import dev.quorumvip.agent.elect.consul.KeyState;
 import dev.quorumvip.agent.elect.consul.OwnChecks;
-import dev.quorumvip.agent.elect.consul.Sent;
+import dev.quorumvip.agent.elect.consul.SentRequest;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ final class SessionOpener {
 
     private final ConsulClient consul;
     private final ElectConfig config;
-    private final Function<String, ThisMachine.Place> places;
+    private final Function<String, LocalHost.Place> places;
     private final OwnChecks own;
     private int lookups;
     private boolean keyChecked;
@@ -59,7 +59,7 @@ final class SessionOpener {
      * @param places tells where a host is, by its name or address
      * @param run an id that no other run of the program has
      */
-    SessionOpener(ConsulClient consul, ElectConfig config, Function<String, ThisMachine.Place> places, String run) {
+    SessionOpener(ConsulClient consul, ElectConfig config, Function<String, LocalHost.Place> places, String run) {
         this.consul = consul;
         this.config = config;
         this.places = places;
@@ -81,7 +81,7 @@ final class SessionOpener {
      *
      * @throws LockConflictException if the key is not a lock. Only the first call checks that
      */
-    Sent<String> open() throws ConsulException, LockConflictException, InterruptedException {
+    SentRequest<String> open() throws ConsulException, LockConflictException, InterruptedException {
         ConsulException failed = null;
         ConsulException unknown = null;
         for (URI agent : addressesFirst()) {
@@ -106,7 +106,7 @@ final class SessionOpener {
             lookups++;
             throw unknown;
         }
-        Sent<String> opened = openElsewhere();
+        SentRequest<String> opened = openElsewhere();
         lookups = 0;
         return opened;
     }
@@ -114,11 +114,11 @@ final class SessionOpener {
     /** Looking up a name may take long, and is not necessary if an address is this machine's. */
     private List<URI> addressesFirst() {
         return consul.endpoints().stream()
-                .sorted(Comparator.comparing(agent -> !ThisMachine.isAddress(agent.getHost())))
+                .sorted(Comparator.comparing(agent -> !LocalHost.isAddress(agent.getHost())))
                 .toList();
     }
 
-    private Sent<String> openElsewhere() throws ConsulException, LockConflictException, InterruptedException {
+    private SentRequest<String> openElsewhere() throws ConsulException, LockConflictException, InterruptedException {
         if (!toldElsewhere) {
             toldElsewhere = true;
             LOG.atWarn()
@@ -146,7 +146,7 @@ final class SessionOpener {
         return why;
     }
 
-    private Sent<String> openAt(URI agent) throws ConsulException, LockConflictException, InterruptedException {
+    private SentRequest<String> openAt(URI agent) throws ConsulException, LockConflictException, InterruptedException {
         checkKey();
         List<String> checks = new ArrayList<>();
         Optional<String> unseen = Optional.empty();
@@ -160,7 +160,7 @@ final class SessionOpener {
                 OwnChecks.SERVICE + " " + config.hostname(), config.ttl(), config.lockDelay(), checks);
         for (int attempt = 0; ; attempt++) {
             try {
-                Sent<String> session = consul.createSession(agent, request);
+                SentRequest<String> session = consul.createSession(agent, request);
                 tellUnseen(unseen);
                 return session;
             } catch (ConsulException e) {

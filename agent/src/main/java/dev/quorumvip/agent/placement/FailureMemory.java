@@ -9,7 +9,7 @@ import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.model.state.VipChanges;
 import dev.quorumvip.agent.model.state.VipChanges.Changed;
-import dev.quorumvip.agent.placement.Outlook.Trust;
+import dev.quorumvip.agent.placement.Eligibility.Trust;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -19,7 +19,6 @@ import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.quorum.membership.ExpiryWatch;
 import dev.quorumvip.agent.quorum.membership.FeatureLevels;
-import dev.quorumvip.agent.quorum.membership.HeirChooser;
 import dev.quorumvip.agent.quorum.membership.LinkLosses;
 import dev.quorumvip.agent.quorum.membership.MembershipPlanner;
 import dev.quorumvip.agent.quorum.membership.MembershipPlanner.Step;
@@ -27,6 +26,7 @@ import dev.quorumvip.agent.quorum.membership.OwnReconfiguration;
 import dev.quorumvip.agent.quorum.membership.PeerView;
 import dev.quorumvip.agent.quorum.membership.SessionAges;
 import dev.quorumvip.agent.quorum.membership.SettleWatch;
+import dev.quorumvip.agent.quorum.membership.SuccessorChooser;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Alarm;
@@ -121,7 +121,7 @@ public final class LeaderController {
     private final FailureMemory failures = new FailureMemory();
     private final Map<GrantNumber, Command.Release> givenBack = new TreeMap<>();
     private final LinkLosses losses;
-    private final HeirChooser heirs;
+    private final SuccessorChooser heirs;
     private boolean leading;
     private long leadingSince;
     private long nextBeacon;
@@ -167,7 +167,7 @@ public final class LeaderController {
         this.losses = new LinkLosses(node -> peers.heardWithin(node, liveSpan, loop.now()));
         this.outlook =
                 new PlacementInputs(self, peers, abilities, ages, levels, eligibleSpan, wallClock, failures, losses);
-        this.heirs = new HeirChooser(peers, ages, losses, eligibleSpan);
+        this.heirs = new SuccessorChooser(peers, ages, losses, eligibleSpan);
         this.nextLook = new Alarm(loop, this::lookAgain);
         this.timings = new TimingRecorder(self, loop, consensus, () -> proposing || expiry.busy());
         this.claims = new ClaimRecorder(

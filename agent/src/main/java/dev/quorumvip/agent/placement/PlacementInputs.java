@@ -51,12 +51,12 @@ final class PlacementInputs {
     }
 
     /** The current view. */
-    Outlook at(ClusterState state, long now) {
+    Eligibility at(ClusterState state, long now) {
         Set<NodeId> eligible = peers.eligible(eligibleSpan, now);
         eligible.removeAll(levels.tooOld(state));
         eligibleSince.keySet().retainAll(eligible);
         eligible.forEach(node -> eligibleSince.putIfAbsent(node, now));
-        return new Outlook(eligible, self, wallClock.millis(), new DoubtsAt(now));
+        return new Eligibility(eligible, self, wallClock.millis(), new DoubtsAt(now));
     }
 
     /** Whether the holder has reported that the VIP is on its interface. */
@@ -68,17 +68,17 @@ final class PlacementInputs {
                 .isPresent();
     }
 
-    private static Outlook.Ability ability(InabilityReason why) {
+    private static Eligibility.Ability ability(InabilityReason why) {
         return switch (why) {
-            case UNCHECKED -> Outlook.Ability.UNKNOWN;
-            case UNHEALTHY -> Outlook.Ability.UNABLE;
-            case OTHER_TIMING -> Outlook.Ability.UNSUITED;
-            case NO_INTERFACE -> Outlook.Ability.NOWHERE;
-            case LOWERED -> Outlook.Ability.ABLE;
+            case UNCHECKED -> Eligibility.Ability.UNKNOWN;
+            case UNHEALTHY -> Eligibility.Ability.UNABLE;
+            case OTHER_TIMING -> Eligibility.Ability.UNSUITED;
+            case NO_INTERFACE -> Eligibility.Ability.NOWHERE;
+            case LOWERED -> Eligibility.Ability.ABLE;
         };
     }
 
-    private final class DoubtsAt implements Outlook.Doubts {
+    private final class DoubtsAt implements Eligibility.Doubts {
         private final long now;
 
         private DoubtsAt(long now) {
@@ -86,17 +86,17 @@ final class PlacementInputs {
         }
 
         @Override
-        public Outlook.Ability ability(NodeId node, Vip vip) {
+        public Eligibility.Ability ability(NodeId node, Vip vip) {
             if (!vip.definition().needsEligibility()) {
-                return Outlook.Ability.ABLE;
+                return Eligibility.Ability.ABLE;
             }
             if (!abilities.spokeOf(node, vip.number())) {
-                return Outlook.Ability.UNKNOWN;
+                return Eligibility.Ability.UNKNOWN;
             }
             return abilities
                     .inability(node, vip.number())
                     .map(PlacementInputs::ability)
-                    .orElse(Outlook.Ability.ABLE);
+                    .orElse(Eligibility.Ability.ABLE);
         }
 
         @Override
@@ -105,7 +105,7 @@ final class PlacementInputs {
         }
 
         @Override
-        public Outlook.Trust trust(NodeId node, Vip vip) {
+        public Eligibility.Trust trust(NodeId node, Vip vip) {
             return failures.trust(node, vip, now);
         }
 

@@ -10,8 +10,8 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
-import dev.quorumvip.agent.placement.Outlook.Ability;
-import dev.quorumvip.agent.placement.Outlook.Trust;
+import dev.quorumvip.agent.placement.Eligibility.Ability;
+import dev.quorumvip.agent.placement.Eligibility.Trust;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -52,20 +52,20 @@ public final class PlacementPlanner {
     static final Duration FIRST_CHECKS = Duration.ofSeconds(2);
 
     private final ClusterState state;
-    private final Outlook outlook;
+    private final Eligibility outlook;
     private final Map<NodeId, Long> load = new TreeMap<>();
     private final List<Command> commands = new ArrayList<>();
     private int draining;
     private int rebalancing;
     private boolean uneven;
 
-    private PlacementPlanner(ClusterState state, Outlook outlook) {
+    private PlacementPlanner(ClusterState state, Eligibility outlook) {
         this.state = state;
         this.outlook = outlook;
     }
 
     /** Returns the commands to propose; empty if there is nothing to change. */
-    public static List<Command> plan(ClusterState state, Outlook outlook) {
+    public static List<Command> plan(ClusterState state, Eligibility outlook) {
         return new PlacementPlanner(state, outlook).plan();
     }
 

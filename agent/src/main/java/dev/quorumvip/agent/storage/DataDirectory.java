@@ -69,8 +69,12 @@ public final class DataDirectory implements AutoCloseable {
             }
             completeOrRefuse(directory, records, succeeds);
             records.bootCounter()
-                    .write(new Count(Math.addExact(
-                            records.bootCounter().value().map(Count::count).orElse(0L), 1)));
+                    .write(new StoredCounter(Math.addExact(
+                            records.bootCounter()
+                                    .value()
+                                    .map(StoredCounter::count)
+                                    .orElse(0L),
+                            1)));
             return new DataDirectory(directory, lock, records, succession);
         } catch (RuntimeException e) {
             lock.close();

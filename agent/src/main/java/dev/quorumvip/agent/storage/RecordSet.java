@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 /** The records of a data directory, each in the file of its name. */
 record RecordSet(
         DurableRecord<NodeIdentity> identity,
-        DurableRecord<Count> bootCounter,
+        DurableRecord<StoredCounter> bootCounter,
         DurableRecord<Membership> membership,
-        DurableRecord<Count> sessionSequence,
+        DurableRecord<StoredCounter> sessionSequence,
         DurableRecord<VoterPromises> voterPromises,
         DurableRecord<FoundingPromise> foundingPromise,
         DurableRecord<BoundRecord> bound,
@@ -19,7 +19,7 @@ record RecordSet(
     static final String BOUND = "bound";
     static final String SUCCESSION = "succession";
 
-    private static final Count UNCOUNTED = new Count(0);
+    private static final StoredCounter UNCOUNTED = new StoredCounter(0);
 
     /**
      * Reads all records.
@@ -29,9 +29,9 @@ record RecordSet(
     static RecordSet open(Path directory) {
         return new RecordSet(
                 DurableRecord.open(directory, "identity", 1, NodeIdentity.class),
-                DurableRecord.open(directory, "boot-counter", 1, Count.class),
+                DurableRecord.open(directory, "boot-counter", 1, StoredCounter.class),
                 DurableRecord.open(directory, "membership", 1, Membership.class),
-                DurableRecord.open(directory, "session-sequence", 1, Count.class),
+                DurableRecord.open(directory, "session-sequence", 1, StoredCounter.class),
                 DurableRecord.open(directory, "voter-promises", 1, VoterPromises.class),
                 DurableRecord.open(directory, "founding-promise", 1, FoundingPromise.class),
                 DurableRecord.open(directory, BOUND, 1, BoundRecord.class),

@@ -2,9 +2,9 @@ package dev.quorumvip.agent.storage;
 
 /** The numbers of this node's sessions. They grow, and none is used twice, even after crashes. */
 public final class SessionSequence {
-    private final DurableRecord<Count> record;
+    private final DurableRecord<StoredCounter> record;
 
-    SessionSequence(DurableRecord<Count> record) {
+    SessionSequence(DurableRecord<StoredCounter> record) {
         this.record = record;
     }
 
@@ -19,7 +19,7 @@ public final class SessionSequence {
      */
     public synchronized long next() {
         long next = Math.addExact(last(), 1);
-        record.write(new Count(next));
+        record.write(new StoredCounter(next));
         return next;
     }
 }

@@ -14,7 +14,7 @@ class LockReleaserTest {
 
     private final ScriptedConsul script = new ScriptedConsul(AGENT);
     private final LockReleaser releaser = new LockReleaser(
-            Openers.client(script), Openers.opener(script, host -> ThisMachine.Place.HERE), Duration.ofSeconds(10));
+            Openers.client(script), Openers.opener(script, host -> LocalHost.Place.HERE), Duration.ofSeconds(10));
 
     @Test
     void writesAnEmptyValueIfNoNodeHoldsTheVip() throws Exception {

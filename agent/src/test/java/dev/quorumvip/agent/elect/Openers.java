@@ -21,12 +21,12 @@ final class Openers {
         return new ConsulClient(script, () -> 0, KEY, "", Duration.ofSeconds(2));
     }
 
-    static SessionOpener opener(ScriptedConsul script, Function<String, ThisMachine.Place> places) {
+    static SessionOpener opener(ScriptedConsul script, Function<String, LocalHost.Place> places) {
         return opener(script, places, Optional.empty());
     }
 
     static SessionOpener opener(
-            ScriptedConsul script, Function<String, ThisMachine.Place> places, Optional<String> checkId) {
+            ScriptedConsul script, Function<String, LocalHost.Place> places, Optional<String> checkId) {
         ElectConfig config = new ElectConfig(
                 script.endpoints(),
                 new TokenSource.None(),

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.quorumvip.agent.elect.ThisMachine.Place;
+import dev.quorumvip.agent.elect.LocalHost.Place;
 import dev.quorumvip.agent.elect.consul.ConsulException;
 import dev.quorumvip.agent.elect.consul.ConsulTrouble;
 import dev.quorumvip.agent.elect.consul.ScriptedConsul;

@@ -14,7 +14,7 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
-import dev.quorumvip.agent.placement.Outlook.Trust;
+import dev.quorumvip.agent.placement.Eligibility.Trust;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -39,9 +39,9 @@ import dev.quorumvip.agent.placement.eligibility.PeerEligibility;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
-import dev.quorumvip.agent.quorum.membership.HeirChooser;
 import dev.quorumvip.agent.quorum.membership.LevelWatch;
 import dev.quorumvip.agent.quorum.membership.PeerView;
+import dev.quorumvip.agent.quorum.membership.SuccessorChooser;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.testkit.LoopBench;
 import dev.quorumvip.agent.testkit.Outgoing;
@@ -526,7 +526,7 @@ class LeaderControllerTest {
 
     @Test
     void anHeirThatDidNotTakeOverIsPassedOverForAWhile() {
-        keepAliveFor(HeirChooser.NEWCOMER, A, B, C);
+        keepAliveFor(SuccessorChooser.NEWCOMER, A, B, C);
         holdWeb();
         keepAliveFor(Duration.ofSeconds(9), A, B, C);
         assertThat(log.heirs()).as("nobody twice").containsExactly(B, C);
@@ -537,7 +537,7 @@ class LeaderControllerTest {
     @Test
     void aNodeThatHasOnlyJustComeIsNotAskedToLead() {
         holdWeb();
-        keepAliveFor(HeirChooser.NEWCOMER.minusMillis(10), A, B, C);
+        keepAliveFor(SuccessorChooser.NEWCOMER.minusMillis(10), A, B, C);
         assertThat(log.heirs()).isEmpty();
         keepAliveFor(Duration.ofSeconds(1), A, B, C);
         assertThat(log.heirs()).startsWith(B);
@@ -545,7 +545,7 @@ class LeaderControllerTest {
 
     @Test
     void aNodeThatFellSilentIsNotAskedToLead() {
-        keepAliveFor(HeirChooser.NEWCOMER, A, B, C);
+        keepAliveFor(SuccessorChooser.NEWCOMER, A, B, C);
         holdWeb();
         bench.clock.advance(LEASE.plusMillis(5));
         keepAliveFor(Duration.ofSeconds(1), A, C);
@@ -554,7 +554,7 @@ class LeaderControllerTest {
 
     @Test
     void aNodeThatIsStoppingIsNotAskedToLead() {
-        keepAliveFor(HeirChooser.NEWCOMER, A, B, C);
+        keepAliveFor(SuccessorChooser.NEWCOMER, A, B, C);
         holdWeb();
         for (int step = 0; step < 100; step++) {
             bench.run(() -> peers.heard(renewal(B, 1, false), address(B), bench.clock.nanos()));
@@ -567,7 +567,7 @@ class LeaderControllerTest {
     void aVoterThatHearsANodeWhichTheLeaderDoesNotIsAskedToLead() {
         untilAskedToClose();
 
-        refusesFor(HeirChooser.HEARS_MORE);
+        refusesFor(SuccessorChooser.HEARS_MORE);
         assertThat(log.heirs()).as("the last renewals may have been lost").isEmpty();
 
         refusesFor(Duration.ofSeconds(5));
@@ -579,7 +579,7 @@ class LeaderControllerTest {
         untilAskedToClose();
 
         for (int times = 0; times < 3; times++) {
-            refusesFor(HeirChooser.HEARS_MORE.dividedBy(2));
+            refusesFor(SuccessorChooser.HEARS_MORE.dividedBy(2));
             keepAliveFor(Duration.ofMillis(250), A, B);
         }
 
@@ -591,7 +591,7 @@ class LeaderControllerTest {
         afterALeaderMissedC();
         holdWeb();
 
-        keepAliveFor(HeirChooser.NEWCOMER.plusSeconds(3), A, B, C);
+        keepAliveFor(SuccessorChooser.NEWCOMER.plusSeconds(3), A, B, C);
 
         assertThat(log.heirs()).containsExactly(C);
     }
@@ -602,7 +602,7 @@ class LeaderControllerTest {
         keepAliveFor(LIVE, A, B);
         log.takeProposed().forEach(warmUp -> log.commit());
 
-        refusesFor(HeirChooser.TAKES_TURN);
+        refusesFor(SuccessorChooser.TAKES_TURN);
         assertThat(log.heirs()).isEmpty();
 
         refusesFor(Duration.ofMillis(100));
@@ -633,7 +633,7 @@ class LeaderControllerTest {
         loseEveryOtherRenewalOf(B);
         holdWeb();
 
-        keepAliveFor(HeirChooser.NEWCOMER.plusSeconds(3), A, B, C);
+        keepAliveFor(SuccessorChooser.NEWCOMER.plusSeconds(3), A, B, C);
 
         assertThat(log.heirs()).containsExactly(C);
     }
@@ -677,7 +677,7 @@ class LeaderControllerTest {
     /** B has led, and asked in vain to close C's session. Now A leads. */
     private void afterALeaderMissedC() {
         log.lead(false, B);
-        pass(HeirChooser.HEARS_MORE, () -> {
+        pass(SuccessorChooser.HEARS_MORE, () -> {
             List.of(A, B, C).forEach(this::renew);
             controller.askedToClose(B, new Message.Close(CLUSTER, DEAD, V3, true), reply -> {});
         });

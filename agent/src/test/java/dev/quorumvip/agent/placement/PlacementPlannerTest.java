@@ -664,19 +664,19 @@ class PlacementPlannerTest {
     }
 
     private List<Command> plan(Set<NodeId> eligible, NodeId leader) {
-        return PlacementPlanner.plan(state, new Outlook(eligible, leader, WALL, new Doubts()));
+        return PlacementPlanner.plan(state, new Eligibility(eligible, leader, WALL, new Doubts()));
     }
 
-    private final class Doubts implements Outlook.Doubts {
+    private final class Doubts implements Eligibility.Doubts {
         @Override
-        public Outlook.Ability ability(NodeId node, Vip vip) {
+        public Eligibility.Ability ability(NodeId node, Vip vip) {
             if (unsuited.contains(node)) {
-                return Outlook.Ability.UNSUITED;
+                return Eligibility.Ability.UNSUITED;
             }
             if (unchecked.contains(node)) {
-                return Outlook.Ability.UNKNOWN;
+                return Eligibility.Ability.UNKNOWN;
             }
-            return unable.contains(node) ? Outlook.Ability.UNABLE : Outlook.Ability.ABLE;
+            return unable.contains(node) ? Eligibility.Ability.UNABLE : Eligibility.Ability.ABLE;
         }
 
         @Override
@@ -685,7 +685,7 @@ class PlacementPlannerTest {
         }
 
         @Override
-        public Outlook.Trust trust(NodeId node, Vip vip) {
+        public Eligibility.Trust trust(NodeId node, Vip vip) {
             return memory.trust(node, vip, now);
         }
 

@@ -4,7 +4,7 @@ import dev.quorumvip.agent.app.member.Journal;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.storage.Membership;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ final class SimulatedDisk implements Journal {
     }
 
     @Override
-    public void bound(Collection<Held> held) {}
+    public void bound(Collection<HeldVip> held) {}
 
     @Override
     public void nextSessionEpoch(LongConsumer then) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DurableRecordTest {
     static final List<Record> RECORDS = List.of(
             new NodeIdentity(NodeId.MAX_VALUE, Instant.parse("2026-01-02T03:04:05.678Z")),
-            new Count(Long.MAX_VALUE),
+            new StoredCounter(Long.MAX_VALUE),
             new Membership(UUID.fromString("0f0e0d0c-0b0a-4908-8706-050403020100"), List.of("192.0.2.1:8800"), 3, true),
             new VoterPromises(Map.of(7L, 8L, NodeId.MAX_VALUE, 9L), 4, 500_000_000),
             FoundingPromise.NONE,
@@ -56,18 +56,18 @@ class DurableRecordTest {
 
     @Test
     void hasNoValueUntilOneIsWritten() {
-        DurableRecord<Count> record = open();
+        DurableRecord<StoredCounter> record = open();
 
         assertThat(record.value()).isEmpty();
-        record.write(new Count(1));
-        assertThat(record.value()).contains(new Count(1));
-        record.write(new Count(2));
-        assertThat(open().value()).contains(new Count(2));
+        record.write(new StoredCounter(1));
+        assertThat(record.value()).contains(new StoredCounter(1));
+        record.write(new StoredCounter(2));
+        assertThat(open().value()).contains(new StoredCounter(2));
     }
 
     @Test
     void writesAFileThatOnlyItsOwnerReads() throws IOException {
-        open().write(new Count(1));
+        open().write(new StoredCounter(1));
 
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("count"))))
                 .isEqualTo("rw-------");
@@ -77,10 +77,10 @@ class DurableRecordTest {
 
     @Test
     void ignoresAndRemovesATemporaryFile() throws IOException {
-        open().write(new Count(1));
+        open().write(new StoredCounter(1));
         Files.write(directory.resolve("count.tmp"), RecordFormat.encode("count", 1, "{\"count\":2}\n"));
 
-        assertThat(open().value()).contains(new Count(1));
+        assertThat(open().value()).contains(new StoredCounter(1));
         assertThat(directory.resolve("count.tmp")).doesNotExist();
     }
 
@@ -93,7 +93,7 @@ class DurableRecordTest {
 
     @Test
     void refusesTruncatedFileAndLeavesItAlone() throws IOException {
-        open().write(new Count(1));
+        open().write(new StoredCounter(1));
         byte[] whole = Files.readAllBytes(directory.resolve("count"));
         for (int length = 0; length < whole.length; length++) {
             byte[] torn = Arrays.copyOf(whole, length);
@@ -144,23 +144,25 @@ class DurableRecordTest {
     void fullDiskLeavesTheOldValueAndAllowsALaterWrite() throws Exception {
         Path mounted = directory.resolve("tiny");
         try (TinyFileSystem tiny = TinyFileSystem.mount(mounted)) {
-            DurableRecord<Count> record = DurableRecord.open(mounted, "count", 1, Count.class);
-            record.write(new Count(1));
+            DurableRecord<StoredCounter> record = DurableRecord.open(mounted, "count", 1, StoredCounter.class);
+            record.write(new StoredCounter(1));
             tiny.fill();
 
-            StorageException e = catchThrowableOfType(StorageException.class, () -> record.write(new Count(2)));
+            StorageException e = catchThrowableOfType(StorageException.class, () -> record.write(new StoredCounter(2)));
 
             assertThat(e.what()).isEqualTo(What.FULL);
             assertThat(e)
                     .hasMessageContaining(mounted.resolve("count") + ": cannot be written, the file system is full");
-            assertThat(record.value()).contains(new Count(1));
-            assertThat(DurableRecord.open(mounted, "count", 1, Count.class).value())
-                    .contains(new Count(1));
+            assertThat(record.value()).contains(new StoredCounter(1));
+            assertThat(DurableRecord.open(mounted, "count", 1, StoredCounter.class)
+                            .value())
+                    .contains(new StoredCounter(1));
 
             tiny.makeRoom();
-            record.write(new Count(3));
-            assertThat(DurableRecord.open(mounted, "count", 1, Count.class).value())
-                    .contains(new Count(3));
+            record.write(new StoredCounter(3));
+            assertThat(DurableRecord.open(mounted, "count", 1, StoredCounter.class)
+                            .value())
+                    .contains(new StoredCounter(3));
         }
     }
 
@@ -168,14 +170,14 @@ class DurableRecordTest {
     void readOnlyDiskIsNamedAsSuch() throws Exception {
         Path mounted = directory.resolve("tiny");
         try (TinyFileSystem tiny = TinyFileSystem.mount(mounted)) {
-            DurableRecord<Count> record = DurableRecord.open(mounted, "count", 1, Count.class);
-            record.write(new Count(1));
+            DurableRecord<StoredCounter> record = DurableRecord.open(mounted, "count", 1, StoredCounter.class);
+            record.write(new StoredCounter(1));
             tiny.makeReadOnly();
 
-            StorageException e = catchThrowableOfType(StorageException.class, () -> record.write(new Count(2)));
+            StorageException e = catchThrowableOfType(StorageException.class, () -> record.write(new StoredCounter(2)));
 
             assertThat(e.what()).isEqualTo(What.READ_ONLY);
-            assertThat(record.value()).contains(new Count(1));
+            assertThat(record.value()).contains(new StoredCounter(1));
         }
     }
 
@@ -188,7 +190,7 @@ class DurableRecordTest {
 
     @Test
     void losesNoWriteOfSeveralThreads() throws InterruptedException {
-        open().write(new Count(0));
+        open().write(new StoredCounter(0));
         SessionSequence shared = new SessionSequence(open());
         Thread[] threads = new Thread[4];
         for (int i = 0; i < threads.length; i++) {
@@ -205,8 +207,8 @@ class DurableRecordTest {
         assertThat(new SessionSequence(open()).last()).isEqualTo(100);
     }
 
-    private DurableRecord<Count> open() {
-        return DurableRecord.open(directory, "count", 1, Count.class);
+    private DurableRecord<StoredCounter> open() {
+        return DurableRecord.open(directory, "count", 1, StoredCounter.class);
     }
 
     private StorageException refused() {

@@ -44,7 +44,7 @@ import dev.quorumvip.agent.quorum.session.SessionClient;
 import dev.quorumvip.agent.quorum.session.TakeoverReport;
 import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.runtime.log.Consensus;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.holder.AddressKeeper;
@@ -461,7 +461,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     }
 
     /** The VIP that this node has bound under this grant. */
-    public Optional<Held> held(GrantNumber grant) {
+    public Optional<HeldVip> held(GrantNumber grant) {
         return keeper.held(grant);
     }
 
@@ -471,7 +471,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     }
 
     /** The VIPs that are held without a lease, because their definition asks for it. */
-    public List<Held> kept() {
+    public List<HeldVip> kept() {
         return keeper.kept();
     }
 
@@ -580,7 +580,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     // What the holder's side tells.
 
     @Override
-    public void boundChanged(Collection<Held> held) {
+    public void boundChanged(Collection<HeldVip> held) {
         holdings.hold(held.stream().map(ClusterStatusReport::holding).toList());
         parts.journal().bound(held);
         segment.holds(held);
@@ -592,7 +592,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     }
 
     @Override
-    public void keptChanged(Collection<Held> kept) {
+    public void keptChanged(Collection<HeldVip> kept) {
         countHeld();
     }
 
@@ -625,7 +625,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     }
 
     @Override
-    public void unbindFailed(Held held, Exception cause) {
+    public void unbindFailed(HeldVip held, Exception cause) {
         owner.fault("cannot take " + held.addresses() + " off " + held.link().name(), cause);
     }
 
@@ -892,7 +892,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     }
 
     private void countHeld() {
-        List<Held> kept = keeper.kept();
+        List<HeldVip> kept = keeper.kept();
         parts.metrics().keeps(kept.stream().map(h -> h.vip().vip()).toList());
         heldGauges.holding(
                 kept.isEmpty()

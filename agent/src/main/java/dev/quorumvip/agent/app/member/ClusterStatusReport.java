@@ -19,7 +19,7 @@ import dev.quorumvip.agent.model.state.VipConflict;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
 import dev.quorumvip.agent.quorum.membership.PeerView;
 import dev.quorumvip.agent.runtime.log.Consensus;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.holder.StrayAddress;
 import dev.quorumvip.api.AddressConflictStatus;
 import dev.quorumvip.api.FeatureLevelStatus;
@@ -273,7 +273,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
         return cluster.peers().recent(node, heardSpan, now).flatMap(h -> h.holding(assignment.grant()));
     }
 
-    public static Holding holding(Held held) {
+    public static Holding holding(HeldVip held) {
         return new Holding(
                 held.vip().grant(), held.link().mac().bits(), held.link().name(), held.boundAtMillis());
     }

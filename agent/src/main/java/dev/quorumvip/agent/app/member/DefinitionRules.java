@@ -7,7 +7,7 @@ import dev.quorumvip.agent.model.definition.Egress;
 import dev.quorumvip.agent.model.definition.QuorumLossPolicy;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter.Defined;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.fence.SourceNat;
 import dev.quorumvip.agent.serving.holder.HolderRules;
 import java.net.InetAddress;
@@ -63,7 +63,7 @@ final class DefinitionRules implements HolderRules {
     }
 
     /** What is to leave with VIPs, while these are held. What several VIPs name leaves with the first one by name. */
-    SourceNat.Sources egress(Collection<Held> held) {
+    SourceNat.Sources egress(Collection<HeldVip> held) {
         Set<InetAddress> elsewhere = known.values().stream()
                 .map(Defined::definition)
                 .filter(vip -> !vip.egress().equals(Egress.NONE))
@@ -82,7 +82,7 @@ final class DefinitionRules implements HolderRules {
     }
 
     /** The first address of each family is the source. */
-    private static Stream<SourceNat.Rule> rules(Held vip, Egress egress) {
+    private static Stream<SourceNat.Rule> rules(HeldVip vip, Egress egress) {
         Map<Class<?>, InetAddress> sources = new LinkedHashMap<>();
         vip.ips().forEach(ip -> sources.putIfAbsent(ip.getClass(), ip));
         return sources.values().stream()

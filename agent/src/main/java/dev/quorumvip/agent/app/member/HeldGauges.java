@@ -2,7 +2,7 @@ package dev.quorumvip.agent.app.member;
 
 import dev.quorumvip.agent.model.state.VipChanges.Changed;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -30,7 +30,7 @@ final class HeldGauges {
     }
 
     /** Updates the gauges with the VIPs that this node holds now. */
-    void holding(Collection<Held> now) {
+    void holding(Collection<HeldVip> now) {
         Set<String> before = held;
         held = new HashSet<>();
         now.forEach(each -> held.add(each.vip().vip()));

@@ -3,7 +3,7 @@ package dev.quorumvip.agent.app.member;
 import dev.quorumvip.agent.quorum.founding.FoundingStore;
 import dev.quorumvip.agent.quorum.lease.PromiseStore;
 import dev.quorumvip.agent.quorum.session.EpochSource;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.storage.Membership;
 import java.util.Collection;
 
@@ -17,5 +17,5 @@ public interface Journal extends PromiseStore, EpochSource, FoundingStore {
     void membership(Membership membership, Runnable then);
 
     /** Records which virtual IPs are on this node's interfaces. */
-    void bound(Collection<Held> held);
+    void bound(Collection<HeldVip> held);
 }

@@ -45,7 +45,7 @@ import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.fence.PortFilter;
 import dev.quorumvip.agent.serving.fence.SourceNat;
-import dev.quorumvip.agent.serving.holder.Leftovers;
+import dev.quorumvip.agent.serving.holder.StaleAddresses;
 import dev.quorumvip.agent.serving.hook.HookRunner;
 import dev.quorumvip.agent.serving.hook.HookWatch;
 import dev.quorumvip.agent.serving.layer2.Announcer;
@@ -344,10 +344,10 @@ public final class Agent implements AutoCloseable {
     /** @return the interface that carries the VIPs; a witness has none */
     private Optional<Link> clearLeftovers(DataDirectory data, RtnlAddressTable addresses, RtnlLinkTable links)
             throws IOException {
-        List<Leftovers.Recorded> recorded = data.bound().value().orElse(BoundRecord.NONE).addresses().stream()
-                .map(b -> new Leftovers.Recorded(b.iface(), b.address(), b.prefixLength()))
+        List<StaleAddresses.Recorded> recorded = data.bound().value().orElse(BoundRecord.NONE).addresses().stream()
+                .map(b -> new StaleAddresses.Recorded(b.iface(), b.address(), b.prefixLength()))
                 .toList();
-        Leftovers.clear(addresses, links, recorded);
+        StaleAddresses.clear(addresses, links, recorded);
         if (config.iface().isNone()) {
             return Optional.empty();
         }

@@ -5,7 +5,7 @@ import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.runtime.AgentLoop;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.storage.BoundRecord;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.FoundingPromise;
@@ -38,7 +38,7 @@ final class FileJournal implements Journal, AutoCloseable {
     private final Consumer<Duration> written;
     private final Consumer<Throwable> faults;
     private final Waiting waiting = new Waiting();
-    private final AtomicReference<@Nullable Collection<Held>> newestBound = new AtomicReference<>();
+    private final AtomicReference<@Nullable Collection<HeldVip>> newestBound = new AtomicReference<>();
     private final ExecutorService writer = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("journal").daemon().factory());
 
@@ -102,7 +102,7 @@ final class FileJournal implements Journal, AutoCloseable {
 
     /** Only the newest of the records that wait for the disk is written, because nothing depends on the others. */
     @Override
-    public void bound(Collection<Held> held) {
+    public void bound(Collection<HeldVip> held) {
         if (newestBound.getAndSet(held) == null) {
             submit(() -> {
                 BoundRecord newest = record(Objects.requireNonNull(newestBound.getAndSet(null)));
@@ -111,7 +111,7 @@ final class FileJournal implements Journal, AutoCloseable {
         }
     }
 
-    private static BoundRecord record(Collection<Held> held) {
+    private static BoundRecord record(Collection<HeldVip> held) {
         return new BoundRecord(held.stream()
                 .flatMap(h -> h.addresses().stream()
                         .map(a -> new BoundRecord.Entry(h.linkOf(a.ip()).name(), a.ip(), a.prefixLength())))

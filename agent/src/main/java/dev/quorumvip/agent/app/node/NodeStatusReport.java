@@ -102,7 +102,7 @@ final class NodeStatusReport {
 
     /** A witness gives no warnings: it may be in another network and does not know the others' subnets. */
     private List<String> strangeSubnets(Map<String, List<VipAddress>> vips, List<MemberStatus> members) {
-        return config.iface().isNone() ? List.of() : StrangeSubnets.warnings(vips, members, parts.addresses());
+        return config.iface().isNone() ? List.of() : ForeignSubnets.warnings(vips, members, parts.addresses());
     }
 
     /** Whether this node's own replica follows the cluster's log. */

@@ -20,7 +20,7 @@ import dev.quorumvip.agent.quorum.membership.LevelWatch;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.log.Consensus;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.fence.NoKernelFence;
 import dev.quorumvip.agent.serving.fence.PortFilter;
@@ -207,7 +207,7 @@ final class WarmUpAgent implements ClusterMember.Owner {
         }
 
         @Override
-        public void bound(Collection<Held> held) {}
+        public void bound(Collection<HeldVip> held) {}
 
         @Override
         public void founding(FoundingRecord record, Runnable then) {

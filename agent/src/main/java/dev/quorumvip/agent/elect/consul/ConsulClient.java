@@ -76,7 +76,7 @@ public final class ConsulClient {
     private record Request(String method, String path, String body, Duration timeout) {}
 
     private interface Sending {
-        Sent<ConsulPort.Reply> send() throws ConsulException, InterruptedException;
+        SentRequest<ConsulPort.Reply> send() throws ConsulException, InterruptedException;
     }
 
     /** The agents, in the order in which to try them. */
@@ -140,15 +140,16 @@ public final class ConsulClient {
     }
 
     /** Creates a session on the agent's node, and returns its id. */
-    public Sent<String> createSession(URI agent, SessionRequest request) throws ConsulException, InterruptedException {
-        Sent<ConsulPort.Reply> sent = expect(
+    public SentRequest<String> createSession(URI agent, SessionRequest request)
+            throws ConsulException, InterruptedException {
+        SentRequest<ConsulPort.Reply> sent = expect(
                 at(agent, put("/v1/session/create", ConsulJson.session(request))), "create a session", SESSION_RIGHT);
         return sent.with(ConsulJson.sessionId(sent.value().body()));
     }
 
     /** Returns false if the session does not exist any more. */
-    public Sent<Boolean> renewSession(String session) throws ConsulException, InterruptedException {
-        Sent<ConsulPort.Reply> sent = anywhere(put("/v1/session/renew/" + session, ""));
+    public SentRequest<Boolean> renewSession(String session) throws ConsulException, InterruptedException {
+        SentRequest<ConsulPort.Reply> sent = anywhere(put("/v1/session/renew/" + session, ""));
         if (sent.value().status() == 404) {
             if (exists(session)) {
                 throw new ConsulException(
@@ -176,12 +177,12 @@ public final class ConsulClient {
     }
 
     /** Reads the key from a majority of the servers. */
-    public Sent<KeyState> read() throws ConsulException, InterruptedException {
+    public SentRequest<KeyState> read() throws ConsulException, InterruptedException {
         return state(anywhere(get(keyPath("consistent"), timeout)));
     }
 
     /** The same with another time-out, and without repeating it. */
-    public Sent<KeyState> read(Duration within) throws ConsulException, InterruptedException {
+    public SentRequest<KeyState> read(Duration within) throws ConsulException, InterruptedException {
         return state(anyOnce(get(keyPath("consistent"), within)));
     }
 
@@ -199,7 +200,7 @@ public final class ConsulClient {
     }
 
     /** Waits until the key differs from what it was at {@code index}, but not longer than {@code wait}. 0 does not wait. */
-    public Sent<KeyState> watch(long index, Duration wait) throws ConsulException, InterruptedException {
+    public SentRequest<KeyState> watch(long index, Duration wait) throws ConsulException, InterruptedException {
         if (index == 0) {
             return read();
         }
@@ -209,12 +210,12 @@ public final class ConsulClient {
     }
 
     /** Takes the lock and writes {@code value}. If this session has the lock already, it only writes. */
-    public Sent<Attempt> acquire(String session, String value) throws ConsulException, InterruptedException {
+    public SentRequest<Attempt> acquire(String session, String value) throws ConsulException, InterruptedException {
         return attempt(anywhere(acquiring(session, value, timeout)));
     }
 
     /** The same with another time-out, and without repeating it. */
-    public Sent<Attempt> rewrite(String session, String value, Duration within)
+    public SentRequest<Attempt> rewrite(String session, String value, Duration within)
             throws ConsulException, InterruptedException {
         return attempt(anyOnce(acquiring(session, value, within)));
     }
@@ -223,7 +224,7 @@ public final class ConsulClient {
         return new Request("PUT", keyPath("acquire=" + session + "&flags=" + LOCK_FLAGS), value, within);
     }
 
-    private static Sent<Attempt> attempt(Sent<ConsulPort.Reply> sent) throws ConsulException {
+    private static SentRequest<Attempt> attempt(SentRequest<ConsulPort.Reply> sent) throws ConsulException {
         if (sent.value().status() == 500 && sent.value().body().contains("invalid session")) {
             return sent.with(Attempt.SESSION_GONE);
         }
@@ -242,7 +243,7 @@ public final class ConsulClient {
         return isTrue(expect(anywhere(request), "delete the key", KEY_RIGHT));
     }
 
-    private static Sent<KeyState> state(Sent<ConsulPort.Reply> sent) throws ConsulException {
+    private static SentRequest<KeyState> state(SentRequest<ConsulPort.Reply> sent) throws ConsulException {
         ConsulPort.Reply reply = sent.value();
         if (reply.status() == 404) {
             return sent.with(new KeyState(reply.index(), Optional.empty()));
@@ -266,16 +267,17 @@ public final class ConsulClient {
         return "/v1/kv/" + path + "?" + query;
     }
 
-    private Sent<ConsulPort.Reply> anywhere(Request request) throws ConsulException, InterruptedException {
+    private SentRequest<ConsulPort.Reply> anywhere(Request request) throws ConsulException, InterruptedException {
         return repeated(() -> anyOnce(request), ATTEMPTS, FIRST_WAIT, LONGEST_WAIT);
     }
 
-    private Sent<ConsulPort.Reply> at(URI agent, Request request) throws ConsulException, InterruptedException {
+    private SentRequest<ConsulPort.Reply> at(URI agent, Request request) throws ConsulException, InterruptedException {
         return repeated(() -> once(agent, request), ATTEMPTS, FIRST_WAIT, LONGEST_WAIT);
     }
 
     /** Repeats a request that Consul's limits refuse. */
-    private static Sent<ConsulPort.Reply> repeated(Sending sending, int attempts, Duration first, Duration longest)
+    private static SentRequest<ConsulPort.Reply> repeated(
+            Sending sending, int attempts, Duration first, Duration longest)
             throws ConsulException, InterruptedException {
         Duration wait = first;
         for (int attempt = 1; ; attempt++) {
@@ -291,14 +293,14 @@ public final class ConsulClient {
         }
     }
 
-    private Sent<ConsulPort.Reply> anyOnce(Request request) throws ConsulException, InterruptedException {
+    private SentRequest<ConsulPort.Reply> anyOnce(Request request) throws ConsulException, InterruptedException {
         List<URI> all = port.endpoints();
         int first = preferred.get();
         ConsulException worst = null;
         for (int i = 0; i < all.size(); i++) {
             int index = (first + i) % all.size();
             try {
-                Sent<ConsulPort.Reply> sent = once(all.get(index), request);
+                SentRequest<ConsulPort.Reply> sent = once(all.get(index), request);
                 preferred.compareAndSet(first, index);
                 return sent;
             } catch (ConsulException e) {
@@ -316,7 +318,8 @@ public final class ConsulClient {
         return before == null || next.trouble().compareTo(before.trouble()) > 0 ? next : before;
     }
 
-    private Sent<ConsulPort.Reply> once(URI agent, Request request) throws ConsulException, InterruptedException {
+    private SentRequest<ConsulPort.Reply> once(URI agent, Request request)
+            throws ConsulException, InterruptedException {
         String path = request.path();
         if (!tenancy.isEmpty()) {
             path += (path.contains("?") ? "&" : "?") + tenancy;
@@ -325,10 +328,10 @@ public final class ConsulClient {
         long sentAt = clock.nanos();
         ConsulPort.Reply reply = port.send(agent, request.method(), path, body, request.timeout());
         ConsulErrors.requireConsul(reply, agent);
-        return new Sent<>(reply, sentAt, agent);
+        return new SentRequest<>(reply, sentAt, agent);
     }
 
-    private static Sent<ConsulPort.Reply> expect(Sent<ConsulPort.Reply> sent, String what, String right)
+    private static SentRequest<ConsulPort.Reply> expect(SentRequest<ConsulPort.Reply> sent, String what, String right)
             throws ConsulException {
         if (sent.value().status() != 200) {
             throw ConsulErrors.of(sent.value(), sent.endpoint(), what, right);
@@ -336,7 +339,7 @@ public final class ConsulClient {
         return sent;
     }
 
-    private static boolean isTrue(Sent<ConsulPort.Reply> sent) {
+    private static boolean isTrue(SentRequest<ConsulPort.Reply> sent) {
         return sent.value().body().strip().equals("true");
     }
 }

@@ -12,7 +12,7 @@ import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.BoundAddress;
@@ -244,7 +244,7 @@ public final class VipHold {
 
     private final class KeeperListener implements HolderListener {
         @Override
-        public void boundChanged(Collection<Held> held) {
+        public void boundChanged(Collection<HeldVip> held) {
             listener.bound(!held.isEmpty());
         }
 
@@ -254,7 +254,7 @@ public final class VipHold {
         }
 
         @Override
-        public void unbindFailed(Held held, Exception cause) {
+        public void unbindFailed(HeldVip held, Exception cause) {
             listener.fault("cannot remove the VIP", cause);
         }
 

@@ -4,7 +4,7 @@ import dev.quorumvip.agent.model.check.HealthCheck;
 
 /** One run of a check. */
 public final class CheckRun {
-    final Watch watch;
+    final ScheduledCheck watch;
     private final long number;
     private final RunQueue queue;
     private boolean counted = true;
@@ -15,7 +15,7 @@ public final class CheckRun {
     /** Whether its result is no longer needed. */
     boolean abandoned;
 
-    CheckRun(long number, Watch watch, RunQueue queue) {
+    CheckRun(long number, ScheduledCheck watch, RunQueue queue) {
         this.number = number;
         this.watch = watch;
         this.queue = queue;

@@ -57,7 +57,7 @@ public final class CheckScheduler {
     /** The most simultaneous runs of exec checks. Programs need processor time. */
     private static final int MAX_EXEC_RUNS = 8;
 
-    private record Alarm(long atNanos, Watch watch, Consumer<Moment> rings) {}
+    private record Alarm(long atNanos, ScheduledCheck watch, Consumer<Moment> rings) {}
 
     private final boolean execAllowed;
     private final HealthMetrics metrics;
@@ -65,7 +65,7 @@ public final class CheckScheduler {
     private final RunQueue network;
     private final RunQueue exec;
 
-    private final Map<HealthCheck, Watch> watches = new LinkedHashMap<>();
+    private final Map<HealthCheck, ScheduledCheck> watches = new LinkedHashMap<>();
     private final Map<HealthCheck, CheckRun> activeRuns = new HashMap<>();
     private final SortedMap<String, WatchedVip> vips = new TreeMap<>();
     private final PriorityQueue<Alarm> alarms = new PriorityQueue<>((a, b) -> Long.signum(a.atNanos() - b.atNanos()));
@@ -120,7 +120,7 @@ public final class CheckScheduler {
         }
         List<CheckRun> begun = new ArrayList<>();
         for (RunQueue queue : List.of(network, exec)) {
-            for (Optional<Watch> next = queue.next(); next.isPresent(); next = queue.next()) {
+            for (Optional<ScheduledCheck> next = queue.next(); next.isPresent(); next = queue.next()) {
                 begun.add(launch(next.get(), queue, now));
             }
         }
@@ -139,7 +139,7 @@ public final class CheckScheduler {
             run.watch.explain(result);
         }
         // If the check was removed and added again in the meantime, this is another watch than the run's.
-        Watch watch = watches.get(run.check());
+        ScheduledCheck watch = watches.get(run.check());
         if (watch != null && watch.overdue) {
             watch.overdue = false;
             await(watch);
@@ -168,7 +168,7 @@ public final class CheckScheduler {
 
     /** The health of all VIPs, by name. */
     public SortedMap<String, VipHealthStatus> report() {
-        Map<Watch, CheckStatus> checks = new HashMap<>();
+        Map<ScheduledCheck, CheckStatus> checks = new HashMap<>();
         SortedMap<String, VipHealthStatus> report = new TreeMap<>();
         vips.forEach((name, vip) -> report.put(
                 name,
@@ -178,7 +178,7 @@ public final class CheckScheduler {
                         vip.since.wall(),
                         vip.reason(),
                         vip.checks.stream()
-                                .map(watch -> checks.computeIfAbsent(watch, Watch::report))
+                                .map(watch -> checks.computeIfAbsent(watch, ScheduledCheck::report))
                                 .toList())));
         return report;
     }
@@ -206,7 +206,7 @@ public final class CheckScheduler {
 
     private void begin(HealthCheck check, int beginning, Moment now) {
         boolean refused = check.kind() == CheckKind.EXEC && !execAllowed;
-        Watch watch = new Watch(check, refused ? Optional.of(EXEC_REFUSED) : Optional.empty(), now);
+        ScheduledCheck watch = new ScheduledCheck(check, refused ? Optional.of(EXEC_REFUSED) : Optional.empty(), now);
         watches.put(check, watch);
         if (watch.runs()) {
             long spread = Math.min(
@@ -231,7 +231,7 @@ public final class CheckScheduler {
         });
     }
 
-    private void schedule(Watch watch, long dueNanos) {
+    private void schedule(ScheduledCheck watch, long dueNanos) {
         watch.dueNanos = dueNanos;
         long turn = ++watch.turn;
         alarms.add(new Alarm(dueNanos, watch, now -> {
@@ -241,7 +241,7 @@ public final class CheckScheduler {
         }));
     }
 
-    private void due(Watch watch, Moment now) {
+    private void due(ScheduledCheck watch, Moment now) {
         long interval = watch.check.timing().interval().toNanos();
         // The next run is due a whole number of intervals after this one was due, even if this one is late. So the runs
         // of different checks stay spread.
@@ -263,13 +263,13 @@ public final class CheckScheduler {
         }
     }
 
-    private void await(Watch watch) {
+    private void await(ScheduledCheck watch) {
         if (!watch.waiting) {
             (watch.check.kind() == CheckKind.EXEC ? exec : network).await(watch);
         }
     }
 
-    private CheckRun launch(Watch watch, RunQueue queue, Moment now) {
+    private CheckRun launch(ScheduledCheck watch, RunQueue queue, Moment now) {
         CheckRun run = new CheckRun(++runs, watch, queue);
         activeRuns.put(watch.check, run);
         long deadline = now.nanos() + watch.check.timing().timeout().plus(GRACE).toNanos();
@@ -293,7 +293,7 @@ public final class CheckScheduler {
         return late ? ProbeResult.timedOut(timeout, result.took()) : result;
     }
 
-    private void count(Watch watch, ProbeResult result, Moment now) {
+    private void count(ScheduledCheck watch, ProbeResult result, Moment now) {
         metrics.ran(watch.check.kind(), result.outcome(), result.took());
         CheckState before = watch.state();
         if (watch.take(result, now)) {
@@ -309,7 +309,8 @@ public final class CheckScheduler {
 
     private void judge(WatchedVip vip, Moment now) {
         VipHealth before = vip.health;
-        VipHealth after = VipHealth.of(vip.checks.stream().map(Watch::state).toList());
+        VipHealth after =
+                VipHealth.of(vip.checks.stream().map(ScheduledCheck::state).toList());
         if (after == before) {
             return;
         }

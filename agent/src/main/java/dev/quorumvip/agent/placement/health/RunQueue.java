@@ -6,22 +6,22 @@ import java.util.Queue;
 
 /** Limits the simultaneous runs of one kind, and queues the others. */
 final class RunQueue {
-    private final Queue<Watch> waiting = new ArrayDeque<>();
+    private final Queue<ScheduledCheck> waiting = new ArrayDeque<>();
     private int free;
 
     RunQueue(int free) {
         this.free = free;
     }
 
-    void await(Watch watch) {
+    void await(ScheduledCheck watch) {
         watch.waiting = true;
         waiting.add(watch);
     }
 
     /** Returns the check that has waited longest, and counts its run. Empty if none waits or the limit is reached. */
-    Optional<Watch> next() {
+    Optional<ScheduledCheck> next() {
         while (free > 0 && !waiting.isEmpty()) {
-            Watch watch = waiting.remove();
+            ScheduledCheck watch = waiting.remove();
             if (!watch.gone) {
                 watch.waiting = false;
                 free--;

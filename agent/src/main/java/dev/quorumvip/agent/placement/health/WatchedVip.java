@@ -5,7 +5,7 @@ import java.util.List;
 /** A VIP with its checks. */
 final class WatchedVip {
     final String name;
-    List<Watch> checks = List.of();
+    List<ScheduledCheck> checks = List.of();
     VipHealth health = VipHealth.UNKNOWN;
     Moment since;
 
@@ -39,7 +39,7 @@ final class WatchedVip {
         };
     }
 
-    private static String verdict(Watch watch) {
+    private static String verdict(ScheduledCheck watch) {
         return watch.check.name() + ": " + watch.verdict();
     }
 }

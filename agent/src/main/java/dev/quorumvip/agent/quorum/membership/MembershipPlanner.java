@@ -69,7 +69,7 @@ public final class MembershipPlanner {
             SortedMap<NodeId, RaftMember> raft,
             SortedMap<NodeId, RaftMember> live,
             Set<NodeId> lost,
-            Heirs heirs,
+            Successors heirs,
             boolean suspectsOwnLink,
             NodeId self,
             Optional<ReconfigurationEpoch> own,

@@ -5,7 +5,7 @@ import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  *   <li>After each confirmed renewal round, it keeps the gates open until the new deadline and extends the lifetimes
  *       that are due.
  *   <li>After the deadline, a revocation or the loss of the interface, it closes the gates and removes the addresses.
- *       After the deadline, {@link Keeping} may let some stay.
+ *       After the deadline, {@link QuorumLossRetention} may let some stay.
  *   <li>If another program removes the address of a VIP that is held, it binds it again.
  * </ul>
  *
@@ -63,12 +63,12 @@ public final class AddressKeeper {
     private final MonotonicClock clock;
     private final Gates gates;
     private final InterfaceChooser interfaces;
-    private final Places places;
+    private final InterfaceTracker places;
     private final HolderListener listener;
-    private final Holdings holdings = new Holdings();
+    private final BindingTable holdings = new BindingTable();
     private final Binder binder;
-    private final Keeping keeping;
-    private final OwnFirst ownFirst;
+    private final QuorumLossRetention keeping;
+    private final AddressOrder ownFirst;
     private final RouteKeeper routes;
     private final StrayAddresses strays;
     private List<AssignedVip> inLine = List.of();
@@ -95,22 +95,22 @@ public final class AddressKeeper {
         this.listener = listener;
         this.binder = new Binder(addresses, announcer, clock, gates, plan, holdings, rules, listener);
         this.interfaces = new InterfaceChooser(links, addresses, nodeDefault);
-        this.places = new Places(interfaces, holdings, binder, clock, wallClock, listener);
-        this.keeping = new Keeping(clock, plan, holdings, binder, rules, listener);
-        this.ownFirst = new OwnFirst(addresses, clock, plan, holdings, binder);
+        this.places = new InterfaceTracker(interfaces, holdings, binder, clock, wallClock, listener);
+        this.keeping = new QuorumLossRetention(clock, plan, holdings, binder, rules, listener);
+        this.ownFirst = new AddressOrder(addresses, clock, plan, holdings, binder);
         this.routes = new RouteKeeper(routes, addresses, links, clock, rules);
         this.strays = new StrayAddresses(addresses, links, nodeDefault, holdings);
         this.lookedAt = clock.nanos() - LOOK_AGAIN.toNanos();
     }
 
     /** The VIPs on the interfaces now, in the order of grants. The list object stays the same until they change. */
-    public List<Held> held() {
+    public List<HeldVip> held() {
         return holdings.list();
     }
 
     /** The VIP that is held under this grant. */
-    public Optional<Held> held(GrantNumber grant) {
-        return Optional.ofNullable(holdings.of(grant)).map(Holding::what);
+    public Optional<HeldVip> held(GrantNumber grant) {
+        return Optional.ofNullable(holdings.of(grant)).map(Binding::what);
     }
 
     /** Whether this is the address of a VIP that is held, on the right interface. */
@@ -149,7 +149,7 @@ public final class AddressKeeper {
      */
     public Set<String> withoutInterface(Map<String, VipDefinition> vips) {
         Set<String> names = interfaces.nowhere(vips);
-        for (Held held : holdings.list()) {
+        for (HeldVip held : holdings.list()) {
             VipDefinition now = vips.get(held.vip().vip());
             if (now != null && now.interfaceChoice().equals(held.vip().interfaceChoice())) {
                 names.remove(held.vip().vip());
@@ -244,8 +244,8 @@ public final class AddressKeeper {
     /**
      * The VIPs that are held without a lease, because their definition says so and no majority of the voters answers.
      */
-    public List<Held> kept() {
-        return Keeping.held(holdings.kept());
+    public List<HeldVip> kept() {
+        return QuorumLossRetention.held(holdings.kept());
     }
 
     /** Whether something is held without a lease, and may be announced. */
@@ -255,7 +255,7 @@ public final class AddressKeeper {
 
     /** Announces all VIPs that are held under the lease again, for example after a partition. */
     public void announceAgain() {
-        holdings.notKept().stream().map(Holding::what).forEach(announcer::startAgain);
+        holdings.notKept().stream().map(Binding::what).forEach(announcer::startAgain);
     }
 
     /** Definitions have changed, and with them perhaps when announcements are due. */
@@ -299,7 +299,7 @@ public final class AddressKeeper {
      * and another node may have the VIPs.
      */
     private void changed(Link link, @Nullable SessionLease lease) {
-        List<Holding> there = places.changed(link, lease);
+        List<Binding> there = places.changed(link, lease);
         if (there.isEmpty()) {
             return;
         }
@@ -309,7 +309,7 @@ public final class AddressKeeper {
                 .addKeyValue("mac", link.mac())
                 .log("the interface has changed: announcing its VIPs again");
         if (keeps() || (lease != null && lease.validAt(clock.nanos()))) {
-            there.stream().map(Holding::what).forEach(announcer::startAgain);
+            there.stream().map(Binding::what).forEach(announcer::startAgain);
         }
         listener.boundChanged(holdings.list());
     }
@@ -348,7 +348,7 @@ public final class AddressKeeper {
         lookSoon = false;
         lookedAt = clock.nanos();
         Set<AddressOnLink> there = present(believed);
-        List<Holding> missing = holdings.all().stream()
+        List<Binding> missing = holdings.all().stream()
                 .filter(h -> !there.containsAll(h.addresses()))
                 .toList();
         if (missing.isEmpty()) {
@@ -371,7 +371,7 @@ public final class AddressKeeper {
             addresses.list().forEach(address -> there.add(address.place()));
         } catch (IOException e) {
             LOG.atWarn().setCause(e).log("cannot list addresses: relying on the kernel's notification");
-            there.addAll(Holding.addresses(holdings.all()));
+            there.addAll(Binding.addresses(holdings.all()));
             there.removeAll(believedGone);
         }
         return there;

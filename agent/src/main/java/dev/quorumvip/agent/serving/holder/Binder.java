@@ -3,7 +3,7 @@ package dev.quorumvip.agent.serving.holder;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.fence.FencePlan;
@@ -29,7 +29,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  *
  * <p>The clock is read before and directly after each call that adds or extends addresses. If the deadline has passed
  * in between, because the process was suspended, they are removed again (docs/PROTOCOL.md, "With the address lifetime
- * alone"). VIPs with {@code onQuorumLoss: keep} that are already bound are left to {@link Keeping}.
+ * alone"). VIPs with {@code onQuorumLoss: keep} that are already bound are left to {@link QuorumLossRetention}.
  */
 record Binder(
         AddressTable addresses,
@@ -37,7 +37,7 @@ record Binder(
         MonotonicClock clock,
         Gates gates,
         FencePlan plan,
-        Holdings holdings,
+        BindingTable holdings,
         HolderRules rules,
         HolderListener listener) {
     private static final Logger LOG = LoggerFactory.getLogger(Binder.class);
@@ -71,28 +71,28 @@ record Binder(
      *
      * @return false if some could not be bound because the newest confirmed round is too old, or is by now
      */
-    boolean bind(List<Held> vips, SessionLease lease) {
+    boolean bind(List<HeldVip> vips, SessionLease lease) {
         if (!mayBind(lease)) {
             return false;
         }
-        List<Holding> all = vips.stream().map(Holding::new).toList();
+        List<Binding> all = vips.stream().map(Binding::new).toList();
         all.forEach(holdings::add);
         if (!openGates(all, lease)) {
             letGo(all.stream().filter(holdings::has).toList(), NO_GATES);
             return false;
         }
-        List<Holding> guarded = all.stream().filter(holdings::has).toList();
+        List<Binding> guarded = all.stream().filter(holdings::has).toList();
         boolean inTime = true;
         for (int from = 0; from < guarded.size() && inTime; from += TOGETHER) {
             int to = Math.min(guarded.size(), from + TOGETHER);
-            List<Holding> some = guarded.subList(from, to);
+            List<Binding> some = guarded.subList(from, to);
             inTime = put(some, lease);
-            some.stream().filter(holdings::has).map(Holding::what).forEach(this::tellAll);
+            some.stream().filter(holdings::has).map(Binding::what).forEach(this::tellAll);
             if (!inTime) {
                 letGo(guarded.subList(to, guarded.size()), HELD_UP);
             }
         }
-        List<Holding> bound = guarded.stream().filter(holdings::has).toList();
+        List<Binding> bound = guarded.stream().filter(holdings::has).toList();
         if (!bound.isEmpty()) {
             log(bound, "VIP bound", null);
             listener.boundChanged(holdings.list());
@@ -100,16 +100,16 @@ record Binder(
         return inTime;
     }
 
-    private void tellAll(Held held) {
+    private void tellAll(HeldVip held) {
         listener.bound(held.vip());
         String name = held.vip().vip();
         announcer.start(held, () -> rules.announcement(name), () -> listener.announced(held.vip()));
     }
 
     /** @return false if it was too late and no gate is open. VIPs whose gates cannot be opened are given back */
-    private boolean openGates(List<Holding> all, SessionLease lease) {
+    private boolean openGates(List<Binding> all, SessionLease lease) {
         try {
-            boolean open = gates.open(Holding.ips(gates.haveBegun(lease) ? all : withAllLeased(all)), lease);
+            boolean open = gates.open(Binding.ips(gates.haveBegun(lease) ? all : withAllLeased(all)), lease);
             if (!open) {
                 letGoUnlessStaying(holdings.all(), NO_GATES);
             }
@@ -122,7 +122,7 @@ record Binder(
     }
 
     /** A new lease in the kernel also has to open the gates of the VIPs that stayed bound when the last one ended. */
-    private List<Holding> withAllLeased(List<Holding> some) {
+    private List<Binding> withAllLeased(List<Binding> some) {
         return Stream.concat(some.stream(), holdings.notKept().stream())
                 .distinct()
                 .toList();
@@ -160,10 +160,10 @@ record Binder(
      * Removes the gates of VIPs that are kept after the end of the lease, because gates close with the lease. A VIP
      * whose gate cannot be removed cannot be kept.
      */
-    void keepWithoutLease(List<Holding> some) {
+    void keepWithoutLease(List<Binding> some) {
         gates.rest();
         try {
-            gates.remove(Holding.ips(some));
+            gates.remove(Binding.ips(some));
         } catch (IOException e) {
             LOG.atError()
                     .addKeyValue("vip", names(some))
@@ -196,11 +196,11 @@ record Binder(
      *
      * @return false if it was too late. Then their gates are closed
      */
-    boolean bringUnderLease(List<Holding> some, SessionLease lease) {
+    boolean bringUnderLease(List<Binding> some, SessionLease lease) {
         if (!openGates(some, lease)) {
             return false;
         }
-        for (Holding holding : some) {
+        for (Binding holding : some) {
             if (holdings.has(holding)) {
                 holdings.kept(holding, false);
                 announcer.startAgain(holding.what());
@@ -210,8 +210,8 @@ record Binder(
     }
 
     /** Binds addresses. False if the time for that passed meanwhile. */
-    private boolean put(List<Holding> some, SessionLease lease) {
-        Map<AddressOnLink, IOException> refused = addresses.bindAll(Holding.addresses(some), plan.lifetime());
+    private boolean put(List<Binding> some, SessionLease lease) {
+        Map<AddressOnLink, IOException> refused = addresses.bindAll(Binding.addresses(some), plan.lifetime());
         if (!mayTouch(lease)) {
             letGo(some, HELD_UP);
             return false;
@@ -225,8 +225,8 @@ record Binder(
         if (refused.isEmpty()) {
             return;
         }
-        List<Holding> failed = new ArrayList<>();
-        for (Holding holding : holdings.all()) {
+        List<Binding> failed = new ArrayList<>();
+        for (Binding holding : holdings.all()) {
             IOException why = firstOf(holding, refused);
             if (why != null) {
                 failed.add(holding);
@@ -241,7 +241,7 @@ record Binder(
         giveBack(failed, anew ? "it could not be bound" : "it could not be extended");
     }
 
-    private static @Nullable IOException firstOf(Holding holding, Map<AddressOnLink, IOException> refused) {
+    private static @Nullable IOException firstOf(Binding holding, Map<AddressOnLink, IOException> refused) {
         for (AddressOnLink address : holding.addresses()) {
             IOException why = refused.get(address);
             if (why != null) {
@@ -251,7 +251,7 @@ record Binder(
         return null;
     }
 
-    private void giveBack(List<Holding> some, String why) {
+    private void giveBack(List<Binding> some, String why) {
         letGo(some, why);
         some.forEach(h -> listener.cannotHold(h.what().vip(), TransitionReason.BIND_FAILED));
     }
@@ -260,7 +260,7 @@ record Binder(
      * Removes VIPs because this process was late, but not those that stay without a quorum. If the lease expired before
      * they were bound again, there would be nothing to keep.
      */
-    void letGoUnlessStaying(List<Holding> some, String why) {
+    void letGoUnlessStaying(List<Binding> some, String why) {
         letGo(
                 some.stream()
                         .filter(h -> !rules.staysWithoutQuorum(h.what().vip().vip()))
@@ -269,7 +269,7 @@ record Binder(
     }
 
     /** Closes the gates of these VIPs and removes their addresses, with every prefix. */
-    void letGo(List<Holding> some, String why) {
+    void letGo(List<Binding> some, String why) {
         if (some.isEmpty()) {
             return;
         }
@@ -277,16 +277,16 @@ record Binder(
             announcer.stop(h.what());
             holdings.remove(h);
         });
-        List<InetAddress> ips = Holding.ips(some);
+        List<InetAddress> ips = Binding.ips(some);
         try {
             gates.shut(ips);
         } catch (IOException e) {
             // The gates close by themselves with the lease. The addresses are removed now.
             LOG.atWarn().addKeyValue("vip", names(some)).setCause(e).log("cannot close the kernel fence");
         }
-        Map<AddressOnLink, IOException> left = takeOff(Holding.addresses(some));
-        List<Holding> off = new ArrayList<>();
-        for (Holding holding : some) {
+        Map<AddressOnLink, IOException> left = takeOff(Binding.addresses(some));
+        List<Binding> off = new ArrayList<>();
+        for (Binding holding : some) {
             IOException stays = firstOf(holding, left);
             if (stays == null) {
                 off.add(holding);
@@ -324,12 +324,12 @@ record Binder(
         return left;
     }
 
-    private void removeGates(List<Holding> off) {
+    private void removeGates(List<Binding> off) {
         if (off.isEmpty()) {
             return;
         }
         try {
-            gates.remove(Holding.ips(off));
+            gates.remove(Binding.ips(off));
         } catch (IOException e) {
             // A closed gate for an address that does not exist does no harm, and is used again when the VIP returns.
             LOG.atWarn().addKeyValue("vip", names(off)).setCause(e).log("cannot remove the kernel fence");
@@ -340,13 +340,13 @@ record Binder(
      * Logs one line for each VIP, or a single line for many, because writing hundreds of lines takes longer than
      * binding.
      */
-    private static void log(List<Holding> some, String what, @Nullable String why) {
+    private static void log(List<Binding> some, String what, @Nullable String why) {
         if (some.size() > LOGGED_SINGLY) {
             log(LOG.atInfo().addKeyValue("vips", some.size()).addKeyValue("vip", names(some)), what, why);
             return;
         }
-        for (Holding holding : some) {
-            Held held = holding.what();
+        for (Binding holding : some) {
+            HeldVip held = holding.what();
             log(
                     LOG.atInfo()
                             .addKeyValue("vip", held.vip().vip())
@@ -362,7 +362,7 @@ record Binder(
         (why == null ? line : line.addKeyValue("reason", why)).log(what);
     }
 
-    static String names(Collection<Holding> some) {
+    static String names(Collection<Binding> some) {
         return some.stream().map(h -> h.what().vip().vip()).collect(Collectors.joining(" "));
     }
 }

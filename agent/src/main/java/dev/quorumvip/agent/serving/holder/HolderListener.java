@@ -2,14 +2,14 @@ package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.state.TransitionReason;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import java.io.IOException;
 import java.util.Collection;
 
 /** Is told what {@link AddressKeeper} has done. */
 public interface HolderListener {
     /** The bound VIPs have changed. {@code held} contains all of them, and is recorded for the next start. */
-    void boundChanged(Collection<Held> held);
+    void boundChanged(Collection<HeldVip> held);
 
     /** The VIP was bound. It is not announced yet. */
     default void bound(AssignedVip vip) {}
@@ -21,13 +21,13 @@ public interface HolderListener {
     default void refusedByKernel(IOException why) {}
 
     /** The VIPs that are kept without a lease have changed. {@code kept} contains all of them. */
-    default void keptChanged(Collection<Held> kept) {}
+    default void keptChanged(Collection<HeldVip> kept) {}
 
     /** This node cannot hold a VIP that it was assigned. It is on no interface, and the grant should be given back. */
     void cannotHold(AssignedVip vip, TransitionReason reason);
 
     /** An address could not be removed. Only the end of its lifetime can now prevent that two nodes have it. */
-    void unbindFailed(Held held, Exception cause);
+    void unbindFailed(HeldVip held, Exception cause);
 
     /**
      * The kernel fence has failed and cannot be set up again. The voters' promises are too short for an agent without

@@ -5,7 +5,7 @@ import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
@@ -74,10 +74,10 @@ final class InterfaceChooser {
      * interfaces are possible, VIPs stay where they are. If the interface is chosen by an address, they also stay while
      * no interface has that address, for example while a DHCP client renews it.
      */
-    Map<GrantNumber, List<Link>> chooseAgain(Collection<Held> held) {
+    Map<GrantNumber, List<Link>> chooseAgain(Collection<HeldVip> held) {
         Look look = new Look();
         Map<GrantNumber, List<Link>> places = new HashMap<>();
-        for (Held each : held) {
+        for (HeldVip each : held) {
             List<Link> here = each.places().stream().map(LiveLink::now).toList();
             List<Link> found = look.at(each.vip().interfaceChoice(), each.vip().addresses(), here);
             if (!found.isEmpty()) {

@@ -13,17 +13,17 @@ import org.jspecify.annotations.Nullable;
 final class LifetimeBatch {
     private static final int CAPACITY = 100;
 
-    private final List<Holding> members = new ArrayList<>();
+    private final List<Binding> members = new ArrayList<>();
     private AddressTable.@Nullable Extension extension;
     private long extendedAt;
 
-    LifetimeBatch(Holding first) {
+    LifetimeBatch(Binding first) {
         members.add(first);
         extendedAt = first.what().boundAtNanos();
     }
 
     /** Returns false if the batch is full. */
-    boolean offer(Holding holding) {
+    boolean offer(Binding holding) {
         if (members.size() == CAPACITY) {
             return false;
         }
@@ -31,7 +31,7 @@ final class LifetimeBatch {
         return members.add(holding);
     }
 
-    void remove(Holding holding) {
+    void remove(Binding holding) {
         members.remove(holding);
         extension = null;
     }
@@ -40,7 +40,7 @@ final class LifetimeBatch {
         return members.isEmpty();
     }
 
-    static List<Holding> members(List<LifetimeBatch> batches) {
+    static List<Binding> members(List<LifetimeBatch> batches) {
         return batches.stream().flatMap(batch -> batch.members.stream()).toList();
     }
 
@@ -56,7 +56,7 @@ final class LifetimeBatch {
      */
     Map<AddressOnLink, IOException> extend(AddressTable table, Duration lifetime, long now) {
         if (extension == null) {
-            extension = table.extension(Holding.addresses(members), lifetime);
+            extension = table.extension(Binding.addresses(members), lifetime);
         }
         extendedAt = now;
         return extension.run();

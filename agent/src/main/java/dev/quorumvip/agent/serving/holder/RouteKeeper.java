@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.model.MonotonicClock;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LinkTable;
@@ -45,8 +45,8 @@ final class RouteKeeper {
     /** The routes that this agent has added. */
     private final Set<VipRoute> there = new HashSet<>();
 
-    private List<Held> held = List.of();
-    private Collection<WayBack> ways = List.of();
+    private List<HeldVip> held = List.of();
+    private Collection<ReturnPath> ways = List.of();
     private List<String> astray = List.of();
     private long lookedAt;
     private boolean changed;
@@ -76,10 +76,10 @@ final class RouteKeeper {
     }
 
     /** @param now all VIPs that are held. Pass the same list object while they do not change */
-    void keep(List<Held> now) {
+    void keep(List<HeldVip> now) {
         boolean due = !now.isEmpty() && clock.nanos() - lookedAt >= LOOK.toNanos();
         if (now != held || rulesChanged) {
-            ways = WayBack.of(now, rules);
+            ways = ReturnPath.of(now, rules);
         } else if (!changed && !due) {
             return;
         }
@@ -99,7 +99,7 @@ final class RouteKeeper {
         ways.forEach(way -> wanted.addAll(way.routes()));
         takeAway(there.stream().filter(route -> !wanted.contains(route)).toList());
         List<String> news = new ArrayList<>();
-        for (WayBack way : ways) {
+        for (ReturnPath way : ways) {
             Optional<NextHop> hop = table.nextHop(way.from(), way.to());
             boolean leads = way.leadsBy(hop);
             if (leads ? !hop.orElseThrow().ours() : way.isForTheMachineToSay(hop, addresses)) {

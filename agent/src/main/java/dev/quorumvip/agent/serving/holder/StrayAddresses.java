@@ -22,9 +22,9 @@ public final class StrayAddresses {
     private final AddressTable addresses;
     private final LinkTable links;
     private final InterfaceChooser interfaces;
-    private final Holdings holdings;
+    private final BindingTable holdings;
 
-    StrayAddresses(AddressTable addresses, LinkTable links, DefaultInterface nodeDefault, Holdings holdings) {
+    StrayAddresses(AddressTable addresses, LinkTable links, DefaultInterface nodeDefault, BindingTable holdings) {
         this.addresses = addresses;
         this.links = links;
         this.interfaces = new InterfaceChooser(links, addresses, nodeDefault);

@@ -3,7 +3,7 @@ package dev.quorumvip.agent.serving.layer2;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.Link;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -107,7 +107,7 @@ public final class Announcer implements AutoCloseable {
      *     change while the VIP is held
      * @param firstSent runs once, after the first announcement was sent
      */
-    public void start(Held held, Supplier<AnnouncementSchedule> schedule, Runnable firstSent) {
+    public void start(HeldVip held, Supplier<AnnouncementSchedule> schedule, Runnable firstSent) {
         Course course = new Course(held, schedule, clock.nanos(), firstSent);
         stop(held);
         courses.put(held.vip().grant(), course);
@@ -116,7 +116,7 @@ public final class Announcer implements AutoCloseable {
     }
 
     /** Starts a new burst for a VIP that is already announced. */
-    public void startAgain(Held held) {
+    public void startAgain(HeldVip held) {
         Course course = courses.get(held.vip().grant());
         if (course != null) {
             course.beginAgain();
@@ -130,7 +130,7 @@ public final class Announcer implements AutoCloseable {
         nextLook = clock.nanos();
     }
 
-    public void stop(Held held) {
+    public void stop(HeldVip held) {
         Course course = courses.remove(held.vip().grant());
         if (course != null) {
             course.held.ips().forEach(ip -> byAddress.remove(ip, course));
@@ -253,7 +253,7 @@ public final class Announcer implements AutoCloseable {
     }
 
     /** @return false if not all of it could be sent */
-    private boolean send(Held held, List<InetAddress> ips) {
+    private boolean send(HeldVip held, List<InetAddress> ips) {
         boolean all = true;
         for (Link link : held.links()) {
             all &= send(held, link, ips);
@@ -262,7 +262,7 @@ public final class Announcer implements AutoCloseable {
     }
 
     /** Sends the announcements of those addresses that are on this interface. */
-    private boolean send(Held held, Link link, List<InetAddress> ips) {
+    private boolean send(HeldVip held, Link link, List<InetAddress> ips) {
         try {
             FramePort port = port(link);
             for (InetAddress ip : ips) {
@@ -318,7 +318,7 @@ public final class Announcer implements AutoCloseable {
     }
 
     private static final class Course {
-        private final Held held;
+        private final HeldVip held;
         private final Supplier<AnnouncementSchedule> schedules;
         private Runnable firstSent;
         private int sent;
@@ -329,7 +329,7 @@ public final class Announcer implements AutoCloseable {
         /** From when on it is sent together with another one that is due. */
         private long earliest;
 
-        Course(Held held, Supplier<AnnouncementSchedule> schedules, long now, Runnable firstSent) {
+        Course(HeldVip held, Supplier<AnnouncementSchedule> schedules, long now, Runnable firstSent) {
             this.held = held;
             this.schedules = schedules;
             this.lastNanos = now;

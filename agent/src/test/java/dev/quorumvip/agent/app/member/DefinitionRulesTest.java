@@ -11,7 +11,7 @@ import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter.Defined;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LiveLink;
 import dev.quorumvip.agent.serving.fence.SourceNat.Rule;
@@ -40,7 +40,7 @@ class DefinitionRulesTest {
         rules.learn(known);
     }
 
-    private Held held(String name, String... links) {
+    private HeldVip held(String name, String... links) {
         VipDefinition definition = rules.of(name).orElseThrow();
         AssignedVip vip = new AssignedVip(
                 name,
@@ -49,7 +49,7 @@ class DefinitionRulesTest {
                 definition.interfaceChoice(),
                 false,
                 Optional.empty());
-        return new Held(
+        return new HeldVip(
                 vip,
                 vip.addresses().stream().map(address -> address.ip()).toList(),
                 List.of(links).stream()

@@ -9,7 +9,7 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.VipChanges;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LiveLink;
 import dev.quorumvip.agent.testkit.Sample;
@@ -61,8 +61,8 @@ class HeldGaugesTest {
         seen = log.state();
     }
 
-    private static Held held(String name) {
-        return new Held(Sample.assigned(name, 1), new LiveLink(ETH0), 0, 0);
+    private static HeldVip held(String name) {
+        return new HeldVip(Sample.assigned(name, 1), new LiveLink(ETH0), 0, 0);
     }
 
     private List<String> shown() {

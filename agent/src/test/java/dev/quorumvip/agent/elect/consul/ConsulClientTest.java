@@ -86,7 +86,7 @@ class ConsulClientTest {
     @Test
     void returnsTheTimeOfTheRequestThatWasAnswered() throws Exception {
         script.failing(A, ConsulTrouble.UNREACHABLE).at(B, 200, "[]");
-        Sent<Boolean> sent = consul.renewSession("s-1");
+        SentRequest<Boolean> sent = consul.renewSession("s-1");
         assertThat(sent.endpoint()).isEqualTo(URI.create(B));
         assertThat(sent.sentAt()).isEqualTo(101);
     }
@@ -107,7 +107,7 @@ class ConsulClientTest {
     })
     void asksOtherAgentsAndRepeatsARequestThatIsLimited(int status, String body) throws Exception {
         script.at(A, status, body).at(B, status, body).at(A, 200, "[]");
-        Sent<Boolean> sent = consul.renewSession("s-1");
+        SentRequest<Boolean> sent = consul.renewSession("s-1");
         assertThat(sent.value()).isTrue();
         assertThat(sent.sentAt()).as("of the one that was answered").isEqualTo(102);
     }

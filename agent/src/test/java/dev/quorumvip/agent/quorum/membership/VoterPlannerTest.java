@@ -294,8 +294,8 @@ class VoterPlannerTest {
     void leadershipGoesToANewcomerOnlyWhereItMustGo() {
         SortedMap<NodeId, RaftMember> raft = raft(1, 2, 3);
         ReconfigurationEpoch epoch = new ReconfigurationEpoch(1, 1);
-        Heirs two = new Heirs(nodes(2, 3), nodes(2));
-        Heirs none = new Heirs(nodes(2), nodes(2));
+        Successors two = new Successors(nodes(2, 3), nodes(2));
+        Successors none = new Successors(nodes(2), nodes(2));
 
         assertThat(step(holding(), raft, raft, two, Optional.empty(), epoch))
                 .contains(new Step.TransferLeadership(new NodeId(3)));
@@ -342,7 +342,7 @@ class VoterPlannerTest {
                 raft(1, 2, 3),
                 raft(1, 2, 3),
                 Set.of(),
-                new Heirs(heirs, heirs),
+                new Successors(heirs, heirs),
                 true,
                 LEADER,
                 Optional.empty(),
@@ -401,14 +401,14 @@ class VoterPlannerTest {
             ReconfigurationEpoch next) {
         SortedMap<NodeId, RaftMember> running = new TreeMap<>();
         live.forEach(n -> running.put(n, new RaftMember(address(n.value()), 1)));
-        return step(state, raft, running, new Heirs(live, Set.of()), own, next);
+        return step(state, raft, running, new Successors(live, Set.of()), own, next);
     }
 
     private static Optional<Step> step(
             ClusterState state,
             SortedMap<NodeId, RaftMember> raft,
             SortedMap<NodeId, RaftMember> running,
-            Heirs heirs,
+            Successors heirs,
             Optional<ReconfigurationEpoch> own,
             ReconfigurationEpoch next) {
         return MembershipPlanner.next(new MembershipPlanner.View(

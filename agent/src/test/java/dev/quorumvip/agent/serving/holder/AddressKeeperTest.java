@@ -12,7 +12,7 @@ import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.SimulatedAddressTable.Call;
 import dev.quorumvip.agent.serving.layer2.FramePortException;
 import java.io.IOException;
@@ -39,7 +39,7 @@ class AddressKeeperTest {
         assertThat(bench.addresses.takeDone()).containsExactly("bind 192.0.2.10/32 for 1s on 3");
         assertThat(bench.ports.takeSent()).hasSize(2);
         assertThat(bench.takeTold()).containsExactly("bound [web]");
-        Held held = bench.keeper.held().getFirst();
+        HeldVip held = bench.keeper.held().getFirst();
         assertThat(held.vip()).isEqualTo(WEB);
         assertThat(held.link().name()).isEqualTo("eth0");
         assertThat(held.boundAtNanos()).isEqualTo(bench.clock.nanos());

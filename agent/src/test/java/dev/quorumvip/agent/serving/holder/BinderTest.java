@@ -9,7 +9,7 @@ import static dev.quorumvip.agent.serving.holder.HolderBench.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.quorum.lease.SessionLease;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.Link;
@@ -31,7 +31,7 @@ class BinderTest {
     private static final InetAddress OTHER_SIX = InetAddress.ofLiteral("2001:db8::11");
 
     private final HolderBench bench = new HolderBench();
-    private final Holdings holdings = new Holdings();
+    private final BindingTable holdings = new BindingTable();
     private final SessionLease lease = HolderBench.lease(1);
     private final Binder binder = new Binder(
             bench.addresses,
@@ -42,8 +42,8 @@ class BinderTest {
             holdings,
             HolderRules.DEFAULTS,
             bench);
-    private final Held web = held("web", 1, FOUR, SIX);
-    private final Held db = held("db", 2, OTHER_FOUR, OTHER_SIX);
+    private final HeldVip web = held("web", 1, FOUR, SIX);
+    private final HeldVip db = held("db", 2, OTHER_FOUR, OTHER_SIX);
 
     @Test
     void bindsAllAddressesOfEach() {
@@ -147,15 +147,15 @@ class BinderTest {
         assertThat(bench.gates.passes(SIX)).isFalse();
     }
 
-    private Holding holding(Held held) {
+    private Binding holding(HeldVip held) {
         return holdings.all().stream()
                 .filter(h -> h.what().equals(held))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private Held held(String name, long grant, InetAddress... ips) {
-        return new Held(
+    private HeldVip held(String name, long grant, InetAddress... ips) {
+        return new HeldVip(
                 HolderBench.vip(name, grant, ips[0].getHostAddress() + "/24"),
                 List.of(ips),
                 new LiveLink(LINK),

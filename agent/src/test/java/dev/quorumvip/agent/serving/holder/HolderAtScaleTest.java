@@ -15,7 +15,7 @@ import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.fence.FencePlan;
 import dev.quorumvip.agent.serving.layer2.Announcer;
@@ -300,7 +300,7 @@ class HolderAtScaleTest {
 
     private static final class Quiet implements HolderListener {
         @Override
-        public void boundChanged(Collection<Held> held) {}
+        public void boundChanged(Collection<HeldVip> held) {}
 
         @Override
         public void cannotHold(AssignedVip vip, TransitionReason reason) {
@@ -308,7 +308,7 @@ class HolderAtScaleTest {
         }
 
         @Override
-        public void unbindFailed(Held held, Exception cause) {
+        public void unbindFailed(HeldVip held, Exception cause) {
             throw new AssertionError(held.toString(), cause);
         }
 

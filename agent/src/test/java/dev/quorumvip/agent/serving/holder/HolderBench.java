@@ -14,7 +14,7 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.address.SimulatedAddressTable;
 import dev.quorumvip.agent.serving.address.SimulatedLinkTable;
@@ -170,7 +170,7 @@ public final class HolderBench implements HolderListener {
     }
 
     @Override
-    public void boundChanged(Collection<Held> held) {
+    public void boundChanged(Collection<HeldVip> held) {
         told.add("bound " + held.stream().map(h -> h.vip().vip()).toList());
     }
 
@@ -195,7 +195,7 @@ public final class HolderBench implements HolderListener {
     }
 
     @Override
-    public void unbindFailed(Held held, Exception cause) {
+    public void unbindFailed(HeldVip held, Exception cause) {
         told.add("unbind failed " + held.vip().vip());
     }
 
@@ -205,7 +205,7 @@ public final class HolderBench implements HolderListener {
     }
 
     @Override
-    public void keptChanged(Collection<Held> kept) {
+    public void keptChanged(Collection<HeldVip> kept) {
         told.add("kept " + kept.stream().map(h -> h.vip().vip()).toList());
     }
 

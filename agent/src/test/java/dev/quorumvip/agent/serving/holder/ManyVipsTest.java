@@ -7,7 +7,7 @@ import static dev.quorumvip.agent.serving.holder.HolderBench.WINDOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.NetworkEvent.AddressRemoved;
 import dev.quorumvip.agent.serving.layer2.ArpPacket;
 import dev.quorumvip.agent.serving.layer2.SimulatedFramePorts.Sent;
@@ -33,7 +33,7 @@ class ManyVipsTest {
     void bindsAllInOneGo() {
         int asked = bench.links.asked();
         assertThat(keep(bench.confirm())).isFalse();
-        assertThat(bench.keeper.held()).extracting(Held::vip).containsExactlyElementsOf(VIPS);
+        assertThat(bench.keeper.held()).extracting(HeldVip::vip).containsExactlyElementsOf(VIPS);
         assertThat(bench.addresses.ours()).hasSize(MANY);
         assertThat(bench.gates.takeDone()).as("guard, begin, grant").hasSize(3);
         assertThat(bench.gates.guarded()).hasSize(MANY);
@@ -120,7 +120,10 @@ class ManyVipsTest {
         assertThat(bench.takeTold())
                 .filteredOn(told -> told.startsWith("cannot"))
                 .containsExactly("cannot hold " + bad.vip() + ": BIND_FAILED");
-        assertThat(bench.keeper.held()).hasSize(MANY - 1).extracting(Held::vip).doesNotContain(bad);
+        assertThat(bench.keeper.held())
+                .hasSize(MANY - 1)
+                .extracting(HeldVip::vip)
+                .doesNotContain(bad);
         assertThat(bench.addresses.ours()).hasSize(MANY - 1);
         assertThat(bench.gates.guarded()).hasSize(MANY - 1);
         assertThat(bench.announcer.announces(bad.addresses().getFirst().ip())).isFalse();

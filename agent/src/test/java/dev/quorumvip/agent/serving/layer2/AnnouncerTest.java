@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.agent.model.SettableClock;
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
 import dev.quorumvip.agent.model.definition.VipDefinition;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.LiveLink;
 import dev.quorumvip.agent.serving.address.SimulatedLinkTable;
 import dev.quorumvip.agent.serving.holder.HolderBench;
@@ -32,8 +32,8 @@ class AnnouncerTest {
     private final Announcer announcer =
             new Announcer(ports, clock, name -> name.equals("wan0"), new FrameListener() {}, counted::add);
     private AnnouncementSchedule schedule = VipDefinition.DEFAULT_ANNOUNCEMENT;
-    private final Held web = held("web", 1, "192.0.2.10/24");
-    private final Held six = held("six", 3, "2001:db8::10/64");
+    private final HeldVip web = held("web", 1, "192.0.2.10/24");
+    private final HeldVip six = held("six", 3, "2001:db8::10/64");
     private final InetAddress webIp = web.vip().addresses().getFirst().ip();
 
     @Test
@@ -256,7 +256,7 @@ class AnnouncerTest {
 
     @Test
     void saysThatItIsARouterWhereItIsOne() {
-        start(new Held(six.vip(), new LiveLink(SimulatedLinkTable.up(4, "wan0")), 0, 0));
+        start(new HeldVip(six.vip(), new LiveLink(SimulatedLinkTable.up(4, "wan0")), 0, 0));
         assertThat(ports.takeSent())
                 .extracting(Sent::packet)
                 .asInstanceOf(InstanceOfAssertFactories.list(NdpPacket.class))
@@ -297,11 +297,11 @@ class AnnouncerTest {
         ports.takeSent();
     }
 
-    private void start(Held held) {
+    private void start(HeldVip held) {
         announcer.start(held, () -> schedule, () -> {});
     }
 
-    private static Held held(String name, long grant, String cidr) {
-        return new Held(HolderBench.vip(name, grant, cidr), new LiveLink(SimulatedLinkTable.up(3, "eth0")), 0, 0);
+    private static HeldVip held(String name, long grant, String cidr) {
+        return new HeldVip(HolderBench.vip(name, grant, cidr), new LiveLink(SimulatedLinkTable.up(3, "eth0")), 0, 0);
     }
 }

@@ -9,7 +9,7 @@ import dev.quorumvip.agent.model.protocol.Message.Claimant;
 import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Alarm;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LiveLink;
 import dev.quorumvip.agent.serving.holder.StrayAddress;
@@ -169,12 +169,12 @@ final class ConflictDetector {
     }
 
     /** From now on, this node holds exactly these VIPs. */
-    void holds(Collection<Held> held) {
+    void holds(Collection<HeldVip> held) {
         Map<InetAddress, String> now = new HashMap<>();
         held.forEach(h -> h.ips().forEach(ip -> now.put(ip, h.vip().vip())));
         act(watch.holds(now.keySet()));
         vipOf = now;
-        for (Held each : held) {
+        for (HeldVip each : held) {
             done.getOrDefault(each.vip().grant(), Optional.empty()).ifPresent(claim -> {
                 // The VIP was bound in spite of the conflict, as its definition says. From now on the conflict is
                 // treated like one that begins later.

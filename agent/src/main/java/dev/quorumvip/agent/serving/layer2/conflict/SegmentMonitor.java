@@ -12,7 +12,7 @@ import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Alarm;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.Link;
@@ -50,7 +50,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gets the ARP and neighbour discovery messages of other machines about the cluster's addresses, passes them to {@link
- * ConflictDetector} and {@link WitnessMonitor}, and does what these decide.
+ * ConflictDetector} and {@link ObserverMonitor}, and does what these decide.
  *
  * <p>Call it on the loop's thread. Only {@link #listensFor} can be called on any thread: it reads three sets that are
  * replaced and never changed.
@@ -126,7 +126,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
     private final AddressKeeper keeper;
     private final Owner owner;
     private final ConflictDetector conflicts;
-    private final WitnessMonitor witness;
+    private final ObserverMonitor witness;
     private final StrayWatch strays;
     private final Alarm retarget;
     private final Alarm tell;
@@ -164,7 +164,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
         this.keeper = keeper;
         this.owner = owner;
         this.conflicts = new ConflictDetector(loop, new SplittableRandom(self.value()), this);
-        this.witness = new WitnessMonitor(loop, this);
+        this.witness = new ObserverMonitor(loop, this);
         this.strays = new StrayWatch(loop, keeper.strays(), this);
         this.retarget = new Alarm(loop, this::retarget);
         this.tell = new Alarm(loop, this::tellOthers);
@@ -252,7 +252,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
     }
 
     /** From now on, this node holds exactly these VIPs. */
-    public void holds(Collection<Held> held) {
+    public void holds(Collection<HeldVip> held) {
         conflicts.holds(held);
         listen();
     }
@@ -397,19 +397,19 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
     private void retarget() {
         List<Vip> others = state.vips().values().stream()
                 .filter(vip -> vip.assignment().filter(a -> !a.revoked()).isPresent())
-                .filter(vip -> Witnesses.of(vip, state).contains(self))
+                .filter(vip -> Observers.of(vip, state).contains(self))
                 .toList();
         Map<GrantNumber, List<LiveLink>> links = keeper.interfacesFor(others.stream()
                 .flatMap(vip -> vip.assignment().stream().map(a -> AssignedVip.of(vip, a)))
                 .toList());
-        List<WitnessMonitor.Target> targets = new ArrayList<>();
+        List<ObserverMonitor.Target> targets = new ArrayList<>();
         for (Vip vip : others) {
             vip.assignment().ifPresent(assignment -> {
                 List<LiveLink> places = links.getOrDefault(assignment.grant(), List.of());
                 Set<MacAddress> holder = holderOf(vip.name());
                 for (int i = 0; i < places.size(); i++) {
                     InetAddress ip = assignment.addresses().get(i).ip();
-                    targets.add(new WitnessMonitor.Target(new Watched(vip.name(), ip, holder), places.get(i)));
+                    targets.add(new ObserverMonitor.Target(new ObservedAddress(vip.name(), ip, holder), places.get(i)));
                 }
             });
         }

@@ -3,7 +3,7 @@
  *
  * <p>The agent uses {@link SegmentMonitor}. {@link ConflictDetector} probes addresses before a VIP is bound for the
  * first time ({@link ClaimProbe}), and defends the addresses that this node holds ({@link HoldWatch}). {@link
- * WitnessMonitor} asks which machines answer for the VIPs that other nodes hold ({@link Witness}). {@link StrayWatch}
+ * ObserverMonitor} asks which machines answer for the VIPs that other nodes hold ({@link ArpObserver}). {@link StrayWatch}
  * finds VIPs' addresses on this machine that no agent has added.
  */
 @NullMarked

@@ -10,7 +10,7 @@ import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Claimant;
 import dev.quorumvip.agent.model.state.ConflictKind;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LiveLink;
 import dev.quorumvip.agent.serving.holder.StrayAddress;
@@ -264,7 +264,7 @@ class ConflictDetectorTest {
     }
 
     private void hold(AssignedVip vip) {
-        bench.run(() -> detector.holds(List.of(new Held(vip, new LiveLink(LINK), 0, 0))));
+        bench.run(() -> detector.holds(List.of(new HeldVip(vip, new LiveLink(LINK), 0, 0))));
     }
 
     private static AssignedVip vip(long grant, Optional<ConflictPolicy> probe) {

@@ -25,7 +25,7 @@ import java.util.Set;
  *
  * <p>A window is ignored if the VIP moved in it or this process was suspended. The next round asks again.
  */
-public final class Witness {
+public final class ArpObserver {
     /** The time between two requests for one address. It is longer if there are many addresses. */
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
@@ -42,7 +42,7 @@ public final class Witness {
     private static final int MOST_MACS = 8;
 
     /** The one that was asked for longest ago comes first. */
-    private final SequencedMap<InetAddress, Watched> watched = new LinkedHashMap<>();
+    private final SequencedMap<InetAddress, ObservedAddress> watched = new LinkedHashMap<>();
 
     private final Map<InetAddress, Window> windows = new LinkedHashMap<>();
     private final Map<InetAddress, Sighting> sightings = new LinkedHashMap<>();
@@ -50,13 +50,13 @@ public final class Witness {
     private long nextNanos;
 
     /** @param now a clock reading in nanoseconds, of the clock that all later ones are from */
-    public Witness(long now) {
+    public ArpObserver(long now) {
         this.nextNanos = now;
     }
 
     /** From now on, other nodes hold exactly these addresses. Sightings of other addresses are forgotten. */
-    public void watch(Collection<Watched> now) {
-        Map<InetAddress, Watched> wanted = new LinkedHashMap<>();
+    public void watch(Collection<ObservedAddress> now) {
+        Map<InetAddress, ObservedAddress> wanted = new LinkedHashMap<>();
         now.forEach(each -> wanted.put(each.address(), each));
         watched.keySet().retainAll(wanted.keySet());
         watched.putAll(wanted);
@@ -88,17 +88,17 @@ public final class Witness {
             return List.of();
         }
         long spacing = Math.max(INTERVAL.toNanos() / watched.size(), SPACING.toNanos());
-        List<Watched> batch = watched.values().stream()
+        List<ObservedAddress> batch = watched.values().stream()
                 .limit(Math.max(1, BATCH.toNanos() / spacing))
                 .toList();
-        for (Watched next : batch) {
+        for (ObservedAddress next : batch) {
             watched.putLast(next.address(), next);
             windows.put(next.address(), new Window(next, now, now + WINDOW.toNanos()));
         }
         // Counted from now and not from when it was due, so that a pause of this process does not cause many requests
         // at once.
         nextNanos = now + batch.size() * spacing;
-        return batch.stream().map(Watched::address).toList();
+        return batch.stream().map(ObservedAddress::address).toList();
     }
 
     /** The addresses whose claims are being collected. */
@@ -148,13 +148,13 @@ public final class Witness {
 
     /** A request and its answers. */
     private static final class Window {
-        private final Watched target;
+        private final ObservedAddress target;
         private final long askedNanos;
         private final long endsNanos;
         private final Set<MacAddress> answered = new HashSet<>();
         private final Set<MacAddress> claimed = new HashSet<>();
 
-        Window(Watched target, long askedNanos, long endsNanos) {
+        Window(ObservedAddress target, long askedNanos, long endsNanos) {
             this.target = target;
             this.askedNanos = askedNanos;
             this.endsNanos = endsNanos;

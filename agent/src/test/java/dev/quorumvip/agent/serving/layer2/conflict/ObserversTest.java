@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Forty VIPs, on whoever is next in turn. */
-class WitnessesTest {
+class ObserversTest {
     private static final int VIPS = 40;
     private static final long MINUTE = Duration.ofMinutes(1).toNanos();
 
@@ -41,7 +41,7 @@ class WitnessesTest {
         ClusterState state = cluster(5);
         Set<NodeId> chosen = new HashSet<>();
         for (Vip vip : state.vips().values()) {
-            Set<NodeId> witnesses = Witnesses.of(vip, state);
+            Set<NodeId> witnesses = Observers.of(vip, state);
             assertThat(witnesses).hasSize(2).doesNotContain(vip.holder().orElseThrow());
             chosen.addAll(witnesses);
         }
@@ -58,9 +58,9 @@ class WitnessesTest {
                         new SessionId(dead, 1), before.voters().orElseThrow().version()));
         for (Vip vip : after.vips().values()) {
             if (vip.holder().isPresent()) {
-                Set<NodeId> stay = new HashSet<>(Witnesses.of(vip, before));
+                Set<NodeId> stay = new HashSet<>(Observers.of(vip, before));
                 stay.remove(dead);
-                assertThat(Witnesses.of(vip, after))
+                assertThat(Observers.of(vip, after))
                         .hasSize(2)
                         .doesNotContain(dead)
                         .containsAll(stay);
@@ -76,10 +76,10 @@ class WitnessesTest {
     }
 
     private static int questionsInAMinute(NodeId node, ClusterState state) {
-        Witness witness = new Witness(0);
+        ArpObserver witness = new ArpObserver(0);
         witness.watch(state.vips().values().stream()
-                .filter(vip -> Witnesses.of(vip, state).contains(node))
-                .map(vip -> new Watched(
+                .filter(vip -> Observers.of(vip, state).contains(node))
+                .map(vip -> new ObservedAddress(
                         vip.name(), vip.definition().addresses().getFirst().ip(), Set.of()))
                 .toList());
         int asked = 0;

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.serving.holder;
 
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -8,16 +8,16 @@ import java.util.Collection;
 import java.util.List;
 
 /** A VIP that is held. If it is bound again, that is another holding. */
-final class Holding {
-    private final Held what;
+final class Binding {
+    private final HeldVip what;
     private final List<AddressOnLink> addresses;
 
-    Holding(Held what) {
+    Binding(HeldVip what) {
         this.what = what;
         this.addresses = what.addresses();
     }
 
-    Held what() {
+    HeldVip what() {
         return what;
     }
 
@@ -25,15 +25,15 @@ final class Holding {
         return addresses;
     }
 
-    static List<AddressOnLink> addresses(Collection<Holding> all) {
+    static List<AddressOnLink> addresses(Collection<Binding> all) {
         List<AddressOnLink> addresses = new ArrayList<>(all.size());
-        for (Holding holding : all) {
+        for (Binding holding : all) {
             addresses.addAll(holding.addresses);
         }
         return addresses;
     }
 
-    static List<InetAddress> ips(Collection<Holding> all) {
+    static List<InetAddress> ips(Collection<Binding> all) {
         return all.stream().flatMap(h -> h.what.ips().stream()).toList();
     }
 }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The VIP db stays when no majority answers; web does not, as no VIP does that does not ask for it. */
-class KeepingTest {
+class QuorumLossRetentionTest {
     private static final AssignedVip WEB = HolderBench.vip("web", 1, "192.0.2.10/24");
     private static final AssignedVip DB = HolderBench.vip("db", 2, "192.0.2.11/24");
     private static final InetAddress WEB_IP = InetAddress.ofLiteral("192.0.2.10");

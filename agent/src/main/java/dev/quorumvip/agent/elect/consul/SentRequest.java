@@ -8,9 +8,9 @@ import java.net.URI;
  * @param sentAt the clock reading before the request was sent
  * @param endpoint the agent that answered
  */
-public record Sent<T>(T value, long sentAt, URI endpoint) {
+public record SentRequest<T>(T value, long sentAt, URI endpoint) {
     /** The same answer with another value. */
-    <R> Sent<R> with(R other) {
-        return new Sent<>(other, sentAt, endpoint);
+    <R> SentRequest<R> with(R other) {
+        return new SentRequest<>(other, sentAt, endpoint);
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A check that this node runs regularly, and the VIPs that have it. */
-final class Watch {
+final class ScheduledCheck {
     final HealthCheck check;
 
     final List<WatchedVip> vips = new ArrayList<>();
@@ -41,7 +41,7 @@ final class Watch {
     private long failed;
 
     /** @param refusal why this node may not run it. The check then always fails */
-    Watch(HealthCheck check, Optional<String> refusal, Moment now) {
+    ScheduledCheck(HealthCheck check, Optional<String> refusal, Moment now) {
         this.check = check;
         this.machine = new CheckMachine(check.timing(), now);
         this.refusal = refusal;

@@ -4,7 +4,7 @@ import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.fence.FencePlan;
 import java.util.Collection;
 import java.util.List;
@@ -31,21 +31,21 @@ import org.slf4j.LoggerFactory;
  * <p>All other VIPs are removed when the lease expires. A process that was suspended at that time keeps none, because
  * other nodes may have them by then.
  */
-final class Keeping {
-    private static final Logger LOG = LoggerFactory.getLogger(Keeping.class);
+final class QuorumLossRetention {
+    private static final Logger LOG = LoggerFactory.getLogger(QuorumLossRetention.class);
 
     private final MonotonicClock clock;
     private final FencePlan plan;
-    private final Holdings holdings;
+    private final BindingTable holdings;
     private final Binder binder;
     private final HolderRules rules;
     private final HolderListener listener;
     private long lookedAt;
 
-    Keeping(
+    QuorumLossRetention(
             MonotonicClock clock,
             FencePlan plan,
-            Holdings holdings,
+            BindingTable holdings,
             Binder binder,
             HolderRules rules,
             HolderListener listener) {
@@ -75,11 +75,11 @@ final class Keeping {
                 : now - lookedAt < plan.lifetime().toNanos();
         lookedAt = now;
         Set<GrantNumber> grants = wanted.stream().map(AssignedVip::grant).collect(Collectors.toSet());
-        Predicate<Held> stays = held -> awake
+        Predicate<HeldVip> stays = held -> awake
                 && grants.contains(held.vip().grant())
                 && rules.staysWithoutQuorum(held.vip().vip());
         binder.letGo(holdings.those(stays.negate()), "the lease has expired");
-        List<Holding> newly = holdings.notKept();
+        List<Binding> newly = holdings.notKept();
         if (!newly.isEmpty()) {
             LOG.atWarn()
                     .addKeyValue("vip", Binder.names(newly))
@@ -97,7 +97,7 @@ final class Keeping {
      * @return false if the newest confirmed renewal round is too old for that
      */
     boolean underLease(SessionLease lease) {
-        List<Holding> kept = holdings.kept();
+        List<Binding> kept = holdings.kept();
         if (kept.isEmpty()) {
             return true;
         }
@@ -116,7 +116,7 @@ final class Keeping {
         return inTime;
     }
 
-    static List<Held> held(Collection<Holding> some) {
-        return some.stream().map(Holding::what).toList();
+    static List<HeldVip> held(Collection<Binding> some) {
+        return some.stream().map(Binding::what).toList();
     }
 }

@@ -16,11 +16,11 @@ import java.util.stream.Collectors;
  * <p>All nodes that have applied the same log choose the same ones without asking each other, and little changes when a
  * node joins or leaves (rendezvous hashing).
  */
-public final class Witnesses {
+public final class Observers {
     /** Two, because one may be cut off from the network or have just died. */
     static final int FOR_EACH_VIP = 2;
 
-    private Witnesses() {}
+    private Observers() {}
 
     /** Chooses among the live voters, without the VIP's holder. Only voters have the log and know the holders. */
     public static Set<NodeId> of(Vip vip, ClusterState state) {

@@ -9,7 +9,7 @@ import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.SimulatedAddressTable;
 import dev.quorumvip.agent.serving.address.SimulatedAddressTable.Call;
 import dev.quorumvip.agent.serving.address.SimulatedLinkTable;
-import dev.quorumvip.agent.serving.holder.Leftovers.Recorded;
+import dev.quorumvip.agent.serving.holder.StaleAddresses.Recorded;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class LeftoversTest {
+class StaleAddressesTest {
     private static final InetAddress MARKED = InetAddress.ofLiteral("192.0.2.10");
     private static final InetAddress RECORDED = InetAddress.ofLiteral("192.0.2.11");
     private static final InetAddress STRANGE = InetAddress.ofLiteral("192.0.2.12");
@@ -37,7 +37,7 @@ class LeftoversTest {
 
     @Test
     void takesOffWhatIsMarkedAndWhatWasRecordedAndNothingElse() throws IOException {
-        Leftovers.clear(addresses, links, List.of(new Recorded("eth0", RECORDED, 32)));
+        StaleAddresses.clear(addresses, links, List.of(new Recorded("eth0", RECORDED, 32)));
         assertThat(addresses.list()).extracting(BoundAddress::ip).containsExactly(STRANGE);
     }
 
@@ -45,7 +45,7 @@ class LeftoversTest {
     void takesOffARecordedAddressUnderEveryPrefix() throws IOException {
         addresses.addStrange(3, MARKED, 24);
         addresses.addStrange(4, MARKED, 24);
-        Leftovers.clear(addresses, links, List.of(new Recorded("eth0", STRANGE, 32)));
+        StaleAddresses.clear(addresses, links, List.of(new Recorded("eth0", STRANGE, 32)));
         assertThat(addresses.list())
                 .extracting(BoundAddress::ip, BoundAddress::interfaceIndex)
                 .containsExactly(tuple(RECORDED, 3), tuple(MARKED, 4));
@@ -53,26 +53,28 @@ class LeftoversTest {
 
     @Test
     void passesOverWhatWasOnAnInterfaceThatIsGone() throws IOException {
-        Leftovers.clear(addresses, links, List.of(new Recorded("eth7", RECORDED, 32)));
+        StaleAddresses.clear(addresses, links, List.of(new Recorded("eth7", RECORDED, 32)));
         assertThat(addresses.list()).extracting(BoundAddress::ip).containsExactly(RECORDED, STRANGE);
     }
 
     @Test
     void doesNotGoOnWhenNothingCanBeListed() {
         addresses.fail(Call.LIST);
-        assertThatExceptionOfType(IOException.class).isThrownBy(() -> Leftovers.clear(addresses, links, List.of()));
+        assertThatExceptionOfType(IOException.class)
+                .isThrownBy(() -> StaleAddresses.clear(addresses, links, List.of()));
     }
 
     @Test
     void doesNotGoOnWhenALeftoverCannotBeTakenOff() {
         addresses.fail(Call.UNBIND);
-        assertThatExceptionOfType(IOException.class).isThrownBy(() -> Leftovers.clear(addresses, links, List.of()));
+        assertThatExceptionOfType(IOException.class)
+                .isThrownBy(() -> StaleAddresses.clear(addresses, links, List.of()));
     }
 
     @Test
     void doesNotGoOnWhenTheInterfacesCannotBeRead() {
         links.fail();
         assertThatExceptionOfType(IOException.class)
-                .isThrownBy(() -> Leftovers.clear(addresses, links, List.of(new Recorded("eth0", RECORDED, 32))));
+                .isThrownBy(() -> StaleAddresses.clear(addresses, links, List.of(new Recorded("eth0", RECORDED, 32))));
     }
 }

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** VIPs on interfaces that change under them. */
-class PlacesTest {
+class InterfaceTrackerTest {
     private static final int BR0 = 5;
     private static final InetAddress NODE = InetAddress.ofLiteral("192.0.2.1");
     private static final Link BRIDGE = SimulatedLinkTable.up(BR0, "br0");

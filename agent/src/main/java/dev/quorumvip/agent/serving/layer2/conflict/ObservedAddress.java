@@ -10,8 +10,8 @@ import java.util.Set;
  * @param vip the VIP's name
  * @param holder the holder's hardware addresses: a reply from any of them is right. Empty while they are unknown
  */
-public record Watched(String vip, InetAddress address, Set<MacAddress> holder) {
-    public Watched {
+public record ObservedAddress(String vip, InetAddress address, Set<MacAddress> holder) {
+    public ObservedAddress {
         holder = Set.copyOf(holder);
     }
 }

@@ -18,20 +18,20 @@ import java.util.stream.Collectors;
  * @param boundAtNanos when it was bound, as a clock reading
  * @param boundAtMillis the same as wall-clock time, for display only
  */
-public record Held(
+public record HeldVip(
         AssignedVip vip, List<InetAddress> ips, List<LiveLink> places, long boundAtNanos, long boundAtMillis) {
-    public Held {
+    public HeldVip {
         ips = List.copyOf(ips);
         places = List.copyOf(places);
     }
 
     /** A VIP with all addresses on one interface. */
-    public Held(AssignedVip vip, List<InetAddress> ips, LiveLink place, long boundAtNanos, long boundAtMillis) {
+    public HeldVip(AssignedVip vip, List<InetAddress> ips, LiveLink place, long boundAtNanos, long boundAtMillis) {
         this(vip, ips, Collections.nCopies(ips.size(), place), boundAtNanos, boundAtMillis);
     }
 
     /** A VIP with all addresses of its assignment on one interface. */
-    public Held(AssignedVip vip, LiveLink place, long boundAtNanos, long boundAtMillis) {
+    public HeldVip(AssignedVip vip, LiveLink place, long boundAtNanos, long boundAtMillis) {
         this(vip, vip.addresses().stream().map(VipAddress::ip).toList(), place, boundAtNanos, boundAtMillis);
     }
 

@@ -21,14 +21,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class WitnessTest {
+class ArpObserverTest {
     private static final long T0 = 9_000_000_000L;
     private static final long MILLI = 1_000_000;
     private static final long INTERVAL = 5_000 * MILLI;
     private static final long WINDOW = 300 * MILLI;
     private static final MacAddress NEXT_HOLDER = MacAddress.parse("02:00:00:00:00:03");
 
-    private final Witness witness = new Witness(T0);
+    private final ArpObserver witness = new ArpObserver(T0);
     private long now = T0;
 
     @BeforeEach
@@ -94,7 +94,7 @@ class WitnessTest {
 
     @Test
     void isCalledAnotherWhileTheHolderIsNotKnown() {
-        witness.watch(List.of(new Watched("web", VIP, Set.of())));
+        witness.watch(List.of(new ObservedAddress("web", VIP, Set.of())));
         assertThat(round(Segment.answer(VIP, MEMBER)))
                 .extracting(Sighting::verdict)
                 .isEqualTo(Verdict.ANOTHER);
@@ -111,7 +111,7 @@ class WitnessTest {
     /** An IPv6 probe from no address is answered to everybody. */
     @Test
     void announcementsCountWhereNobodyAnswersOtherwise() {
-        witness.watch(List.of(new Watched("six", VIP6, Set.of(MEMBER))));
+        witness.watch(List.of(new ObservedAddress("six", VIP6, Set.of(MEMBER))));
         assertThat(round(Segment.announcement(VIP6, MEMBER), Segment.announcement(VIP6, STRANGER)))
                 .extracting(Sighting::verdict)
                 .isEqualTo(Verdict.SEVERAL);
@@ -161,8 +161,8 @@ class WitnessTest {
 
     @Test
     void asksAThousandAddressesInTurnTwentyInASecond() {
-        List<Watched> many = IntStream.range(0, 1_000)
-                .mapToObj(i -> new Watched("vip-" + i, address(i), Set.of(MEMBER)))
+        List<ObservedAddress> many = IntStream.range(0, 1_000)
+                .mapToObj(i -> new ObservedAddress("vip-" + i, address(i), Set.of(MEMBER)))
                 .toList();
         witness.watch(many);
         Map<InetAddress, Integer> asked = new HashMap<>();
@@ -188,7 +188,7 @@ class WitnessTest {
     @Test
     void asksForManyAddressesInOneBatchEveryTwoSeconds() {
         witness.watch(IntStream.range(0, 50)
-                .mapToObj(i -> new Watched("vip-" + i, address(i), Set.of(MEMBER)))
+                .mapToObj(i -> new ObservedAddress("vip-" + i, address(i), Set.of(MEMBER)))
                 .toList());
         assertThat(witness.tick(T0)).hasSize(20).startsWith(address(0));
         assertThat(witness.nextTickNanos()).hasValue(T0 + WINDOW);
@@ -199,7 +199,7 @@ class WitnessTest {
 
     @Test
     void spreadsAFewAddressesOverTheInterval() {
-        witness.watch(List.of(web(MEMBER), new Watched("web", VIP6, Set.of(MEMBER))));
+        witness.watch(List.of(web(MEMBER), new ObservedAddress("web", VIP6, Set.of(MEMBER))));
         assertThat(witness.tick(T0)).containsExactly(VIP);
         witness.tick(T0 + WINDOW);
         assertThat(witness.nextTickNanos()).hasValue(T0 + INTERVAL / 2);
@@ -256,7 +256,7 @@ class WitnessTest {
     /** Of all addresses that these tests use. */
     private List<Sighting> sightings() {
         return Stream.<InetAddress>concat(
-                        Stream.of(VIP, VIP6), IntStream.range(0, 1_000).mapToObj(WitnessTest::address))
+                        Stream.of(VIP, VIP6), IntStream.range(0, 1_000).mapToObj(ArpObserverTest::address))
                 .distinct()
                 .flatMap(address -> witness.sighting(address).stream())
                 .toList();
@@ -266,8 +266,8 @@ class WitnessTest {
         return sightings().getFirst();
     }
 
-    private static Watched web(MacAddress holder) {
-        return new Watched("web", VIP, Set.of(holder));
+    private static ObservedAddress web(MacAddress holder) {
+        return new ObservedAddress("web", VIP, Set.of(holder));
     }
 
     private static Sighting sighting(Set<MacAddress> macs, MacAddress holder, long since, long asked) {

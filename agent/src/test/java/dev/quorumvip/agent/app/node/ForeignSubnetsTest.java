@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class StrangeSubnetsTest {
+class ForeignSubnetsTest {
     private static final int ETH1 = 2;
 
     private final SimulatedAddressTable own = new SimulatedAddressTable(() -> 0, ETH1);
@@ -51,7 +51,7 @@ class StrangeSubnetsTest {
     private List<String> warnings(String... vip) {
         MemberStatus member = new MemberStatus(
                 2, "b", "192.0.2.2:8800", Role.VOTER, Map.of(), List.of(), false, SessionState.OPEN, true, false);
-        return StrangeSubnets.warnings(
+        return ForeignSubnets.warnings(
                 Map.of("web", List.of(vip).stream().map(VipAddress::parse).toList()), List.of(member), own);
     }
 }

@@ -5,8 +5,8 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 
 /** Finds out whether a host is this machine. */
-final class ThisMachine {
-    private ThisMachine() {}
+final class LocalHost {
+    private LocalHost() {}
 
     enum Place {
         HERE,

@@ -27,17 +27,17 @@ import org.slf4j.LoggerFactory;
  * request has the same result. An answer from outside the cluster counts immediately. Call it only on the loop's
  * thread.
  */
-final class WitnessMonitor {
-    private static final Logger LOG = LoggerFactory.getLogger(WitnessMonitor.class);
+final class ObserverMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(ObserverMonitor.class);
 
     private static final Duration REVIEW = Duration.ofSeconds(1);
 
     /** An address that another node holds, and the interface on which to ask for it. */
-    record Target(Watched watched, LiveLink link) {}
+    record Target(ObservedAddress watched, LiveLink link) {}
 
     private final AgentLoop loop;
     private final SegmentMonitor segment;
-    private final Witness witness;
+    private final ArpObserver witness;
     private final Alarm tick;
     private final Alarm review;
     private final Map<String, Raised> alarms = new HashMap<>();
@@ -46,10 +46,10 @@ final class WitnessMonitor {
 
     private record Raised(Claimant claimant, long toldNanos) {}
 
-    WitnessMonitor(AgentLoop loop, SegmentMonitor segment) {
+    ObserverMonitor(AgentLoop loop, SegmentMonitor segment) {
         this.loop = loop;
         this.segment = segment;
-        this.witness = new Witness(loop.now());
+        this.witness = new ArpObserver(loop.now());
         this.tick = new Alarm(loop, this::tick);
         this.review = new Alarm(loop, this::review);
     }

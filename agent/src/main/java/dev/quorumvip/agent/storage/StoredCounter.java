@@ -5,8 +5,8 @@ package dev.quorumvip.agent.storage;
  *
  * @param count 0 or more
  */
-record Count(long count) {
-    Count {
+record StoredCounter(long count) {
+    StoredCounter {
         if (count < 0) {
             throw new IllegalArgumentException("count " + count + " is negative");
         }

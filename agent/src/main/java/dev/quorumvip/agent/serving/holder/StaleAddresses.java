@@ -17,10 +17,10 @@ import org.slf4j.LoggerFactory;
  * Removes addresses that an earlier run of this agent has left on the interfaces, before a new session is opened. These
  * are the addresses with the agent's protocol number and those recorded in the data directory, with any prefix.
  */
-public final class Leftovers {
-    private static final Logger LOG = LoggerFactory.getLogger(Leftovers.class);
+public final class StaleAddresses {
+    private static final Logger LOG = LoggerFactory.getLogger(StaleAddresses.class);
 
-    private Leftovers() {}
+    private StaleAddresses() {}
 
     /** An address that an earlier run may have bound. */
     public record Recorded(String interfaceName, InetAddress ip, int prefixLength) {}

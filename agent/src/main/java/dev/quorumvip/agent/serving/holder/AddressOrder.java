@@ -2,7 +2,7 @@ package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.fence.FencePlan;
 import java.io.IOException;
@@ -18,18 +18,18 @@ import org.slf4j.LoggerFactory;
  * <p>To correct the order, it adds VIPs again. If this process was suspended meanwhile, that may have been too late, so it
  * removes the VIPs.
  */
-final class OwnFirst {
-    private static final Logger LOG = LoggerFactory.getLogger(OwnFirst.class);
+final class AddressOrder {
+    private static final Logger LOG = LoggerFactory.getLogger(AddressOrder.class);
 
     private final AddressTable addresses;
     private final MonotonicClock clock;
     private final FencePlan plan;
-    private final Holdings holdings;
+    private final BindingTable holdings;
     private final Binder binder;
-    private List<Held> behind = List.of();
+    private List<HeldVip> behind = List.of();
     private long lookedAt;
 
-    OwnFirst(AddressTable addresses, MonotonicClock clock, FencePlan plan, Holdings holdings, Binder binder) {
+    AddressOrder(AddressTable addresses, MonotonicClock clock, FencePlan plan, BindingTable holdings, Binder binder) {
         this.addresses = addresses;
         this.clock = clock;
         this.plan = plan;
@@ -48,7 +48,7 @@ final class OwnFirst {
      * addresses.
      */
     void keep(SessionLease lease) {
-        List<Held> now = holdings.list();
+        List<HeldVip> now = holdings.list();
         if (now == behind
                 || now.isEmpty()
                 || clock.nanos() - lookedAt < AddressKeeper.LOOK_AGAIN.toNanos()
@@ -57,16 +57,16 @@ final class OwnFirst {
         }
         behind = now;
         lookedAt = clock.nanos();
-        List<Holding> all = holdings.all();
+        List<Binding> all = holdings.all();
         if (correct(all) && !binder.mayTouch(lease)) {
             binder.letGo(all, "this process was paused while it corrected the order of addresses");
         }
     }
 
     /** Returns whether an address may have been added again. */
-    private boolean correct(List<Holding> all) {
+    private boolean correct(List<Binding> all) {
         try {
-            return addresses.keepBehindOwn(Holding.addresses(all), plan.lifetime());
+            return addresses.keepBehindOwn(Binding.addresses(all), plan.lifetime());
         } catch (IOException e) {
             LOG.atWarn().setCause(e).log("connections of this machine may use a VIP as their source address");
             return true;

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.model.cluster.VipAddress;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.NextHop;
@@ -27,12 +27,12 @@ import java.util.Optional;
  *     the same route
  * @param routes the routes that are needed for it
  */
-record WayBack(
+record ReturnPath(
         Link link, Optional<InetAddress> gateway, String vip, InetAddress from, InetAddress to, List<VipRoute> routes) {
     /** The ways that these VIPs need, without duplicates. */
-    static Collection<WayBack> of(Collection<Held> all, HolderRules rules) {
-        Map<Object, WayBack> ways = new LinkedHashMap<>();
-        for (Held held : all) {
+    static Collection<ReturnPath> of(Collection<HeldVip> all, HolderRules rules) {
+        Map<Object, ReturnPath> ways = new LinkedHashMap<>();
+        for (HeldVip held : all) {
             String name = held.vip().vip();
             for (VipAddress address : held.vip().addresses()) {
                 InetAddress ip = address.ip();
@@ -44,13 +44,13 @@ record WayBack(
                     VipRoute route = new VipRoute.OnLink(link.index(), address.subnet(), address.prefixLength());
                     ways.computeIfAbsent(
                             route,
-                            r -> new WayBack(link, Optional.empty(), name, ip, address.subnet(), List.of(route)));
+                            r -> new ReturnPath(link, Optional.empty(), name, ip, address.subnet(), List.of(route)));
                 }
                 rules.gateways(name).stream()
                         .filter(gateway -> gateway.getClass() == ip.getClass())
                         .forEach(gateway -> ways.computeIfAbsent(
                                         new NextHop(link.index(), Optional.of(gateway), true),
-                                        h -> new WayBack(
+                                        h -> new ReturnPath(
                                                 link,
                                                 Optional.of(gateway),
                                                 name,

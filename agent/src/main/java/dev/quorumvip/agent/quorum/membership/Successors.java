@@ -12,9 +12,9 @@ import java.util.stream.Stream;
  * @param able members that were heard just now and, as far as is known, can lead
  * @param secondChoice those of them that should lead only if no other can
  */
-public record Heirs(Set<NodeId> able, Set<NodeId> secondChoice) {
+public record Successors(Set<NodeId> able, Set<NodeId> secondChoice) {
 
-    public Heirs {
+    public Successors {
         able = Set.copyOf(able);
         secondChoice = Set.copyOf(secondChoice);
     }

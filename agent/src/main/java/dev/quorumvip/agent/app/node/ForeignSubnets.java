@@ -20,8 +20,8 @@ import java.util.TreeSet;
  * Finds virtual IPs in subnets in which no node is known to have an address; they may be mistyped. Known are the
  * members' cluster addresses and all addresses of this machine.
  */
-final class StrangeSubnets {
-    private StrangeSubnets() {}
+final class ForeignSubnets {
+    private ForeignSubnets() {}
 
     /**
      * Returns a warning for each such subnet.

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * close that node's session, and those that hear the node refuse. So the leader learns which voter should lead in
  * its place. The voters learn not to choose that leader again soon.
  */
-public final class HeirChooser {
+public final class SuccessorChooser {
 
     /**
      * A node that did not take over leadership when asked is not asked again for this long, because the log accepts no
@@ -60,7 +60,7 @@ public final class HeirChooser {
 
     private record Refusals(long firstAt, long lastAt) {}
 
-    public HeirChooser(PeerView peers, SessionAges ages, LinkLosses losses, Duration eligibleSpan) {
+    public SuccessorChooser(PeerView peers, SessionAges ages, LinkLosses losses, Duration eligibleSpan) {
         this.peers = peers;
         this.ages = ages;
         this.losses = losses;
@@ -68,14 +68,14 @@ public final class HeirChooser {
     }
 
     /** A node that is stopping is no heir, because another election would follow. */
-    public Heirs at(ClusterState state, long now) {
+    public Successors at(ClusterState state, long now) {
         Set<NodeId> able = peers.eligible(eligibleSpan, now).stream()
                 .filter(node -> !applies(passedOverUntil, node, now))
                 .collect(Collectors.toSet());
         Set<NodeId> secondChoice = able.stream()
                 .filter(node -> isNew(state, node, now) || applies(avoidedUntil, node, now) || losses.isLossy(node))
                 .collect(Collectors.toSet());
-        return new Heirs(able, secondChoice);
+        return new Successors(able, secondChoice);
     }
 
     public void passOver(NodeId node, long now) {

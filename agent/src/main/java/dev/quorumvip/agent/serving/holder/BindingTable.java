@@ -2,7 +2,7 @@ package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,14 +19,14 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The VIPs that are held, by grant, by address, and in batches for extending their lifetimes. */
-final class Holdings {
-    private final SortedMap<GrantNumber, Holding> byGrant = new TreeMap<>();
-    private final Map<AddressOnLink, Holding> byAddress = new HashMap<>();
-    private final Map<Holding, LifetimeBatch> batchOf = new HashMap<>();
+final class BindingTable {
+    private final SortedMap<GrantNumber, Binding> byGrant = new TreeMap<>();
+    private final Map<AddressOnLink, Binding> byAddress = new HashMap<>();
+    private final Map<Binding, LifetimeBatch> batchOf = new HashMap<>();
     private final List<LifetimeBatch> batches = new ArrayList<>();
-    private final Set<Holding> kept = new LinkedHashSet<>();
+    private final Set<Binding> kept = new LinkedHashSet<>();
 
-    private @Nullable List<Held> list;
+    private @Nullable List<HeldVip> list;
 
     boolean isEmpty() {
         return byGrant.isEmpty();
@@ -36,46 +36,46 @@ final class Holdings {
         return byGrant.size();
     }
 
-    boolean has(Holding holding) {
+    boolean has(Binding holding) {
         return batchOf.containsKey(holding);
     }
 
     @Nullable
-    Holding of(GrantNumber grant) {
+    Binding of(GrantNumber grant) {
         return byGrant.get(grant);
     }
 
     @Nullable
-    Holding at(AddressOnLink address) {
+    Binding at(AddressOnLink address) {
         return byAddress.get(address);
     }
 
     /** All VIPs in the order of grants. The list object stays the same until something changes. */
-    List<Held> list() {
-        List<Held> known = list;
+    List<HeldVip> list() {
+        List<HeldVip> known = list;
         if (known == null) {
-            known = byGrant.values().stream().map(Holding::what).toList();
+            known = byGrant.values().stream().map(Binding::what).toList();
             list = known;
         }
         return known;
     }
 
-    List<Holding> all() {
+    List<Binding> all() {
         return List.copyOf(byGrant.values());
     }
 
     /** The VIPs that are kept without a lease. */
-    List<Holding> kept() {
+    List<Binding> kept() {
         return List.copyOf(kept);
     }
 
     /** The VIPs that need a lease. */
-    List<Holding> notKept() {
+    List<Binding> notKept() {
         return byGrant.values().stream().filter(h -> !kept.contains(h)).toList();
     }
 
     /** Records whether a VIP is kept without a lease. */
-    void kept(Holding holding, boolean now) {
+    void kept(Binding holding, boolean now) {
         if (now) {
             kept.add(holding);
         } else {
@@ -83,24 +83,24 @@ final class Holdings {
         }
     }
 
-    List<Holding> those(Predicate<Held> which) {
+    List<Binding> those(Predicate<HeldVip> which) {
         return byGrant.values().stream().filter(h -> which.test(h.what())).toList();
     }
 
     /** The VIPs that are held under other grants than these. */
-    List<Holding> notAmong(Collection<AssignedVip> wanted) {
+    List<Binding> notAmong(Collection<AssignedVip> wanted) {
         Set<GrantNumber> grants = wanted.stream().map(AssignedVip::grant).collect(Collectors.toSet());
         return those(held -> !grants.contains(held.vip().grant()));
     }
 
-    void add(Holding holding) {
+    void add(Binding holding) {
         byGrant.put(holding.what().vip().grant(), holding);
         holding.addresses().forEach(address -> byAddress.put(address, holding));
         batchOf.put(holding, addToBatch(holding));
         list = null;
     }
 
-    void remove(Holding holding) {
+    void remove(Binding holding) {
         byGrant.remove(holding.what().vip().grant());
         holding.addresses().forEach(address -> byAddress.remove(address, holding));
         LifetimeBatch batch = batchOf.remove(holding);
@@ -128,11 +128,11 @@ final class Holdings {
         return due;
     }
 
-    List<LifetimeBatch> batchesOf(List<Holding> some) {
+    List<LifetimeBatch> batchesOf(List<Binding> some) {
         return some.stream().map(batchOf::get).distinct().toList();
     }
 
-    private LifetimeBatch addToBatch(Holding holding) {
+    private LifetimeBatch addToBatch(Binding holding) {
         for (LifetimeBatch batch : batches) {
             if (batch.offer(holding)) {
                 return batch;

@@ -6,7 +6,7 @@ import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
-import dev.quorumvip.agent.serving.Held;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LiveLink;
 import java.net.InetAddress;
@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Keeps each VIP on its interface. A VIP is bound on the interface that its definition chooses. If that becomes another
  * one, the VIP moves there; if there is none any more, it is given back.
  */
-final class Places {
+final class InterfaceTracker {
     private final InterfaceChooser chooser;
-    private final Holdings holdings;
+    private final BindingTable holdings;
     private final Binder binder;
     private final MonotonicClock clock;
     private final InstantSource wallClock;
@@ -33,9 +33,9 @@ final class Places {
     /** Whether some VIP may have to move to another interface. */
     private boolean due;
 
-    Places(
+    InterfaceTracker(
             InterfaceChooser chooser,
-            Holdings holdings,
+            BindingTable holdings,
             Binder binder,
             MonotonicClock clock,
             InstantSource wallClock,
@@ -72,7 +72,7 @@ final class Places {
             return false;
         }
         Map<GrantNumber, List<LiveLink>> places = of(vips);
-        List<Held> held = new ArrayList<>();
+        List<HeldVip> held = new ArrayList<>();
         for (AssignedVip vip : vips) {
             List<LiveLink> place = places.get(vip.grant());
             if (place == null) {
@@ -80,7 +80,7 @@ final class Places {
             } else {
                 List<InetAddress> ips =
                         vip.addresses().stream().map(VipAddress::ip).toList();
-                held.add(new Held(vip, ips, place, clock.nanos(), wallClock.millis()));
+                held.add(new HeldVip(vip, ips, place, clock.nanos(), wallClock.millis()));
             }
         }
         return held.isEmpty() || binder.bind(held, lease);
@@ -91,7 +91,7 @@ final class Places {
      *
      * @return the VIPs on it that have to be announced again because of the change
      */
-    List<Holding> changed(Link now, @Nullable SessionLease lease) {
+    List<Binding> changed(Link now, @Nullable SessionLease lease) {
         LiveLink live = inUse.get(now.index());
         if (live == null) {
             due = true;
@@ -101,7 +101,7 @@ final class Places {
             return List.of();
         }
         live.is(now);
-        List<Holding> there = holdings.those(held -> held.places().contains(live));
+        List<Binding> there = holdings.those(held -> held.places().contains(live));
         follow(lease);
         return there.stream().filter(holdings::has).toList();
     }
@@ -132,10 +132,10 @@ final class Places {
     /** Moves VIPs that belong on another interface, and gives back those that belong on none. */
     private boolean follow(@Nullable SessionLease lease) {
         Map<GrantNumber, List<Link>> now = chooser.chooseAgain(holdings.list());
-        List<Holding> lost = holdings.those(held -> !now.containsKey(held.vip().grant()));
+        List<Binding> lost = holdings.those(held -> !now.containsKey(held.vip().grant()));
         binder.letGo(lost, "the interface was lost");
         lost.forEach(h -> listener.cannotHold(h.what().vip(), TransitionReason.INTERFACE_LOST));
-        List<Holding> elsewhere = holdings.those(held -> {
+        List<Binding> elsewhere = holdings.those(held -> {
             List<Link> places = now.get(held.vip().grant());
             return places != null
                     && !places.stream()

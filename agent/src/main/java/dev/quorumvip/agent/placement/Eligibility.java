@@ -14,7 +14,7 @@ import java.util.Set;
  * @param wallMillis wall-clock time, which assignments contain for display only
  * @param doubts reasons against single nodes
  */
-public record Outlook(Set<NodeId> eligible, NodeId leader, long wallMillis, Doubts doubts) {
+public record Eligibility(Set<NodeId> eligible, NodeId leader, long wallMillis, Doubts doubts) {
     /** Reasons against assigning a VIP to an eligible node. */
     public interface Doubts {
         /** Whether the node reports that it can serve this VIP now. */
