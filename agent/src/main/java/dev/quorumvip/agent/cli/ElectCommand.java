@@ -5,8 +5,11 @@ import static java.util.Objects.requireNonNull;
 import dev.quorumvip.agent.app.config.AgentConfigException;
 import dev.quorumvip.agent.elect.config.ElectConfig;
 import dev.quorumvip.agent.elect.config.ElectConfigLoader;
-import dev.quorumvip.agent.elect.config.LoadedElectConfig;
+import dev.quorumvip.agent.elect.config.ElectConfigLoader.LoadedElectConfig;
+import dev.quorumvip.agent.elect.config.ElectFlag;
 import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
@@ -15,6 +18,7 @@ import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
@@ -29,7 +33,7 @@ import picocli.CommandLine.Spec;
                     + " CONSUL_CLIENT_KEY, CONSUL_TLS_SERVER_NAME, CONSUL_NAMESPACE), these over vip-manager's file."
                     + " Durations are Go's: 10s, 1m30s, 500ms."
         },
-        modelTransformer = ElectOptions.class,
+        modelTransformer = ElectCommand.ElectOptions.class,
         mixinStandardHelpOptions = true,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
@@ -86,6 +90,33 @@ public final class ElectCommand implements Callable<Integer> {
             return runner.applyAsInt(loaded.config());
         } finally {
             LogSetup.drain();
+        }
+    }
+
+    /** Gives {@code elect} its options. They stay text here: the loader checks them together with environment and file. */
+    static final class ElectOptions implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec command) {
+            for (ElectFlag flag : ElectFlag.values()) {
+                if (command.findOption(flag.option()) == null) {
+                    command.addOption(AgentOptions.text(flag.parameter(), flag.description(), flag.option())
+                            .type(flag == ElectFlag.BIND ? boolean.class : String.class)
+                            .build());
+                }
+            }
+            return command;
+        }
+
+        /** What was given on the command line. */
+        static Map<ElectFlag, String> flags(CommandSpec command) {
+            Map<ElectFlag, String> given = new EnumMap<>(ElectFlag.class);
+            for (ElectFlag flag : ElectFlag.values()) {
+                Object value = command.findOption(flag.option()).getValue();
+                if (value != null) {
+                    given.put(flag, value.toString());
+                }
+            }
+            return given;
         }
     }
 }

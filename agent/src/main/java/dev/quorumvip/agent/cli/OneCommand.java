@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.cli.QuorumVip.VersionLine;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;

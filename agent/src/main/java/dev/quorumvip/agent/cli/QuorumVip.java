@@ -9,6 +9,7 @@ import dev.quorumvip.agent.cli.manifest.ManifestCommand;
 import dev.quorumvip.agent.elect.ElectLifecycle;
 import dev.quorumvip.agent.linux.JnaLibrary;
 import dev.quorumvip.agent.linux.process.StopSignals;
+import dev.quorumvip.agent.model.AgentVersion;
 import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.client.AgentCallException;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.OptionalInt;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
@@ -29,7 +31,7 @@ import picocli.CommandLine.Spec;
         description = "A virtual IP that is on exactly one of a set of Linux machines, and never on two.",
         scope = ScopeType.INHERIT,
         mixinStandardHelpOptions = true,
-        versionProvider = VersionLine.class,
+        versionProvider = QuorumVip.VersionLine.class,
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             StatusCommand.class,
@@ -145,5 +147,13 @@ public final class QuorumVip implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "which command?");
+    }
+
+    /** What {@code --version} prints. */
+    static final class VersionLine implements IVersionProvider {
+        @Override
+        public String[] getVersion() {
+            return new String[] {"quorumvip " + AgentVersion.text()};
+        }
     }
 }

@@ -3,7 +3,7 @@ package dev.quorumvip.agent.cli;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.AgentConfigException;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
-import dev.quorumvip.agent.app.config.LoadedConfig;
+import dev.quorumvip.agent.app.config.AgentConfigLoader.LoadedConfig;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;

@@ -1,11 +1,12 @@
 package dev.quorumvip.agent.elect;
 
+import dev.quorumvip.agent.elect.SessionOpener.LockConflictException;
 import dev.quorumvip.agent.elect.config.ElectConfig;
 import dev.quorumvip.agent.elect.consul.ConsulClient;
+import dev.quorumvip.agent.elect.consul.ConsulClient.SentRequest;
 import dev.quorumvip.agent.elect.consul.ConsulException;
 import dev.quorumvip.agent.elect.consul.ConsulTrouble;
 import dev.quorumvip.agent.elect.consul.KeyState;
-import dev.quorumvip.agent.elect.consul.SentRequest;
 import dev.quorumvip.agent.elect.election.ElectionEvent;
 import dev.quorumvip.agent.elect.election.ElectionRules;
 import java.net.URI;

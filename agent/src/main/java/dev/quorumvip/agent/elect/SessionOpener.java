@@ -2,11 +2,11 @@ package dev.quorumvip.agent.elect;
 
 import dev.quorumvip.agent.elect.config.ElectConfig;
 import dev.quorumvip.agent.elect.consul.ConsulClient;
+import dev.quorumvip.agent.elect.consul.ConsulClient.SentRequest;
 import dev.quorumvip.agent.elect.consul.ConsulException;
 import dev.quorumvip.agent.elect.consul.ConsulTrouble;
 import dev.quorumvip.agent.elect.consul.KeyState;
 import dev.quorumvip.agent.elect.consul.OwnChecks;
-import dev.quorumvip.agent.elect.consul.SentRequest;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -292,6 +292,21 @@ final class SessionOpener {
             }
         } finally {
             registration.unlock();
+        }
+    }
+
+    /** The key exists and is not a lock. */
+    static final class LockConflictException extends Exception {
+        private final long flags;
+
+        LockConflictException(long flags) {
+            super("not a lock");
+            this.flags = flags;
+        }
+
+        /** The flags of the key, which would be those of a lock. */
+        long flags() {
+            return flags;
         }
     }
 }

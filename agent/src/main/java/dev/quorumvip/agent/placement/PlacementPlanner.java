@@ -2,8 +2,8 @@ package dev.quorumvip.agent.placement;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
-import dev.quorumvip.agent.model.definition.NoneHealthyPolicy;
 import dev.quorumvip.agent.model.definition.Preemption;
+import dev.quorumvip.agent.model.definition.VipDefinition.NoneHealthyPolicy;
 import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;

@@ -2,7 +2,7 @@ package dev.quorumvip.agent.simulation;
 
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
-import dev.quorumvip.agent.placement.health.VipChange;
+import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.placement.health.VipHealth;
 import java.time.Duration;
 import java.util.HashMap;

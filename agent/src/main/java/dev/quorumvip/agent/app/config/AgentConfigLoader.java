@@ -77,4 +77,17 @@ public final class AgentConfigLoader {
             return ""; // Not a node name: the loader asks for --node-name.
         }
     }
+
+    /**
+     * A valid configuration.
+     *
+     * @param config what the agent was told
+     * @param warnings what works but should be looked at, to be logged at WARN
+     */
+    public record LoadedConfig(AgentConfig config, List<ConfigProblem> warnings) {
+
+        public LoadedConfig {
+            warnings = List.copyOf(warnings);
+        }
+    }
 }

@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.app.member;
 
 import dev.quorumvip.agent.quorum.founding.FoundingStore;
-import dev.quorumvip.agent.quorum.lease.PromiseStore;
-import dev.quorumvip.agent.quorum.session.EpochSource;
+import dev.quorumvip.agent.quorum.lease.LeaseVoter.PromiseStore;
+import dev.quorumvip.agent.quorum.session.SessionClient.EpochSource;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.storage.Membership;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.app.node;
 
-import dev.quorumvip.agent.model.definition.LaterField;
+import dev.quorumvip.agent.model.definition.VipDefinition.LaterField;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.LaggingMember;
 import java.util.stream.Collectors;

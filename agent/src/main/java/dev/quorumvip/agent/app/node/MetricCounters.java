@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.model.protocol.MessageType;
-import dev.quorumvip.agent.net.datagram.DatagramCounters;
 import dev.quorumvip.agent.net.datagram.DropReason;
+import dev.quorumvip.agent.net.datagram.UdpDatagramPort.DatagramCounters;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import java.util.Locale;
 

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.elect.config;
 
 import dev.quorumvip.agent.app.config.ConfigSource;
+import dev.quorumvip.agent.elect.config.ElectConfig.BasicAuth;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;

@@ -5,7 +5,9 @@ import dev.quorumvip.agent.app.config.KernelFenceMode;
 import dev.quorumvip.agent.app.config.LogFormat;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.event.Level;
@@ -47,5 +49,19 @@ public record ElectConfig(
 
     public ElectConfig {
         endpoints = List.copyOf(endpoints);
+    }
+
+    /** {@code user:password} for HTTP basic authentication, from {@code CONSUL_HTTP_AUTH}. */
+    public record BasicAuth(String userAndPassword) {
+        /** The value of the header {@code Authorization}. */
+        public String header() {
+            String both = userAndPassword.contains(":") ? userAndPassword : userAndPassword + ":";
+            return "Basic " + Base64.getEncoder().encodeToString(both.getBytes(StandardCharsets.UTF_8));
+        }
+
+        @Override
+        public String toString() {
+            return "BasicAuth[a user]";
+        }
     }
 }

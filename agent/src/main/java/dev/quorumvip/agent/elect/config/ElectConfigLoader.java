@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.elect.config;
 
 import dev.quorumvip.agent.app.config.AgentConfigException;
+import dev.quorumvip.agent.app.config.ConfigProblem;
 import dev.quorumvip.agent.app.config.ConfigSource;
 import dev.quorumvip.agent.app.config.EnvironmentFile;
 import dev.quorumvip.agent.app.config.HostPort;
@@ -198,6 +199,13 @@ public final class ElectConfigLoader {
             return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
         } catch (IOException e) {
             return ""; // This is not a valid host name, so the loader asks for --hostname.
+        }
+    }
+
+    /** A valid configuration, and what should be corrected all the same. */
+    public record LoadedElectConfig(ElectConfig config, List<ConfigProblem> warnings) {
+        public LoadedElectConfig {
+            warnings = List.copyOf(warnings);
         }
     }
 }

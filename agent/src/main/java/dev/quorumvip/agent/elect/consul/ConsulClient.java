@@ -342,4 +342,17 @@ public final class ConsulClient {
     private static boolean isTrue(SentRequest<ConsulPort.Reply> sent) {
         return sent.value().body().strip().equals("true");
     }
+
+    /**
+     * An answer from Consul. What it says was true at {@code sentAt} or later.
+     *
+     * @param sentAt the clock reading before the request was sent
+     * @param endpoint the agent that answered
+     */
+    public record SentRequest<T>(T value, long sentAt, URI endpoint) {
+        /** The same answer with another value. */
+        <R> SentRequest<R> with(R other) {
+            return new SentRequest<>(other, sentAt, endpoint);
+        }
+    }
 }

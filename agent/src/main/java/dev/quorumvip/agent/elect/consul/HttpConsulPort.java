@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.elect.consul;
 
-import dev.quorumvip.agent.elect.config.BasicAuth;
 import dev.quorumvip.agent.elect.config.ConsulTlsFiles;
+import dev.quorumvip.agent.elect.config.ElectConfig.BasicAuth;
 import dev.quorumvip.agent.elect.config.TokenSource;
 import dev.quorumvip.tls.PemContext;
 import java.io.IOException;

@@ -9,8 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates sources by nf_tables. For IPv4 the chain {@code out} has these rules, with one like the second for each VIP that
@@ -155,5 +158,31 @@ public final class NftSourceNat extends TableKeeper<SourceNat.Sources> implement
         Expressions.connection(rule, ipv4 ? Nft.NFT_CT_DST_IP : Nft.NFT_CT_DST_IP6, Nft.IP_CT_DIR_REPLY);
         Expressions.lookup(rule, ELSEWHERE, 0);
         Expressions.reset(rule);
+    }
+
+    /** Networks as the elements of a set of intervals, which must not overlap. */
+    static final class Intervals {
+        private Intervals() {}
+
+        /** @param networks of one family */
+        static List<Key> of(Collection<Network> networks) {
+            List<Key> keys = new ArrayList<>();
+            @Nullable Network last = null;
+            for (Network network : new TreeSet<>(networks)) {
+                if (last != null && last.contains(network)) {
+                    continue;
+                }
+                last = network;
+                if (!keys.isEmpty()
+                        && keys.getLast().equals(Key.behind(network.ip().getAddress()))) {
+                    // The interval goes on.
+                    keys.removeLast();
+                } else {
+                    keys.add(Key.of(network.ip()));
+                }
+                network.behind().map(Key::behind).ifPresent(keys::add);
+            }
+            return keys;
+        }
     }
 }

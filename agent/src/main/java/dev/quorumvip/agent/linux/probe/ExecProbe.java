@@ -4,7 +4,7 @@ import dev.quorumvip.agent.linux.process.ProcessTree;
 import dev.quorumvip.agent.linux.process.Program;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.check.ExecCheck;
-import dev.quorumvip.agent.model.check.ProbeOutcome;
+import dev.quorumvip.agent.model.check.HealthCheck.ProbeOutcome;
 import dev.quorumvip.agent.placement.health.Probe;
 import dev.quorumvip.agent.placement.health.ProbeResult;
 import java.io.IOException;

@@ -2,14 +2,14 @@ package dev.quorumvip.agent.linux.probe;
 
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.check.HealthCheck;
-import dev.quorumvip.agent.placement.health.CheckChange;
 import dev.quorumvip.agent.placement.health.CheckRun;
 import dev.quorumvip.agent.placement.health.CheckScheduler;
-import dev.quorumvip.agent.placement.health.HealthMetrics;
+import dev.quorumvip.agent.placement.health.CheckScheduler.CheckChange;
+import dev.quorumvip.agent.placement.health.CheckScheduler.HealthMetrics;
+import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.placement.health.Moment;
 import dev.quorumvip.agent.placement.health.Probe;
 import dev.quorumvip.agent.placement.health.ProbeResult;
-import dev.quorumvip.agent.placement.health.VipChange;
 import dev.quorumvip.api.HealthReport;
 import java.time.Duration;
 import java.time.InstantSource;

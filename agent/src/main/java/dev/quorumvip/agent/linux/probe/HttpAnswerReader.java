@@ -166,4 +166,11 @@ final class HttpAnswerReader {
         int end = line.length() - 1;
         return end >= 0 && line.charAt(end) == '\r' ? line.substring(0, end) : line.toString();
     }
+
+    /** An answer is not valid HTTP. The message says why. */
+    static final class HttpFormatException extends IOException {
+        HttpFormatException(String message) {
+            super(message);
+        }
+    }
 }

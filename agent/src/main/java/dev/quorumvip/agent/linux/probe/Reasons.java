@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.linux.probe;
 
+import dev.quorumvip.agent.linux.probe.HttpAnswerReader.HttpFormatException;
 import dev.quorumvip.agent.linux.process.OneLine;
 import java.io.EOFException;
 import java.io.IOException;

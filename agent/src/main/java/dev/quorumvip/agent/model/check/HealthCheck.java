@@ -43,4 +43,18 @@ public sealed interface HealthCheck permits HttpCheck, TcpCheck, ExecCheck {
     static boolean isAddress(String host) {
         return host.contains(":") || DIGITS_AND_DOTS.matcher(host).matches();
     }
+
+    /** The type of a check. */
+    enum CheckKind {
+        HTTP,
+        TCP,
+        EXEC
+    }
+
+    /** How a run of a check ended. A timeout is a failure, too. */
+    enum ProbeOutcome {
+        PASSED,
+        FAILED,
+        TIMED_OUT
+    }
 }

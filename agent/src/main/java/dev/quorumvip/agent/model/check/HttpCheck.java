@@ -45,4 +45,23 @@ public record HttpCheck(
     public boolean expects(int status) {
         return statuses.stream().anyMatch(range -> range.contains(status));
     }
+
+    /** The method of an HTTP check. The request has no body. */
+    public enum HttpMethod {
+        GET,
+        HEAD,
+        POST,
+        OPTIONS
+    }
+
+    /** Whether an HTTP check uses TLS. */
+    public enum HttpScheme {
+        HTTP,
+        HTTPS;
+
+        /** The default port, which is left out of a {@code Host} header (RFC 9110 §4.2). */
+        public int port() {
+            return this == HTTP ? 80 : 443;
+        }
+    }
 }

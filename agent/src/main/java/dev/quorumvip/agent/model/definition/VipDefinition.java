@@ -297,4 +297,46 @@ public record VipDefinition(
                     egress);
         }
     }
+
+    /**
+     * A field of a definition that agents of the first release cannot read.
+     *
+     * @param name as clients write it
+     * @param level what the cluster must have for it
+     */
+    public record LaterField(String name, FeatureLevel level) {}
+
+    /** A failover timing by its name, as a VIP asks for it; the profiles themselves are in {@code lease}. */
+    public enum NamedTiming {
+        FAST,
+        BALANCED,
+        CONSERVATIVE
+    }
+
+    /** What happens to a VIP whose health checks pass on no node. */
+    public enum NoneHealthyPolicy {
+        /** Nobody has it, until they pass somewhere. */
+        RELEASE,
+        /** Its holder keeps it. */
+        STAY
+    }
+
+    /** What a holder does when its lease runs out because it reaches no majority of the voters. */
+    public enum QuorumLossPolicy {
+        /** Takes the VIP off: it is never on two nodes. */
+        RELEASE,
+        /**
+         * Keeps it until a voter says that the session is over, or this process ends. Then nothing keeps the VIP from being on two nodes at once: on this one,
+         * and on the one that the majority gives it to meanwhile.
+         */
+        KEEP
+    }
+
+    /** What to do when a machine that is no member has the address of a VIP. */
+    public enum ConflictPolicy {
+        /** Do not claim it while the other answers. */
+        REFUSE,
+        /** Claim it all the same, and say so. */
+        REPORT
+    }
 }

@@ -9,8 +9,8 @@ import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
-import dev.quorumvip.agent.model.definition.ConflictPolicy;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
+import dev.quorumvip.agent.model.definition.VipDefinition.ConflictPolicy;
 import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.model.state.TransitionReason;
@@ -394,4 +394,33 @@ public sealed interface Message {
 
     /** A founder accepted under a ballot. */
     record AcceptedFounder(Ballot ballot, Founder founder) {}
+
+    /** What a voter answers when it is asked to close a session. */
+    enum CloseVerdict {
+        /** The session is closed, and that is on disk. For a dry run: it could be closed. */
+        CLOSED,
+        /** An ack of this voter is still valid. */
+        STILL_PROMISED,
+        /** This voter has restarted so recently that promises from before may still be valid, which it has forgotten. */
+        QUARANTINED
+    }
+
+    /** What a member answers to a node that wants to join. */
+    enum JoinVerdict {
+        ACCEPTED,
+        /** The answering node belongs to no cluster yet, or its cluster has no quorum: ask again. */
+        NOT_YET,
+        /** The node id was removed from the cluster, or its name or address belongs to a live member. */
+        REFUSED
+    }
+
+    /** Why a voter did not acknowledge a renewal. */
+    enum RefusalReason {
+        /** The voter has durably closed the session, or a later one of the same node. */
+        SESSION_CLOSED,
+        /** The voter has promised to acknowledge no renewal of that voter-set version. */
+        STALE_VOTER_SET,
+        /** The promise asked for is longer than any voter gives. */
+        PROMISE_TOO_LONG
+    }
 }

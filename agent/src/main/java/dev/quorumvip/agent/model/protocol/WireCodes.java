@@ -1,8 +1,11 @@
 package dev.quorumvip.agent.model.protocol;
 
-import dev.quorumvip.agent.model.definition.ConflictPolicy;
+import dev.quorumvip.agent.model.definition.VipDefinition.ConflictPolicy;
+import dev.quorumvip.agent.model.protocol.Message.CloseVerdict;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
+import dev.quorumvip.agent.model.protocol.Message.JoinVerdict;
 import dev.quorumvip.agent.model.protocol.Message.MemberState;
+import dev.quorumvip.agent.model.protocol.Message.RefusalReason;
 import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import java.util.List;

@@ -297,4 +297,32 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
             Thread.currentThread().interrupt();
         }
     }
+
+    /** Counts datagrams. Several threads call it, so it must be quick and must not throw. */
+    public interface DatagramCounters {
+        /** The kernel accepted a datagram for sending. */
+        void sent(MessageType type);
+
+        /** The kernel refused to send a datagram. */
+        void sendFailed(MessageType type);
+
+        /** A datagram was received and decoded. */
+        void received(MessageType type);
+
+        /** A datagram was received and ignored. */
+        void dropped(DropReason reason);
+    }
+
+    /** Handles the messages that other agents send. */
+    @FunctionalInterface
+    public interface DatagramListener {
+        /**
+         * A member's message was received. This runs on the thread that receives datagrams, so pass the message on and
+         * return.
+         *
+         * @param from the address it came from, which is not authenticated
+         * @param receivedNanos when it was read from the socket, by the monotonic clock
+         */
+        void received(Opened opened, InetSocketAddress from, long receivedNanos);
+    }
 }

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.net.rest;
 
+import dev.quorumvip.agent.net.rest.Router.Handler;
 import dev.quorumvip.api.ProblemReason;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;

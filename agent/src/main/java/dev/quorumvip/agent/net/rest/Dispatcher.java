@@ -2,6 +2,7 @@ package dev.quorumvip.agent.net.rest;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
+import dev.quorumvip.agent.net.rest.Router.Handler;
 import dev.quorumvip.agent.net.rest.Router.Match;
 import java.io.IOException;
 import java.io.OutputStream;

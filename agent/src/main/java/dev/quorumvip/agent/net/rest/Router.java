@@ -92,4 +92,10 @@ final class Router {
     private static String decoded(String segment) {
         return URLDecoder.decode(segment.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
+
+    /** Handles the requests of one route. Throws {@link ControlPlaneException} to reject one. */
+    @FunctionalInterface
+    interface Handler {
+        Response handle(Request request) throws ControlPlaneException;
+    }
 }

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.net.rest;
 
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.net.rest.Router.Handler;
 import dev.quorumvip.api.Accepted;
 import dev.quorumvip.api.MemberList;
 import dev.quorumvip.api.ProblemReason;

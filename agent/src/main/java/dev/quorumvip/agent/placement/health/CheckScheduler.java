@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.placement.health;
 
-import dev.quorumvip.agent.model.check.CheckKind;
 import dev.quorumvip.agent.model.check.HealthCheck;
-import dev.quorumvip.agent.model.check.ProbeOutcome;
+import dev.quorumvip.agent.model.check.HealthCheck.CheckKind;
+import dev.quorumvip.agent.model.check.HealthCheck.ProbeOutcome;
 import dev.quorumvip.api.CheckStatus;
 import dev.quorumvip.api.VipHealthStatus;
 import java.time.Duration;
@@ -322,4 +322,25 @@ public final class CheckScheduler {
             vipChanges.put(vip.name, new VipChange(vip.name, reported, after, vip.reason()));
         }
     }
+
+    /**
+     * The state of a check has changed.
+     *
+     * @param reason the result that caused the change, and how often it came in a row
+     */
+    public record CheckChange(HealthCheck check, CheckState before, CheckState after, String reason) {}
+
+    /** Counts the results of checks. Called by several threads; must be quick and must not throw. */
+    @FunctionalInterface
+    public interface HealthMetrics {
+        /** A run of a check of this kind has ended with this outcome, after this time. */
+        void ran(CheckKind kind, ProbeOutcome outcome, Duration took);
+    }
+
+    /**
+     * The health of a VIP on this node has changed. Every VIP starts as {@link VipHealth#UNKNOWN}, which is not reported.
+     *
+     * @param reason a text for users: {@code primary: HTTP 500, 3 times in a row}
+     */
+    public record VipChange(String vip, VipHealth before, VipHealth after, String reason) {}
 }

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.placement.health;
 
-import dev.quorumvip.agent.model.check.ProbeOutcome;
+import dev.quorumvip.agent.model.check.HealthCheck.ProbeOutcome;
 import java.time.Duration;
 
 /**

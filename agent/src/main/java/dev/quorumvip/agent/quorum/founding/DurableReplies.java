@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.quorum.founding;
 
-import dev.quorumvip.agent.quorum.founding.FoundingEffect.Persist;
-import dev.quorumvip.agent.quorum.founding.FoundingEffect.Send;
+import dev.quorumvip.agent.quorum.founding.FoundingMachine.FoundingEffect.Persist;
+import dev.quorumvip.agent.quorum.founding.FoundingMachine.FoundingEffect.Send;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,13 +2,15 @@ package dev.quorumvip.agent.quorum.founding;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.Ballot;
 import dev.quorumvip.agent.model.protocol.Message.Founder;
 import dev.quorumvip.agent.model.protocol.Message.Founding;
-import dev.quorumvip.agent.quorum.founding.FoundingEffect.Send;
-import dev.quorumvip.agent.quorum.founding.FoundingEvent.Persisted;
-import dev.quorumvip.agent.quorum.founding.FoundingEvent.Received;
-import dev.quorumvip.agent.quorum.founding.FoundingEvent.Tick;
+import dev.quorumvip.agent.quorum.founding.FoundingMachine.FoundingEffect.Send;
+import dev.quorumvip.agent.quorum.founding.FoundingMachine.FoundingEvent;
+import dev.quorumvip.agent.quorum.founding.FoundingMachine.FoundingEvent.Persisted;
+import dev.quorumvip.agent.quorum.founding.FoundingMachine.FoundingEvent.Received;
+import dev.quorumvip.agent.quorum.founding.FoundingMachine.FoundingEvent.Tick;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -308,5 +310,48 @@ public final class FoundingMachine {
         long high = (random.nextLong() & ~0xf000L) | 0x4000L;
         long low = (random.nextLong() & ~(0b11L << 62)) | (0b10L << 62);
         return new UUID(high, low);
+    }
+
+    /** What happens to a {@link FoundingMachine}. */
+    public sealed interface FoundingEvent {
+        /** Time has passed. It should come about every 50 ms. Its rate affects only the speed, never the result. */
+        record Tick() implements FoundingEvent {}
+
+        /**
+         * A datagram arrived.
+         *
+         * @param from the address it came from
+         * @param sender the node that sent it, by its seal
+         */
+        record Received(ClusterAddress from, NodeId sender, Message.Founding message) implements FoundingEvent {}
+
+        /** The record of {@link FoundingEffect.Persist} with this token, or of a later one, is on disk. */
+        record Persisted(long token) implements FoundingEvent {}
+    }
+
+    /** An action that {@link FoundingMachine} asks for. Actions have to be taken in the given order. */
+    public sealed interface FoundingEffect {
+        record Send(ClusterAddress to, Message.Founding message) implements FoundingEffect {}
+
+        /**
+         * Write {@code record} to disk, replacing the one before. Then report it with {@link FoundingEvent.Persisted}.
+         * Until then, the machine delays answers that depend on it. Do not report a failed write: it is safe if the machine
+         * never answers.
+         *
+         * @param token a number that grows with each record
+         */
+        record Persist(long token, FoundingRecord record) implements FoundingEffect {}
+
+        /** This node is the founder: found the cluster with this id now. Requested only once. */
+        record Found(Founder founder) implements FoundingEffect {}
+
+        /** Another node is the founder: join it at its address. Requested only once. */
+        record JoinFounder(Founder founder) implements FoundingEffect {}
+
+        /**
+         * The chosen founder had this node's address, but then lost its data directory. Nobody can found the cluster until
+         * the data directories of all listed peers are emptied. Reported only once.
+         */
+        record FounderLost(Founder founder) implements FoundingEffect {}
     }
 }

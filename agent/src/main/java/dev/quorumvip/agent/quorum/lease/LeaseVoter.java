@@ -4,7 +4,7 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.Knowledge;
-import dev.quorumvip.agent.model.protocol.RefusalReason;
+import dev.quorumvip.agent.model.protocol.Message.RefusalReason;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Member;
@@ -126,5 +126,12 @@ public final class LeaseVoter {
         } else {
             reply.accept(message);
         }
+    }
+
+    /** Writes a voter's promises to disk. Records reach it in the order they were given. */
+    @FunctionalInterface
+    public interface PromiseStore {
+        /** Runs {@code then} on the agent's loop once the record is on disk. A write that fails ends the agent. */
+        void promised(PromisedRecord record, Runnable then);
     }
 }

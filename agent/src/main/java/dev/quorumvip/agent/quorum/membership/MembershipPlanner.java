@@ -7,6 +7,7 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -222,5 +224,28 @@ public final class MembershipPlanner {
         SortedMap<NodeId, RaftMember> members = new TreeMap<>(raft);
         members.remove(node);
         return members;
+    }
+
+    /**
+     * The members that could lead next.
+     *
+     * @param able members that were heard just now and, as far as is known, can lead
+     * @param secondChoice those of them that should lead only if no other can
+     */
+    public record Successors(Set<NodeId> able, Set<NodeId> secondChoice) {
+
+        public Successors {
+            able = Set.copyOf(able);
+            secondChoice = Set.copyOf(secondChoice);
+        }
+
+        /** All of them, the first choice first. */
+        public Stream<NodeId> all() {
+            return new TreeSet<>(able).stream().sorted(Comparator.comparing(secondChoice::contains));
+        }
+
+        public Stream<NodeId> firstChoice() {
+            return all().filter(node -> !secondChoice.contains(node));
+        }
     }
 }

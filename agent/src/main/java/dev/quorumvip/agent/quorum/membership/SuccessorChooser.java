@@ -2,10 +2,11 @@ package dev.quorumvip.agent.quorum.membership;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
-import dev.quorumvip.agent.model.protocol.CloseVerdict;
 import dev.quorumvip.agent.model.protocol.Message.CloseReply;
+import dev.quorumvip.agent.model.protocol.Message.CloseVerdict;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.quorum.membership.MembershipPlanner.Successors;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -9,8 +9,8 @@ import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Holding;
 import dev.quorumvip.agent.model.protocol.Message.Knowledge;
 import dev.quorumvip.agent.model.protocol.Message.MemberState;
+import dev.quorumvip.agent.model.protocol.Message.RefusalReason;
 import dev.quorumvip.agent.model.protocol.MessagePages.Page;
-import dev.quorumvip.agent.model.protocol.RefusalReason;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.model.state.RefusalCause;
@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -580,5 +581,15 @@ public final class SessionClient {
     /** Marks a grant as released, so that this node never acts on it again. Returns false if it was released before. */
     public boolean release(GrantNumber grant) {
         return book.release(grant);
+    }
+
+    /** Numbers this node's sessions, also across restarts. */
+    @FunctionalInterface
+    public interface EpochSource {
+        /**
+         * Reserves the next session epoch, which is larger than all earlier ones of this data directory. Runs {@code then}
+         * on the agent's loop once the epoch is on disk.
+         */
+        void nextSessionEpoch(LongConsumer then);
     }
 }

@@ -1,5 +1,7 @@
 package dev.quorumvip.agent.serving.layer2;
 
+import dev.quorumvip.agent.serving.layer2.NeighbourMessage.NeighbourClaim;
+import dev.quorumvip.agent.serving.layer2.NeighbourMessage.NeighbourProbe;
 import java.net.InetAddress;
 import java.util.Set;
 

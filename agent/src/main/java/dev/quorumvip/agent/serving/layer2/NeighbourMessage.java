@@ -5,7 +5,7 @@ import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import java.net.InetAddress;
 
 /** What another machine says about an IP address, by ARP or by IPv6 neighbour discovery. */
-public sealed interface NeighbourMessage permits NeighbourClaim, NeighbourProbe {
+public sealed interface NeighbourMessage {
     InetAddress address();
 
     /** The hardware address of the other machine. */
@@ -47,5 +47,26 @@ public sealed interface NeighbourMessage permits NeighbourClaim, NeighbourProbe 
         return ndp.isProbe()
                 ? new NeighbourProbe(ndp.target(), mac)
                 : new NeighbourClaim(ndp.sender(), mac, NeighbourClaim.Kind.USE);
+    }
+
+    /**
+     * Another machine asks who has {@code address}, and gives no address of its own. It wants to know whether the address is
+     * free, usually in order to take it (RFC 5227 §1.1, RFC 4862 §5.4.3).
+     *
+     * @param mac the hardware address of the machine that asks
+     */
+    record NeighbourProbe(InetAddress address, MacAddress mac) implements NeighbourMessage {}
+
+    /** Another machine says that it has {@code address}, and that its hardware address is {@code mac}. */
+    record NeighbourClaim(InetAddress address, MacAddress mac, Kind kind) implements NeighbourMessage {
+        /** Why the machine said so. */
+        public enum Kind {
+            /** It was asked. The answer to an IPv6 probe goes to all machines and counts as an announcement. */
+            ANSWER,
+            /** It announces the address. */
+            ANNOUNCEMENT,
+            /** It uses the address as its own to ask for another one. */
+            USE
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.app.config;
 
+import dev.quorumvip.agent.app.config.AgentConfigLoader.LoadedConfig;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;

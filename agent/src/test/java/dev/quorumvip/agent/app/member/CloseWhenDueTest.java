@@ -8,9 +8,9 @@ import static dev.quorumvip.agent.testkit.Sample.address;
 import static dev.quorumvip.agent.testkit.Sample.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.model.protocol.CloseVerdict;
 import dev.quorumvip.agent.model.protocol.Message;
-import dev.quorumvip.agent.model.protocol.RefusalReason;
+import dev.quorumvip.agent.model.protocol.Message.CloseVerdict;
+import dev.quorumvip.agent.model.protocol.Message.RefusalReason;
 import dev.quorumvip.agent.quorum.lease.ClockRate;
 import java.time.Duration;
 import java.util.List;

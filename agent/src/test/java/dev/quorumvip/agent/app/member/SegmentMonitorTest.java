@@ -14,7 +14,7 @@ import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.serving.layer2.Interest;
-import dev.quorumvip.agent.serving.layer2.NeighbourClaim;
+import dev.quorumvip.agent.serving.layer2.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.conflict.ClaimProbe;
 import java.time.Duration;
 import java.util.List;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.quorumvip.agent.app.config.AgentConfigException;
 import dev.quorumvip.agent.app.config.ConfigProblem;
+import dev.quorumvip.agent.elect.config.ElectConfigLoader.LoadedElectConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.quorumvip.agent.elect.consul.ConsulClient.Attempt;
+import dev.quorumvip.agent.elect.consul.ConsulClient.SentRequest;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.linux.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.linux.clock.MonotonicRawClock.KernelTime;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.linux.nftables;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.linux.nftables.NftSourceNat.Intervals;
 import dev.quorumvip.agent.model.cluster.Network;
 import java.net.InetAddress;
 import java.util.List;

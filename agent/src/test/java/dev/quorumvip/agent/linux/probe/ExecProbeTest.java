@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorumvip.agent.model.check.ExecCheck;
-import dev.quorumvip.agent.model.check.ProbeOutcome;
+import dev.quorumvip.agent.model.check.HealthCheck.ProbeOutcome;
 import dev.quorumvip.agent.model.check.TestChecks;
 import dev.quorumvip.agent.placement.health.ProbeResult;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.quorumvip.agent.model.check.CheckTiming;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.check.TestChecks;
-import dev.quorumvip.agent.placement.health.VipChange;
+import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.placement.health.VipHealth;
 import java.io.IOException;
 import java.net.InetAddress;

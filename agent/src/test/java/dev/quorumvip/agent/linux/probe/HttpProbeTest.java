@@ -8,9 +8,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import dev.quorumvip.agent.model.check.HealthCheck.ProbeOutcome;
 import dev.quorumvip.agent.model.check.HttpCheck;
-import dev.quorumvip.agent.model.check.HttpMethod;
-import dev.quorumvip.agent.model.check.ProbeOutcome;
+import dev.quorumvip.agent.model.check.HttpCheck.HttpMethod;
 import dev.quorumvip.agent.model.check.TestChecks;
 import dev.quorumvip.agent.placement.health.ProbeResult;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package dev.quorumvip.agent.linux.probe;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.check.HealthCheck;
+import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.placement.health.Probe;
-import dev.quorumvip.agent.placement.health.VipChange;
 import dev.quorumvip.api.VipHealthStatus;
 import java.time.Duration;
 import java.time.InstantSource;

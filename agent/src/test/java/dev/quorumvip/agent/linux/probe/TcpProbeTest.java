@@ -2,7 +2,7 @@ package dev.quorumvip.agent.linux.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.model.check.ProbeOutcome;
+import dev.quorumvip.agent.model.check.HealthCheck.ProbeOutcome;
 import dev.quorumvip.agent.model.check.TcpCheck;
 import dev.quorumvip.agent.model.check.TestChecks;
 import dev.quorumvip.agent.placement.health.ProbeResult;

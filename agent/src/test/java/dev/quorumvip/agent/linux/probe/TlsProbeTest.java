@@ -3,7 +3,7 @@ package dev.quorumvip.agent.linux.probe;
 import static dev.quorumvip.agent.linux.probe.ScriptedServer.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.model.check.ProbeOutcome;
+import dev.quorumvip.agent.model.check.HealthCheck.ProbeOutcome;
 import dev.quorumvip.agent.model.check.TestChecks;
 import dev.quorumvip.agent.model.check.TlsSettings;
 import dev.quorumvip.agent.placement.health.Probe;

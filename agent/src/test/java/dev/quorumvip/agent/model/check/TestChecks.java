@@ -1,5 +1,7 @@
 package dev.quorumvip.agent.model.check;
 
+import dev.quorumvip.agent.model.check.HttpCheck.HttpMethod;
+import dev.quorumvip.agent.model.check.HttpCheck.HttpScheme;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -10,7 +10,7 @@ import dev.quorumvip.agent.model.check.CheckTiming;
 import dev.quorumvip.agent.model.check.ExecCheck;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.check.HttpCheck;
-import dev.quorumvip.agent.model.check.HttpMethod;
+import dev.quorumvip.agent.model.check.HttpCheck.HttpMethod;
 import dev.quorumvip.agent.model.check.TcpCheck;
 import dev.quorumvip.agent.model.check.TestChecks;
 import java.time.Duration;

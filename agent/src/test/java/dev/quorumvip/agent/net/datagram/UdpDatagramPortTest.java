@@ -11,6 +11,8 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.MessageType;
 import dev.quorumvip.agent.net.datagram.Opening.Opened;
+import dev.quorumvip.agent.net.datagram.UdpDatagramPort.DatagramCounters;
+import dev.quorumvip.agent.net.datagram.UdpDatagramPort.DatagramListener;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramPacket;

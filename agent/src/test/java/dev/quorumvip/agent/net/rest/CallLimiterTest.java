@@ -3,6 +3,7 @@ package dev.quorumvip.agent.net.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.quorumvip.agent.net.rest.Router.Handler;
 import dev.quorumvip.api.Accepted;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.Problem;

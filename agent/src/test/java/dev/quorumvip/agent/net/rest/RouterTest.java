@@ -2,6 +2,7 @@ package dev.quorumvip.agent.net.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.net.rest.Router.Handler;
 import dev.quorumvip.agent.net.rest.Router.Match;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

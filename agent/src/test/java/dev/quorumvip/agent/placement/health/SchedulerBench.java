@@ -1,8 +1,9 @@
 package dev.quorumvip.agent.placement.health;
 
-import dev.quorumvip.agent.model.check.CheckKind;
 import dev.quorumvip.agent.model.check.HealthCheck;
-import dev.quorumvip.agent.model.check.ProbeOutcome;
+import dev.quorumvip.agent.model.check.HealthCheck.CheckKind;
+import dev.quorumvip.agent.model.check.HealthCheck.ProbeOutcome;
+import dev.quorumvip.agent.placement.health.CheckScheduler.HealthMetrics;
 import dev.quorumvip.api.VipHealthStatus;
 import java.time.Duration;
 import java.time.Instant;

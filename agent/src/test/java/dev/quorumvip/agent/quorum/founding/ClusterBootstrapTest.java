@@ -12,8 +12,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
-import dev.quorumvip.agent.model.protocol.JoinVerdict;
 import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.protocol.Message.JoinVerdict;
 import dev.quorumvip.agent.testkit.LoopBench;
 import dev.quorumvip.agent.testkit.Outgoing;
 import dev.quorumvip.agent.testkit.ScriptedJournal;

@@ -4,6 +4,8 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.protocol.Message.Founder;
 import dev.quorumvip.agent.model.protocol.Message.Founding;
+import dev.quorumvip.agent.quorum.founding.FoundingMachine.FoundingEffect;
+import dev.quorumvip.agent.quorum.founding.FoundingMachine.FoundingEvent;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

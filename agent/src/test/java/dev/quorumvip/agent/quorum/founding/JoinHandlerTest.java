@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.SessionId;
-import dev.quorumvip.agent.model.protocol.JoinVerdict;
 import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.protocol.Message.JoinVerdict;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.RefusalCause;
 import dev.quorumvip.agent.testkit.LoopBench;

@@ -7,7 +7,7 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
-import dev.quorumvip.agent.model.protocol.CloseVerdict;
+import dev.quorumvip.agent.model.protocol.Message.CloseVerdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -14,6 +14,7 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.quorum.membership.MembershipPlanner.Step;
+import dev.quorumvip.agent.quorum.membership.MembershipPlanner.Successors;
 import dev.quorumvip.agent.quorum.membership.VoterPlanner.Change;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import java.util.Optional;

@@ -17,7 +17,7 @@ import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Knowledge;
 import dev.quorumvip.agent.model.protocol.Message.MemberState;
-import dev.quorumvip.agent.model.protocol.RefusalReason;
+import dev.quorumvip.agent.model.protocol.Message.RefusalReason;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.RefusalCause;
 import dev.quorumvip.agent.testkit.Outgoing;

@@ -10,11 +10,12 @@ import static dev.quorumvip.agent.serving.layer2.conflict.Segment.VIP;
 import static dev.quorumvip.agent.serving.layer2.conflict.Segment.VIP6;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.serving.layer2.conflict.HoldEffect.AnnounceAnew;
-import dev.quorumvip.agent.serving.layer2.conflict.HoldEffect.ConflictBegan;
-import dev.quorumvip.agent.serving.layer2.conflict.HoldEffect.ConflictGoesOn;
-import dev.quorumvip.agent.serving.layer2.conflict.HoldEffect.ConflictOver;
-import dev.quorumvip.agent.serving.layer2.conflict.HoldEffect.Defend;
+import dev.quorumvip.agent.serving.layer2.conflict.HoldWatch.HoldEffect;
+import dev.quorumvip.agent.serving.layer2.conflict.HoldWatch.HoldEffect.AnnounceAnew;
+import dev.quorumvip.agent.serving.layer2.conflict.HoldWatch.HoldEffect.ConflictBegan;
+import dev.quorumvip.agent.serving.layer2.conflict.HoldWatch.HoldEffect.ConflictGoesOn;
+import dev.quorumvip.agent.serving.layer2.conflict.HoldWatch.HoldEffect.ConflictOver;
+import dev.quorumvip.agent.serving.layer2.conflict.HoldWatch.HoldEffect.Defend;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

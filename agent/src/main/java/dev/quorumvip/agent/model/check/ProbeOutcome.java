@@ -1,8 +1,0 @@
-package dev.quorumvip.agent.model.check;
-
-/** How a run of a check ended. A timeout is a failure, too. */
-public enum ProbeOutcome {
-    PASSED,
-    FAILED,
-    TIMED_OUT
-}
