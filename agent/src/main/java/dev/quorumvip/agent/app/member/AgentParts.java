@@ -18,7 +18,7 @@ import dev.quorumvip.agent.serving.address.RouteTable;
 import dev.quorumvip.agent.serving.fence.PortFilter;
 import dev.quorumvip.agent.serving.fence.SourceNat;
 import dev.quorumvip.agent.serving.hook.HookWatch;
-import dev.quorumvip.agent.serving.layer2.Announcer;
+import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.SortedMap;

@@ -26,7 +26,7 @@ import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.serving.holder.AddressKeeper;
 import dev.quorumvip.agent.serving.holder.HolderListener;
 import dev.quorumvip.agent.serving.holder.HolderRules;
-import dev.quorumvip.agent.serving.layer2.Announcer;
+import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;

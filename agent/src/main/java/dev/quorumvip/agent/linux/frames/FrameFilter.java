@@ -7,9 +7,9 @@ import static dev.quorumvip.agent.linux.netlink.SocketFilter.PACKET_TYPE;
 import static dev.quorumvip.agent.linux.netlink.SocketFilter.SKIP_K;
 
 import dev.quorumvip.agent.linux.netlink.SocketFilter;
-import dev.quorumvip.agent.serving.layer2.ArpPacket;
-import dev.quorumvip.agent.serving.layer2.Interest;
-import dev.quorumvip.agent.serving.layer2.NdpPacket;
+import dev.quorumvip.agent.serving.layer2.announcement.ArpPacket;
+import dev.quorumvip.agent.serving.layer2.announcement.Interest;
+import dev.quorumvip.agent.serving.layer2.announcement.NdpPacket;
 import java.net.InetAddress;
 import java.util.Set;
 

@@ -1,10 +1,10 @@
 package dev.quorumvip.agent.linux.frames;
 
-import dev.quorumvip.agent.serving.layer2.FrameListener;
-import dev.quorumvip.agent.serving.layer2.FramePort;
-import dev.quorumvip.agent.serving.layer2.FramePortException;
-import dev.quorumvip.agent.serving.layer2.FramePortException.Reason;
-import dev.quorumvip.agent.serving.layer2.Interest;
+import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
+import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
+import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
+import dev.quorumvip.agent.serving.layer2.announcement.FramePortException.Reason;
+import dev.quorumvip.agent.serving.layer2.announcement.Interest;
 import java.util.concurrent.locks.ReentrantLock;
 import org.pcap4j.core.NotOpenException;
 import org.pcap4j.core.PcapHandle;

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.linux.netlink;
 
-import dev.quorumvip.agent.serving.layer2.RouterRole;
+import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

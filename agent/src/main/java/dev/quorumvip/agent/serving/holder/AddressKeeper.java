@@ -16,7 +16,7 @@ import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.address.RouteTable;
 import dev.quorumvip.agent.serving.fence.FencePlan;
 import dev.quorumvip.agent.serving.fence.KernelFence;
-import dev.quorumvip.agent.serving.layer2.Announcer;
+import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -7,7 +7,7 @@ import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.fence.FencePlan;
-import dev.quorumvip.agent.serving.layer2.Announcer;
+import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
-import dev.quorumvip.agent.serving.layer2.ArpPacket;
-import dev.quorumvip.agent.serving.layer2.FrameListener;
-import dev.quorumvip.agent.serving.layer2.FramePortException;
-import dev.quorumvip.agent.serving.layer2.NeighbourPacket;
+import dev.quorumvip.agent.serving.layer2.announcement.ArpPacket;
+import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
+import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourPacket;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;

@@ -14,7 +14,7 @@ import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.SimulatedAddressTable.Call;
-import dev.quorumvip.agent.serving.layer2.FramePortException;
+import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -14,7 +14,7 @@ import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.address.SimulatedLinkTable;
-import dev.quorumvip.agent.serving.layer2.SimulatedFramePorts.Sent;
+import dev.quorumvip.agent.serving.layer2.announcement.SimulatedFramePorts.Sent;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;

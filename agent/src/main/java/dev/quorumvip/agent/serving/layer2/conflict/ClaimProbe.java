@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.serving.layer2.conflict;
 
 import dev.quorumvip.agent.model.cluster.MacAddress;
-import dev.quorumvip.agent.serving.layer2.NeighbourMessage;
-import dev.quorumvip.agent.serving.layer2.NeighbourMessage.NeighbourClaim;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;

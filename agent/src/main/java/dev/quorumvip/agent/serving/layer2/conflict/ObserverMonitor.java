@@ -6,7 +6,7 @@ import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.serving.address.LiveLink;
-import dev.quorumvip.agent.serving.layer2.NeighbourMessage.NeighbourClaim;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.api.IpText;
 import java.net.InetAddress;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import static dev.quorumvip.agent.serving.layer2.conflict.Segment.VIP6;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.MacAddress;
-import dev.quorumvip.agent.serving.layer2.NeighbourMessage.NeighbourClaim;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.conflict.Sighting.Verdict;
 import java.net.InetAddress;
 import java.util.ArrayList;

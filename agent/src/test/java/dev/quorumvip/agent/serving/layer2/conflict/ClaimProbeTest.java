@@ -10,8 +10,8 @@ import static dev.quorumvip.agent.serving.layer2.conflict.Segment.VIP;
 import static dev.quorumvip.agent.serving.layer2.conflict.Segment.VIP6;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.serving.layer2.NeighbourMessage;
-import dev.quorumvip.agent.serving.layer2.NeighbourMessage.NeighbourClaim;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.conflict.ClaimProbe.Result;
 import java.net.InetAddress;
 import java.util.ArrayList;

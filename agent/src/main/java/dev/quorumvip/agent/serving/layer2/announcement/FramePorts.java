@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.serving.layer2;
+package dev.quorumvip.agent.serving.layer2.announcement;
 
 /** Opens {@link FramePort}s. That takes tens of milliseconds, so open them early and keep them. */
 public interface FramePorts {

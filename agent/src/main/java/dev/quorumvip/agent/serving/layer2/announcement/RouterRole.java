@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.serving.layer2;
+package dev.quorumvip.agent.serving.layer2.announcement;
 
 /** Tells whether this machine is an IPv6 router. Neighbour advertisements contain that. */
 @FunctionalInterface

@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.serving.layer2;
+package dev.quorumvip.agent.serving.layer2.announcement;
 
 /** Sends and receives Ethernet frames on one network interface. Safe for use by several threads. */
 public interface FramePort extends AutoCloseable {

@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.serving.layer2;
+package dev.quorumvip.agent.serving.layer2.announcement;
 
 import java.time.Duration;
 

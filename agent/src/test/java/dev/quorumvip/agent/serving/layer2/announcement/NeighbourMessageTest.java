@@ -1,13 +1,13 @@
-package dev.quorumvip.agent.serving.layer2;
+package dev.quorumvip.agent.serving.layer2.announcement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
-import dev.quorumvip.agent.serving.layer2.NeighbourMessage.NeighbourClaim;
-import dev.quorumvip.agent.serving.layer2.NeighbourMessage.NeighbourClaim.Kind;
-import dev.quorumvip.agent.serving.layer2.NeighbourMessage.NeighbourProbe;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim.Kind;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourProbe;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;

@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.serving.layer2;
+package dev.quorumvip.agent.serving.layer2.announcement;
 
 /** Gets the frames that arrive at a {@link FramePort}. It is called on the port's own thread, and must not block it. */
 public interface FrameListener {

@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.serving.layer2;
+package dev.quorumvip.agent.serving.layer2.announcement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,7 +9,7 @@ import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.LiveLink;
 import dev.quorumvip.agent.serving.address.SimulatedLinkTable;
 import dev.quorumvip.agent.serving.holder.HolderBench;
-import dev.quorumvip.agent.serving.layer2.SimulatedFramePorts.Sent;
+import dev.quorumvip.agent.serving.layer2.announcement.SimulatedFramePorts.Sent;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;

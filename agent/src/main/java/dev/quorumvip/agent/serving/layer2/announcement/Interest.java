@@ -1,7 +1,7 @@
-package dev.quorumvip.agent.serving.layer2;
+package dev.quorumvip.agent.serving.layer2.announcement;
 
-import dev.quorumvip.agent.serving.layer2.NeighbourMessage.NeighbourClaim;
-import dev.quorumvip.agent.serving.layer2.NeighbourMessage.NeighbourProbe;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourProbe;
 import java.net.InetAddress;
 import java.util.Set;
 

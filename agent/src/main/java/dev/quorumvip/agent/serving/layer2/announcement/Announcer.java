@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.serving.layer2;
+package dev.quorumvip.agent.serving.layer2.announcement;
 
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.GrantNumber;

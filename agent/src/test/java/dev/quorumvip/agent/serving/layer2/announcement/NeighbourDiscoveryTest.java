@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.serving.layer2;
+package dev.quorumvip.agent.serving.layer2.announcement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.protocol.Hex;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
-import dev.quorumvip.agent.serving.layer2.NdpPacket.Kind;
+import dev.quorumvip.agent.serving.layer2.announcement.NdpPacket.Kind;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.Arrays;
