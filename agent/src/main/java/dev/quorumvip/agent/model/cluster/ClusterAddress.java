@@ -2,7 +2,6 @@ package dev.quorumvip.agent.model.cluster;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Where a node's cluster port is: Raft over TCP and leases over UDP, on one port number.
@@ -42,17 +41,6 @@ public record ClusterAddress(InetAddress ip, int port) implements Comparable<Clu
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("'" + text + "': " + e.getMessage(), e);
         }
-    }
-
-    /** By hand, for the JVM makes a record's own anew in each start, and the first of them takes 20 ms. */
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof ClusterAddress address && port == address.port && ip.equals(address.ip);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * ip.hashCode() + port;
     }
 
     /** The same as a socket address. */

@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.model.cluster;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * One incarnation of a node: drawn at random when a data directory is created, so that a node whose directory was wiped
  * comes back as somebody else.
@@ -18,17 +16,6 @@ public record NodeId(long value) implements Comparable<NodeId> {
         if (value < 1 || value > MAX_VALUE) {
             throw new IllegalArgumentException("node id " + value + " is not within 1.." + MAX_VALUE);
         }
-    }
-
-    /** By hand, since it is asked a thousand times a second: without its second compiler the JVM takes long for a record's own. */
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof NodeId node && value == node.value;
-    }
-
-    @Override
-    public int hashCode() {
-        return Long.hashCode(value);
     }
 
     @Override
