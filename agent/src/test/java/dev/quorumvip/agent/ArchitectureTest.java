@@ -1,12 +1,14 @@
 package dev.quorumvip.agent;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noCodeUnits;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -26,10 +28,26 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Which room may know which: a library stays behind its one door, and the core knows neither the world nor the time.
+ * The direction of dependencies: groups use only earlier groups, each library has one adapter, and the core does no I/O
+ * and reads no clock.
  */
 @AnalyzeClasses(packages = "dev.quorumvip.agent", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
+    /** The top-level packages. Each may use only those before it. */
+    private static final List<String> GROUPS = List.of(
+            "model",
+            "runtime",
+            "quorum",
+            "placement",
+            "serving",
+            "storage",
+            "raft",
+            "linux",
+            "net",
+            "app",
+            "elect",
+            "cli");
+
     /** Decides; everything it needs to know is handed to it. */
     private static final String[] CORE = {
         "..agent.model.cluster..",
@@ -57,6 +75,7 @@ class ArchitectureTest {
             "InstructionHandler",
             "ClusterBootstrap",
             "LeaderController",
+            "Layer2Advertiser",
             "ReleaseProposer",
             "RenewalPace",
             "SegmentMonitor",
@@ -78,6 +97,31 @@ class ArchitectureTest {
 
     private static final Set<String> CATCHES_ALL =
             Set.of(Throwable.class.getName(), Exception.class.getName(), RuntimeException.class.getName());
+
+    @ArchTest
+    static final ArchRule everyClassIsInAGroup = classes().should().resideInAnyPackage(packagesOf(GROUPS));
+
+    @ArchTest
+    static void groupsUseOnlyEarlierGroups(JavaClasses classes) {
+        for (int i = 1; i < GROUPS.size(); i++) {
+            noClasses()
+                    .that()
+                    .resideInAnyPackage(packagesOf(GROUPS.subList(0, i)))
+                    .should()
+                    .dependOnClassesThat()
+                    .resideInAnyPackage(packagesOf(List.of(GROUPS.get(i))))
+                    .check(classes);
+        }
+    }
+
+    @ArchTest
+    static final ArchRule onlyLayer2AndItsWiringKnowArp = onlyIn(
+            "..agent.serving.layer2..",
+            "..agent.serving.layer2..",
+            "..agent.linux..",
+            "..agent.app..",
+            "..agent.elect..",
+            "..agent.cli..");
 
     @ArchTest
     static final ArchRule jnaOnlyInLinux = onlyIn(
@@ -309,6 +353,12 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule packagesFormNoCycle =
             slices().matching("dev.quorumvip.agent.(**)").should().beFreeOfCycles();
+
+    private static String[] packagesOf(List<String> groups) {
+        return groups.stream()
+                .map(group -> "dev.quorumvip.agent." + group + "..")
+                .toArray(String[]::new);
+    }
 
     private static ArchRule onlyIn(String library, String... rooms) {
         return noClasses()

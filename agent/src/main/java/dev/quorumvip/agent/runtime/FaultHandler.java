@@ -1,12 +1,10 @@
 package dev.quorumvip.agent.runtime;
 
-import dev.quorumvip.agent.serving.address.AddressTable;
-import dev.quorumvip.agent.serving.address.BoundAddress;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,18 +23,19 @@ public final class FaultHandler {
     /** After this time, a thread with a later error ends the process, because the first one may be stuck. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    private final AddressTable addresses;
+    private final Consumer<Consumer<Exception>> removeAddresses;
     private final Runnable stopLoop;
     private final IntConsumer exit;
     private final AtomicBoolean faulted = new AtomicBoolean();
     private final CountDownLatch ended = new CountDownLatch(1);
 
     /**
+     * @param removeAddresses removes all of the agent's addresses, and reports each failure to its argument
      * @param stopLoop ends the agent's loop, which would add the addresses again
      * @param exit ends the process, without shutdown hooks
      */
-    public FaultHandler(AddressTable addresses, Runnable stopLoop, IntConsumer exit) {
-        this.addresses = addresses;
+    public FaultHandler(Consumer<Consumer<Exception>> removeAddresses, Runnable stopLoop, IntConsumer exit) {
+        this.removeAddresses = removeAddresses;
         this.stopLoop = stopLoop;
         this.exit = exit;
     }
@@ -48,11 +47,7 @@ public final class FaultHandler {
             return;
         }
         stopLoop.run();
-        try {
-            addresses.listOurs().forEach(ours -> takeOff(ours, cause));
-        } catch (IOException | RuntimeException e) {
-            cause.addSuppressed(e);
-        }
+        removeAddresses.accept(cause::addSuppressed);
         LOG.atError().addKeyValue("reason", cause.getMessage()).setCause(cause).log(what);
         try {
             exit.accept(cause instanceof AgentStartException known ? known.exitStatus() : EXIT_STATUS);
@@ -69,18 +64,6 @@ public final class FaultHandler {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             exit.accept(EXIT_STATUS);
-        }
-    }
-
-    /**
-     * Removes an address. A failure is added to the cause, because the other addresses still have to be removed. The
-     * kernel removes this one when its lifetime ends.
-     */
-    private void takeOff(BoundAddress ours, Throwable cause) {
-        try {
-            addresses.unbind(ours.interfaceIndex(), ours.ip(), ours.prefixLength());
-        } catch (IOException | RuntimeException e) {
-            cause.addSuppressed(e);
         }
     }
 }

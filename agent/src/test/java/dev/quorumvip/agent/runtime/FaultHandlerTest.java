@@ -20,7 +20,8 @@ class FaultHandlerTest {
 
     @Test
     void aSecondFaultWaitsWhileTheFirstOneEndsTheProcess() throws Exception {
-        FaultHandler faults = new FaultHandler(new SimulatedAddressTable(System::nanoTime), () -> {}, this::exit);
+        FaultHandler faults =
+                new FaultHandler(new SimulatedAddressTable(System::nanoTime)::unbindOurs, () -> {}, this::exit);
         Thread first = new Thread(() -> faults.fault("the first", new IllegalStateException("of a test")));
         first.start();
         assertThat(ending.await(5, TimeUnit.SECONDS)).isTrue();
@@ -45,7 +46,8 @@ class FaultHandlerTest {
         Runnable lastTurn = () -> assertThat(addresses.bindAll(List.of(vip), Duration.ofSeconds(1)))
                 .isEmpty();
 
-        new FaultHandler(addresses, lastTurn, exits::add).fault("a fault", new IllegalStateException("of a test"));
+        new FaultHandler(addresses::unbindOurs, lastTurn, exits::add)
+                .fault("a fault", new IllegalStateException("of a test"));
 
         assertThat(addresses.takeDone()).hasSize(2);
         assertThat(addresses.ours()).isEmpty();

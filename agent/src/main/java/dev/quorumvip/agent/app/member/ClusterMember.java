@@ -44,11 +44,13 @@ import dev.quorumvip.agent.quorum.session.SessionClient;
 import dev.quorumvip.agent.quorum.session.TakeoverReport;
 import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.holder.AddressKeeper;
 import dev.quorumvip.agent.serving.holder.HolderListener;
+import dev.quorumvip.agent.serving.layer2.Layer2Advertiser;
 import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.LaggingMember;
@@ -137,6 +139,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     private final ReleaseProposer releases;
     private final JoinHandler joins;
     private final EligibilityReporter abilities;
+    private final Advertiser advertiser;
     private final SegmentMonitor segment;
     private final DefinitionsFeed definitions;
     private final DefinitionRules rules = new DefinitionRules();
@@ -170,11 +173,12 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
         this.clusterId = clusterId;
         this.parts = parts;
         this.owner = owner;
+        this.advertiser = new Layer2Advertiser(parts.announcer(), this::segment);
         this.keeper = new AddressKeeper(
                 parts.addresses(),
                 parts.links(),
                 parts.routes(),
-                parts.announcer(),
+                advertiser,
                 parts.clock(),
                 parts.wallClock(),
                 parts.fence().gates(),
@@ -353,7 +357,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
         peers.retain(applied.state().members().keySet());
         peerAbilities.retain(applied.state().members().keySet());
         definitions.observe(applied.state());
-        segment.observe(applied.state());
+        advertiser.observe(applied.state());
         leader.tick();
     }
 
@@ -374,10 +378,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
         if (event instanceof NetworkEvent.AddressAdded(BoundAddress address) && keeper.holds(address.place())) {
             return; // an extended lifetime, on a kernel that does not say whose the address is
         }
-        segment.observe(event);
-        if (event instanceof NetworkEvent.LinkRemoved(int index, String name)) {
-            parts.announcer().forget(index);
-        }
+        advertiser.observe(event);
         keeper.observe(event, session.lease());
         abilities.interfacesChanged();
         announce();
@@ -522,7 +523,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
         }
         List<AssignedVip> wanted = session.wanted();
         takeovers.learned(wanted);
-        boolean roundTooOld = keeper.keep(segment.bindable(wanted), session.lease());
+        boolean roundTooOld = keeper.keep(advertiser.advertisable(wanted), session.lease());
         if (lateRounds.lasting()) {
             giveBackUnbound(wanted);
         } else if (roundTooOld) {
@@ -583,7 +584,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     public void boundChanged(Collection<HeldVip> held) {
         holdings.hold(held.stream().map(ClusterStatusReport::holding).toList());
         parts.journal().bound(held);
-        segment.holds(held);
+        advertiser.holds(held);
         if (abilities.holds(held.stream().map(each -> each.vip().vip()).collect(Collectors.toUnmodifiableSet()))) {
             parts.metrics().healths(abilities.passing());
         }
@@ -636,9 +637,8 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
 
     private void defined(SortedMap<String, Defined> known, SortedMap<String, VipDefinition> all, long upTo) {
         rules.learn(known);
-        segment.learn(all);
+        advertiser.defined(known.values().stream().map(Defined::definition).toList(), all);
         abilities.learn(known, upTo);
-        segment.defined(known.values().stream().map(Defined::definition).toList());
         parts.metrics().healths(abilities.passing());
         keeper.rulesChanged();
         parts.ports().limit(DefinitionRules.openPorts(all.values()));
@@ -756,7 +756,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
     @Override
     public void announce() {
         if (mayHold() || keeper.keeps()) {
-            OptionalLong due = parts.announcer().tick();
+            OptionalLong due = advertiser.tick();
             due.ifPresent(at ->
                     announcements.within(Duration.ofNanos(at - parts.loop().now())));
         }
@@ -779,7 +779,7 @@ public final class ClusterMember implements SessionClient.Events, HolderListener
         long now = parts.loop().now();
         long remaining = lease == null ? 0 : lease.remainingAt(now);
         if (remaining == 0) {
-            keeper.keep(segment.bindable(session.wanted()), lease);
+            keeper.keep(advertiser.advertisable(session.wanted()), lease);
             observeLease();
             announce();
         }

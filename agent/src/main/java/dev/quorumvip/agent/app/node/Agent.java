@@ -19,7 +19,7 @@ import dev.quorumvip.agent.linux.nftables.NftPortFilter;
 import dev.quorumvip.agent.linux.nftables.NftSourceNat;
 import dev.quorumvip.agent.linux.probe.CheckProbes;
 import dev.quorumvip.agent.linux.probe.HealthMonitor;
-import dev.quorumvip.agent.linux.process.ProcessTree;
+import dev.quorumvip.agent.linux.process.Program;
 import dev.quorumvip.agent.linux.process.RealTimeThreads;
 import dev.quorumvip.agent.linux.process.ThreadPriority;
 import dev.quorumvip.agent.model.AgentVersion;
@@ -134,7 +134,7 @@ public final class Agent implements AutoCloseable {
     public synchronized void start() throws AgentStartException {
         try {
             // Closed last, because the user's programs may take long. The VIPs are given back before.
-            HookRunner programs = closing(new HookRunner(config.hooks(), clock, HOOKS_AT_END, ProcessTree::kill));
+            HookRunner programs = closing(new HookRunner(config.hooks(), clock, HOOKS_AT_END, Program.runner(clock)));
             HookWatch hooks = new HookWatch(config.nodeName(), config.hooks().keySet(), programs::tell);
             ClusterAddress address = config.bindCluster();
             PcapFramePorts frames = new PcapFramePorts();
@@ -152,7 +152,7 @@ public final class Agent implements AutoCloseable {
             RtnlLinkTable links = closing(RtnlLinkTable.open());
             RtnlAddressTable addresses = closing(RtnlAddressTable.open());
             RtnlRouteTable routes = closing(RtnlRouteTable.open());
-            FaultHandler faults = new FaultHandler(addresses, this::stopLoop, exit);
+            FaultHandler faults = new FaultHandler(addresses::unbindOurs, this::stopLoop, exit);
             ThreadFactory threads = leaseThreads();
 
             closing(this::disarm);

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.model.check.ExecCheck;
 import dev.quorumvip.agent.model.check.HealthCheck.ProbeOutcome;
 import dev.quorumvip.agent.placement.health.Probe;
 import dev.quorumvip.agent.placement.health.ProbeResult;
+import dev.quorumvip.agent.serving.ProgramRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -17,7 +18,7 @@ record ExecProbe(ExecCheck check, MonotonicClock clock) implements Probe {
     public ProbeResult run() throws InterruptedException {
         Duration timeout = check.timing().timeout();
         Deadline deadline = new Deadline(clock, timeout);
-        Program.Ended ended;
+        ProgramRunner.Ended ended;
         try {
             ended = new Program(check.command(), Map.of(), timeout, ProcessTree::kill).run(clock);
         } catch (IOException e) {

@@ -1,6 +1,8 @@
 package dev.quorumvip.agent.linux.process;
 
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.serving.ProgramRunner;
+import dev.quorumvip.agent.serving.ProgramRunner.Ended;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -41,17 +43,14 @@ public record Program(
     private static final Duration FIRST_LOOK = Duration.ofMillis(1);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(20);
 
-    /**
-     * How it ended.
-     *
-     * @param status empty if it was killed at the timeout
-     * @param reason the same in words, with the start of its output
-     */
-    public record Ended(OptionalInt status, String reason) {}
-
     public Program {
         command = List.copyOf(command);
         environment = Map.copyOf(environment);
+    }
+
+    public static ProgramRunner runner(MonotonicClock clock) {
+        return (command, environment, timeout) ->
+                new Program(command, environment, timeout, ProcessTree::kill).run(clock);
     }
 
     /**

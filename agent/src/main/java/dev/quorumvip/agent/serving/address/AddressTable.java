@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -135,5 +136,20 @@ public interface AddressTable {
             throw new IllegalArgumentException("an address cannot live for " + lifetime);
         }
         return Duration.ofSeconds(lifetime.plusSeconds(1).minusNanos(1).toSeconds());
+    }
+
+    /** Removes all of our addresses, and continues after a failure. The kernel removes the rest when their lifetime ends. */
+    default void unbindOurs(Consumer<Exception> failures) {
+        try {
+            for (BoundAddress ours : listOurs()) {
+                try {
+                    unbind(ours.interfaceIndex(), ours.ip(), ours.prefixLength());
+                } catch (IOException | RuntimeException e) {
+                    failures.accept(e);
+                }
+            }
+        } catch (IOException | RuntimeException e) {
+            failures.accept(e);
+        }
     }
 }

@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.AddressTable;
@@ -16,7 +17,6 @@ import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.address.RouteTable;
 import dev.quorumvip.agent.serving.fence.FencePlan;
 import dev.quorumvip.agent.serving.fence.KernelFence;
-import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -59,7 +59,7 @@ public final class AddressKeeper {
 
     private final AddressTable addresses;
     private final LinkTable links;
-    private final Announcer announcer;
+    private final Advertiser advertiser;
     private final MonotonicClock clock;
     private final Gates gates;
     private final InterfaceChooser interfaces;
@@ -79,7 +79,7 @@ public final class AddressKeeper {
             AddressTable addresses,
             LinkTable links,
             RouteTable routes,
-            Announcer announcer,
+            Advertiser advertiser,
             MonotonicClock clock,
             InstantSource wallClock,
             KernelFence fence,
@@ -89,11 +89,11 @@ public final class AddressKeeper {
             HolderListener listener) {
         this.addresses = addresses;
         this.links = links;
-        this.announcer = announcer;
+        this.advertiser = advertiser;
         this.clock = clock;
         this.gates = new Gates(fence);
         this.listener = listener;
-        this.binder = new Binder(addresses, announcer, clock, gates, plan, holdings, rules, listener);
+        this.binder = new Binder(addresses, advertiser, clock, gates, plan, holdings, rules, listener);
         this.interfaces = new InterfaceChooser(links, addresses, nodeDefault);
         this.places = new InterfaceTracker(interfaces, holdings, binder, clock, wallClock, listener);
         this.keeping = new QuorumLossRetention(clock, plan, holdings, binder, rules, listener);
@@ -255,12 +255,12 @@ public final class AddressKeeper {
 
     /** Announces all VIPs that are held under the lease again, for example after a partition. */
     public void announceAgain() {
-        holdings.notKept().stream().map(Binding::what).forEach(announcer::startAgain);
+        holdings.notKept().stream().map(Binding::what).forEach(advertiser::advertiseAgain);
     }
 
     /** Definitions have changed, and with them perhaps when announcements are due. */
     public void rulesChanged() {
-        announcer.lookAgain();
+        advertiser.reschedule();
         routes.rulesChanged();
     }
 
@@ -309,7 +309,7 @@ public final class AddressKeeper {
                 .addKeyValue("mac", link.mac())
                 .log("the interface has changed: announcing its VIPs again");
         if (keeps() || (lease != null && lease.validAt(clock.nanos()))) {
-            there.stream().map(Binding::what).forEach(announcer::startAgain);
+            there.stream().map(Binding::what).forEach(advertiser::advertiseAgain);
         }
         listener.boundChanged(holdings.list());
     }

@@ -3,11 +3,11 @@ package dev.quorumvip.agent.serving.holder;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.fence.FencePlan;
-import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -33,7 +33,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  */
 record Binder(
         AddressTable addresses,
-        Announcer announcer,
+        Advertiser advertiser,
         MonotonicClock clock,
         Gates gates,
         FencePlan plan,
@@ -103,7 +103,7 @@ record Binder(
     private void tellAll(HeldVip held) {
         listener.bound(held.vip());
         String name = held.vip().vip();
-        announcer.start(held, () -> rules.announcement(name), () -> listener.announced(held.vip()));
+        advertiser.advertise(held, () -> rules.announcement(name), () -> listener.announced(held.vip()));
     }
 
     /** @return false if it was too late and no gate is open. VIPs whose gates cannot be opened are given back */
@@ -203,7 +203,7 @@ record Binder(
         for (Binding holding : some) {
             if (holdings.has(holding)) {
                 holdings.kept(holding, false);
-                announcer.startAgain(holding.what());
+                advertiser.advertiseAgain(holding.what());
             }
         }
         return true;
@@ -274,7 +274,7 @@ record Binder(
             return;
         }
         some.forEach(h -> {
-            announcer.stop(h.what());
+            advertiser.withdraw(h.what());
             holdings.remove(h);
         });
         List<InetAddress> ips = Binding.ips(some);

@@ -1,14 +1,13 @@
 package dev.quorumvip.agent.serving.hook;
 
-import dev.quorumvip.agent.linux.process.Program;
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.serving.ProgramRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +26,7 @@ public final class HookRunner implements AutoCloseable {
     private final Map<String, Hook> hooks;
     private final MonotonicClock clock;
     private final Duration patience;
-    private final Consumer<ProcessHandle> kill;
+    private final ProgramRunner programs;
     private final Map<String, Turn> turns = new HashMap<>();
 
     /** The queue of one virtual IP's states. */
@@ -41,13 +40,12 @@ public final class HookRunner implements AutoCloseable {
 
     /**
      * @param patience how long {@link #close} waits for programs before it kills them
-     * @param kill kills a process and its descendants
      */
-    public HookRunner(Map<String, Hook> hooks, MonotonicClock clock, Duration patience, Consumer<ProcessHandle> kill) {
+    public HookRunner(Map<String, Hook> hooks, MonotonicClock clock, Duration patience, ProgramRunner programs) {
         this.hooks = Map.copyOf(hooks);
         this.clock = clock;
         this.patience = patience;
-        this.kill = kill;
+        this.programs = programs;
     }
 
     /** Runs the virtual IP's programs as soon as earlier ones have ended. */
@@ -95,7 +93,7 @@ public final class HookRunner implements AutoCloseable {
         String reason;
         boolean well = false;
         try {
-            Program.Ended ended = new Program(command, call.environment(), timeout, kill).run(clock);
+            ProgramRunner.Ended ended = programs.run(command, call.environment(), timeout);
             reason = ended.reason();
             well = ended.status().orElse(-1) == 0;
         } catch (IOException e) {

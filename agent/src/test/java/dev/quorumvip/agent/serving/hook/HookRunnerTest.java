@@ -2,7 +2,7 @@ package dev.quorumvip.agent.serving.hook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.linux.process.ProcessTree;
+import dev.quorumvip.agent.linux.process.Program;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +60,8 @@ class HookRunnerTest {
     void keepsTheOrderAndLeavesOutWhatIsOver() throws Exception {
         Path told = said.resolveSibling("told");
         Hook hook = new Hook(Map.of(), shell("echo $3; until [ -e " + told + " ]; do sleep 0.05; done"), LONG);
-        try (HookRunner runner = new HookRunner(Map.of("web", hook), System::nanoTime, LONG, ProcessTree::kill)) {
+        try (HookRunner runner =
+                new HookRunner(Map.of("web", hook), System::nanoTime, LONG, Program.runner(System::nanoTime))) {
             runner.tell(call(HookState.MASTER));
             awaitFirstWord();
             runner.tell(call(HookState.BACKUP));
@@ -84,8 +85,8 @@ class HookRunnerTest {
     void doesNotWaitForEverAtTheEnd() throws Exception {
         Hook hook = new Hook(Map.of(), shell("echo begun; sleep 300"), LONG);
         long closing;
-        try (HookRunner runner =
-                new HookRunner(Map.of("web", hook), System::nanoTime, Duration.ofMillis(500), ProcessTree::kill)) {
+        try (HookRunner runner = new HookRunner(
+                Map.of("web", hook), System::nanoTime, Duration.ofMillis(500), Program.runner(System::nanoTime))) {
             runner.tell(call(HookState.STOP));
             awaitFirstWord();
             closing = System.nanoTime();
@@ -96,7 +97,8 @@ class HookRunnerTest {
 
     /** Tells these, and waits for {@code patience} until all are told. */
     private static void run(Duration patience, Hook hook, HookState... states) {
-        try (HookRunner runner = new HookRunner(Map.of("web", hook), System::nanoTime, patience, ProcessTree::kill)) {
+        try (HookRunner runner =
+                new HookRunner(Map.of("web", hook), System::nanoTime, patience, Program.runner(System::nanoTime))) {
             for (HookState state : states) {
                 runner.tell(call(state));
             }

@@ -3,8 +3,11 @@ package dev.quorumvip.agent.serving.layer2.announcement;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
+import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
+import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.Link;
+import dev.quorumvip.agent.serving.address.NetworkEvent;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -27,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * For IPv4 it sends gratuitous ARP requests and replies, because some devices accept only one of them, and for IPv6
  * unsolicited neighbour advertisements. Only a few are sent at a time, because very many would block the sender.
  */
-public final class Announcer implements AutoCloseable {
+public final class Announcer implements Advertiser, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
 
     /**
@@ -103,20 +106,22 @@ public final class Announcer implements AutoCloseable {
     /**
      * Starts a burst for this VIP: immediately, or with the next {@link #tick} if many others have just started.
      *
-     * @param schedule is read again after each announcement and by {@link #lookAgain}, because the definition may
+     * @param schedule is read again after each announcement and by {@link #reschedule}, because the definition may
      *     change while the VIP is held
      * @param firstSent runs once, after the first announcement was sent
      */
-    public void start(HeldVip held, Supplier<AnnouncementSchedule> schedule, Runnable firstSent) {
+    @Override
+    public void advertise(HeldVip held, Supplier<AnnouncementSchedule> schedule, Runnable firstSent) {
         Course course = new Course(held, schedule, clock.nanos(), firstSent);
-        stop(held);
+        withdraw(held);
         courses.put(held.vip().grant(), course);
         held.ips().forEach(ip -> byAddress.put(ip, course));
         sendOrLeaveToTick(course);
     }
 
     /** Starts a new burst for a VIP that is already announced. */
-    public void startAgain(HeldVip held) {
+    @Override
+    public void advertiseAgain(HeldVip held) {
         Course course = courses.get(held.vip().grant());
         if (course != null) {
             course.beginAgain();
@@ -125,12 +130,14 @@ public final class Announcer implements AutoCloseable {
     }
 
     /** Reads all schedules again, because they may have changed. */
-    public void lookAgain() {
+    @Override
+    public void reschedule() {
         courses.values().forEach(Course::schedule);
         nextLook = clock.nanos();
     }
 
-    public void stop(HeldVip held) {
+    @Override
+    public void withdraw(HeldVip held) {
         Course course = courses.remove(held.vip().grant());
         if (course != null) {
             course.held.ips().forEach(ip -> byAddress.remove(ip, course));
@@ -181,6 +188,7 @@ public final class Announcer implements AutoCloseable {
      *
      * @return the clock reading at which to call this again, empty if nothing is announced
      */
+    @Override
     public OptionalLong tick() {
         long now = clock.nanos();
         if (courses.isEmpty()) {
@@ -220,6 +228,19 @@ public final class Announcer implements AutoCloseable {
             send(course);
         }
         nextLook = courses.size() == 1 || course.next - nextLook < 0 ? course.next : nextLook;
+    }
+
+    /** Announcing needs no preparation. */
+    @Override
+    public List<AssignedVip> advertisable(List<AssignedVip> assigned) {
+        return assigned;
+    }
+
+    @Override
+    public void observe(NetworkEvent event) {
+        if (event instanceof NetworkEvent.LinkRemoved removed) {
+            forget(removed.index());
+        }
     }
 
     /** Closes the port of an interface that does not exist any more. */

@@ -97,10 +97,10 @@ class AnnouncerTest {
         assertThat(nextIn()).isEqualTo(Duration.ofMillis(30));
         assertThat(nextIn()).as("after the second the burst is over").isEqualTo(Duration.ofSeconds(1));
         schedule = new AnnouncementSchedule(2, Duration.ofMillis(30), Duration.ofSeconds(60));
-        announcer.lookAgain();
+        announcer.reschedule();
         assertThat(nextIn()).isEqualTo(Duration.ofSeconds(60));
         schedule = new AnnouncementSchedule(2, Duration.ofMillis(30), Duration.ofSeconds(5));
-        announcer.lookAgain();
+        announcer.reschedule();
         assertThat(nextIn()).as("sooner than was planned").isEqualTo(Duration.ofSeconds(5));
     }
 
@@ -151,7 +151,7 @@ class AnnouncerTest {
     void fallsSilentWhenStopped() {
         start(web);
         ports.takeSent();
-        announcer.stop(web);
+        announcer.withdraw(web);
         clock.advance(REFRESH);
         assertThat(announcer.tick()).isEmpty();
         assertThat(ports.takeSent()).isEmpty();
@@ -275,7 +275,7 @@ class AnnouncerTest {
         announcer.defend(SIX);
         assertThat(ports.takeSent()).extracting(Sent::address).containsExactly(SIX);
         assertThat(announcer.tick()).isEqualTo(due);
-        announcer.stop(six);
+        announcer.withdraw(six);
         announcer.defend(SIX);
         assertThat(ports.takeSent()).as("what is not held").isEmpty();
     }
@@ -298,7 +298,7 @@ class AnnouncerTest {
     }
 
     private void start(HeldVip held) {
-        announcer.start(held, () -> schedule, () -> {});
+        announcer.advertise(held, () -> schedule, () -> {});
     }
 
     private static HeldVip held(String name, long grant, String cidr) {
