@@ -7,7 +7,6 @@ import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import dev.quorumvip.agent.runtime.log.Consensus.Listener;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -80,10 +79,7 @@ final class ListenerCalls {
             return;
         }
         Leadership now = leadership();
-        // By hand, because this is asked several times a second, and a record's own method takes ten times as long.
-        if (now.term() != told.term()
-                || now.leading() != told.leading()
-                || !Objects.equals(now.leader(), told.leader())) {
+        if (!now.equals(told)) {
             told = now;
             call(() -> listener.leadershipChanged(now));
         }

@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.model.cluster;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * What the agents of a cluster can read, as one number: in the log, in snapshots and in datagrams. The cluster's level
  * is in the log and only ever rises, by itself, once every member can read the next one. Nothing that needs a higher
@@ -33,17 +31,6 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
         if (value < 1) {
             throw new IllegalArgumentException("feature level " + value + " is below 1");
         }
-    }
-
-    /** By hand, for the JVM makes a record's own anew in each start. */
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof FeatureLevel level && value == level.value;
-    }
-
-    @Override
-    public int hashCode() {
-        return value;
     }
 
     /** Whether who can read this level can read {@code other}. */

@@ -2,7 +2,6 @@ package dev.quorumvip.agent.model.cluster;
 
 import java.util.HexFormat;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An EUI-48 hardware address.
@@ -58,17 +57,6 @@ public record MacAddress(long bits) {
             throw new IllegalArgumentException("not a MAC address: \"" + text + "\"");
         }
         return new MacAddress(Long.parseLong(text.replaceAll("[:-]", ""), 16));
-    }
-
-    /** By hand, for the JVM makes a record's own anew in each start. */
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof MacAddress mac && bits == mac.bits;
-    }
-
-    @Override
-    public int hashCode() {
-        return Long.hashCode(bits);
     }
 
     /** The six octets, first to last. */

@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.model.cluster;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * A node's open membership in the lease protocol.
  *
@@ -13,17 +11,6 @@ public record SessionId(NodeId node, long epoch) implements Comparable<SessionId
         if (epoch < 1) {
             throw new IllegalArgumentException("session epoch " + epoch + " is below 1");
         }
-    }
-
-    /** By hand, as {@link NodeId#equals}. */
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof SessionId session && epoch == session.epoch && node.equals(session.node);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * node.hashCode() + Long.hashCode(epoch);
     }
 
     @Override

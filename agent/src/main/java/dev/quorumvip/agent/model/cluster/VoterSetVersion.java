@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.model.cluster;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * The number of a voter set; each change of the set raises it by one.
  *
@@ -15,17 +13,6 @@ public record VoterSetVersion(long value) implements Comparable<VoterSetVersion>
         if (value < 1) {
             throw new IllegalArgumentException("voter set version " + value + " is below 1");
         }
-    }
-
-    /** By hand, as {@link NodeId#equals}. */
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof VoterSetVersion version && value == version.value;
-    }
-
-    @Override
-    public int hashCode() {
-        return Long.hashCode(value);
     }
 
     /** The version that the next change leads to. */

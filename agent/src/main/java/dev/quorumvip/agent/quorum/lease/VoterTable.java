@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.quorum.lease;
 
-import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.protocol.Message.CloseVerdict;
@@ -10,7 +9,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The voter's side of the bargain: what this node has promised to which session, and what it has promised never to do
@@ -168,18 +166,5 @@ public final class VoterTable {
         return new RenewAnswer(Optional.of(reason), false);
     }
 
-    private record Promised(SessionId session, VoterSetVersion version) {
-        /** By hand, as {@link NodeId#equals}. */
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Promised promised
-                    && session.equals(promised.session)
-                    && version.equals(promised.version);
-        }
-
-        @Override
-        public int hashCode() {
-            return 31 * session.hashCode() + version.hashCode();
-        }
-    }
+    private record Promised(SessionId session, VoterSetVersion version) {}
 }
