@@ -75,6 +75,8 @@ class ArchitectureTest {
             "InstructionHandler",
             "ClusterBootstrap",
             "LeaderController",
+            "MembershipController",
+            "SessionExpiry",
             "Layer2Advertiser",
             "ReleaseProposer",
             "RenewalPace",

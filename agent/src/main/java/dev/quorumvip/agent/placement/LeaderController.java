@@ -2,30 +2,21 @@ package dev.quorumvip.agent.placement;
 
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
-import dev.quorumvip.agent.model.cluster.ReconfigurationEpoch;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.GivenBack;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
-import dev.quorumvip.agent.model.state.Member;
-import dev.quorumvip.agent.model.state.Outcome;
-import dev.quorumvip.agent.model.state.RefusalCause;
-import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.placement.eligibility.PeerEligibility;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
-import dev.quorumvip.agent.quorum.lease.VoterTable;
-import dev.quorumvip.agent.quorum.membership.ExpiryWatch;
 import dev.quorumvip.agent.quorum.membership.FeatureLevels;
 import dev.quorumvip.agent.quorum.membership.LinkLosses;
-import dev.quorumvip.agent.quorum.membership.MembershipPlanner;
-import dev.quorumvip.agent.quorum.membership.MembershipPlanner.Step;
-import dev.quorumvip.agent.quorum.membership.OwnReconfiguration;
+import dev.quorumvip.agent.quorum.membership.MembershipController;
 import dev.quorumvip.agent.quorum.membership.PeerView;
 import dev.quorumvip.agent.quorum.membership.SessionAges;
-import dev.quorumvip.agent.quorum.membership.SettleWatch;
+import dev.quorumvip.agent.quorum.membership.SessionExpiry;
 import dev.quorumvip.agent.quorum.membership.SuccessorChooser;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
@@ -37,29 +28,20 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Does the leader's work. It ends lapsed sessions and assigns their VIPs to other nodes in the same log entry,
- * completes changes of the voter set, adds and removes voters, and sends messages to silent members.
+ * Drives the leader's work. It proposes the end of lapsed sessions ({@link SessionExpiry}) and the next assignments of their
+ * VIPs ({@link PlacementPlanner}) as one log entry, and lets {@link MembershipController} change the voters in between.
  */
-public final class LeaderController {
+public final class LeaderController implements SessionExpiry.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderController.class);
-
-    /** How long a voter may be silent before another member replaces it. A restart of an agent takes less. */
-    static final Duration LOST_AFTER = Duration.ofSeconds(10);
 
     /** How often this class checks the cluster if there are no events, while the agent is awake for others. */
     static final Duration LOOK_AGAIN = Duration.ofMillis(250);
@@ -78,41 +60,14 @@ public final class LeaderController {
     private static final Duration HAND_OVER_WITHIN = Duration.ofMillis(500);
     private static final Duration HAND_OVER_LOOK = Duration.ofMillis(5);
 
-    /** How long the leader waits for voters' answers before it repeats a question. */
-    private static final Duration ASK_AGAIN = Duration.ofMillis(20);
-
-    /**
-     * When a session has no more than this left, an entry that changes nothing warms up the log for the one that will end
-     * the session. After an idle time the first entry takes twice as long as the next.
-     */
-    private static final Duration WARM_UP_BEFORE = Duration.ofMillis(150);
-
-    private static final Duration STAYS_WARM = Duration.ofSeconds(1);
-
-    private static final Duration SETTLE_AGAIN = Duration.ofMillis(100);
-    private static final Duration BEACON_INTERVAL = Duration.ofMillis(500);
-    private static final Duration AFTER_FAILED_STEP = Duration.ofSeconds(1);
-
-    private static final Duration MEMBERSHIP_INTERVAL = Duration.ofMillis(250);
-
-    /** A name that no virtual IP can have. */
-    private static final String NOTHING = "-";
-
-    private static final GrantNumber NEVER_GRANTED = new GrantNumber(Long.MAX_VALUE);
-
     private final NodeId self;
     private final AgentLoop loop;
     private final InstantSource wallClock;
-    private final Outbox outbox;
     private final Consensus consensus;
     private final LeaseVoter ownVoter;
     private final PeerView peers;
     private final Duration liveSpan;
-    private final VoterRules voterRules;
-    private final PlacementInputs outlook;
-    private final ExpiryWatch expiry = new ExpiryWatch(ASK_AGAIN.toNanos());
-    private final SettleWatch settle = new SettleWatch(SETTLE_AGAIN.toNanos());
-    private final OwnReconfiguration reconfiguration = new OwnReconfiguration();
+    private final PlacementInputs inputs;
     private final ConflictBook conflicts = new ConflictBook();
     private final FeatureLevels levels;
     private final TimingRecorder timings;
@@ -121,15 +76,12 @@ public final class LeaderController {
     private final FailureMemory failures = new FailureMemory();
     private final Map<GrantNumber, Command.Release> givenBack = new TreeMap<>();
     private final LinkLosses losses;
-    private final SuccessorChooser heirs;
+    private final SuccessorChooser successors;
+    private final SessionExpiry expiry;
+    private final MembershipController membership;
     private boolean leading;
-    private long leadingSince;
-    private long nextBeacon;
-    private long nextMembershipStep;
     private boolean proposing;
     private boolean rehearsing;
-    private long lastEntryAt;
-    private boolean stepping;
     private boolean stopping;
     private boolean looksAgain;
     private long restsUntil;
@@ -157,23 +109,24 @@ public final class LeaderController {
         this.self = self;
         this.loop = loop;
         this.wallClock = wallClock;
-        this.outbox = outbox;
         this.consensus = consensus;
         this.ownVoter = ownVoter;
         this.peers = peers;
         this.liveSpan = liveSpan;
-        this.voterRules = voterRules;
         this.levels = new FeatureLevels(self, loop, outbox, consensus, peers, liveSpan, downgradeWindow, restarted);
         this.losses = new LinkLosses(node -> peers.heardWithin(node, liveSpan, loop.now()));
-        this.outlook =
+        this.inputs =
                 new PlacementInputs(self, peers, abilities, ages, levels, eligibleSpan, wallClock, failures, losses);
-        this.heirs = new SuccessorChooser(peers, ages, losses, eligibleSpan);
+        this.successors = new SuccessorChooser(peers, ages, losses, eligibleSpan);
+        this.expiry = new SessionExpiry(self, loop, outbox, consensus, ownVoter, ages, liveSpan, this);
+        this.membership = new MembershipController(
+                self, loop, outbox, consensus, peers, successors, liveSpan, voterRules, this::tick);
         this.nextLook = new Alarm(loop, this::lookAgain);
         this.timings = new TimingRecorder(self, loop, consensus, () -> proposing || expiry.busy());
         this.claims = new ClaimRecorder(
                 loop,
                 consensus,
-                (vip, assignment) -> outlook.arrived(vip) || timings.knows(assignment.grant()),
+                (vip, assignment) -> inputs.arrived(vip) || timings.knows(assignment.grant()),
                 timings::expects);
     }
 
@@ -196,7 +149,7 @@ public final class LeaderController {
 
     /** Remembers what this class needs from the log. Call it on every node, not only on the leader. */
     public void observe(ClusterState state) {
-        lastEntryAt = loop.now();
+        expiry.entryApplied(loop.now());
         ages.observe(state, loop.now());
         failures.observe(state, loop.now());
         losses.retain(state.members().keySet(), state::isVoter);
@@ -238,7 +191,7 @@ public final class LeaderController {
      * message, a log entry or the end of a promise, and each of these causes a {@link #tick}.
      */
     private boolean isCalm(ClusterState state, long now) {
-        if (now - lastEntryAt < CALM_AFTER.toNanos() || proposing || stepping || busy()) {
+        if (now - expiry.lastEntryAt() < CALM_AFTER.toNanos() || proposing || membership.stepping() || busy()) {
             return false;
         }
         return !leading
@@ -258,7 +211,7 @@ public final class LeaderController {
             nextLook.after(follow(state));
             return;
         }
-        long quiet = untilLapses(state).min().orElse(Long.MAX_VALUE) - WARM_UP_BEFORE.toNanos();
+        long quiet = expiry.quietFor(state);
         if (quiet > 0 && !busy() && state.settling().isEmpty()) {
             nextLook.after(Duration.ofNanos(Math.min(quiet, NOTHING_DUE.toNanos())));
         } else {
@@ -267,12 +220,12 @@ public final class LeaderController {
     }
 
     private void lead(ClusterState state, long now) {
-        askToClose(state, now);
-        settle.tick(state.settling(), now)
-                .ifPresent(former -> toVoters(former, new Message.Settle(clusterId(state), former.version())));
+        expiry.ask(state, now);
         propose(state, now);
-        membership(state, now);
-        beacon(state, now);
+        if (!occupied()) {
+            membership.plan(state, now);
+        }
+        membership.beacon(state, now);
         if (!expiry.busy()) {
             claims.look(state);
         }
@@ -300,23 +253,11 @@ public final class LeaderController {
         return expiry.busy() || !givenBack.isEmpty();
     }
 
-    /** How long it takes until this voter's promise to each session ends. */
-    private LongStream untilLapses(ClusterState state) {
-        long now = loop.now();
-        return openSessions(state).mapToLong(session -> lapsesAt(session, now) - now);
-    }
-
     private Duration untilSomethingIsDue(ClusterState state) {
         if (busy()) {
-            return ASK_AGAIN;
+            return SessionExpiry.ASK_AGAIN;
         }
-        long next = untilLapses(state)
-                .flatMap(left -> LongStream.of(left - WARM_UP_BEFORE.toNanos(), left - VoterTable.AHEAD.toNanos()))
-                .filter(span -> span > 0)
-                .min()
-                .orElse(Long.MAX_VALUE);
-        Duration longest = state.settling().isPresent() ? SETTLE_AGAIN : NOTHING_DUE;
-        return Duration.ofNanos(Math.min(next, longest.toNanos()));
+        return Duration.ofNanos(Math.min(expiry.untilDue(state), NOTHING_DUE.toNanos()));
     }
 
     /** Another node's renewal has arrived. */
@@ -333,34 +274,40 @@ public final class LeaderController {
         }
     }
 
+    @Override
+    public void lapsed(List<SessionId> sessions, long now) {
+        timings.lapsed(sessions, now);
+    }
+
+    @Override
     public void closeAnswered(NodeId voter, Message.CloseReply reply) {
-        if (leading && expiry.answered(voter, reply.session(), reply.version(), reply.dryRun(), reply.verdict())) {
+        if (leading && expiry.answered(voter, reply)) {
             if (!reply.dryRun()) {
                 timings.closed(reply.session());
             }
             tick();
-        } else if (leading && !voter.equals(self) && heirs.hearsMore(voter, reply, loop.now()) && !occupied()) {
+        } else if (leading && !voter.equals(self) && successors.hearsMore(voter, reply, loop.now()) && !occupied()) {
             LOG.atWarn()
                     .addKeyValue("node", reply.session().node())
                     .addKeyValue("voter", voter)
                     .log("this leader gets no renewals from a node: handing leadership to a voter that does");
             // If leadership comes back soon, that voter was no better.
-            heirs.passOver(voter, loop.now());
-            take(new Step.TransferLeadership(voter));
+            successors.passOver(voter, loop.now());
+            membership.transferLeadership(voter);
         }
     }
 
     /** Answers, as a voter, another node that leads. */
     public void askedToClose(NodeId leader, Message.Close close, Consumer<Message> reply) {
         ownVoter.close(close, (answer, due) -> {
-            heirs.answered(leader, answer, loop.now());
+            successors.answered(leader, answer, loop.now());
             loop.at(due, () -> reply.accept(answer));
         });
     }
 
     /** Whether a step of the membership, or a transfer of leadership, has to wait. */
     private boolean occupied() {
-        return stopping || stepping || proposing;
+        return stopping || membership.stepping() || proposing;
     }
 
     /** A holder gives VIPs back. Their release and their next assignment go into the same log entry. */
@@ -379,12 +326,13 @@ public final class LeaderController {
     public void rehearse() {
         if (leading) {
             rehearsing = true;
+            Command.Release refused = expiry.refusedRelease();
             released(
                     self,
                     new Message.Released(
                             clusterId(consensus.applied().state()),
-                            new SessionId(self, 1),
-                            List.of(new GivenBack(NOTHING, NEVER_GRANTED, TransitionReason.NODE_STOPPING))));
+                            refused.session(),
+                            List.of(new GivenBack(refused.vip(), refused.grant(), refused.reason()))));
         }
     }
 
@@ -407,9 +355,10 @@ public final class LeaderController {
         }
     }
 
+    @Override
     public void settleAnswered(NodeId voter, Message.SettleReply reply) {
         if (leading && reply.settled()) {
-            settle.settled(voter, reply.version());
+            expiry.settled(voter, reply);
             tick();
         }
     }
@@ -431,85 +380,43 @@ public final class LeaderController {
         tick();
         if (!leading || loop.now() - deadline >= 0) {
             done.complete(null);
-        } else if (proposing || stepping) {
+        } else if (proposing || membership.stepping()) {
             loop.after(HAND_OVER_LOOK, () -> handOver(deadline, done));
         } else {
-            heir().ifPresentOrElse(
-                            heir -> loop.whenDone(
-                                    consensus.transferLeadership(heir), (result, failure) -> done.complete(null)),
+            membership
+                    .successor()
+                    .ifPresentOrElse(
+                            successor -> loop.whenDone(
+                                    consensus.transferLeadership(successor), (result, failure) -> done.complete(null)),
                             () -> done.complete(null));
         }
     }
 
-    /**
-     * No majority answers this node's datagrams. If it still leads, only Raft's connections work. It cannot end any
-     * session then, not even its own, so it steps down if the other voters are a majority without it.
-     */
+    /** No majority answers this node's datagrams. */
     public void cutOff() {
-        if (!leading || loop.now() - leadingSince < liveSpan.toNanos()) {
-            return;
+        if (leading) {
+            membership.cutOff();
         }
-        VoterSet voters = consensus.applied().state().voters().orElse(null);
-        // While the two groups differ, voters may be dead although Raft has a majority. Only a leader can mend that.
-        if (voters != null
-                && voters.members().size() > voters.majority()
-                && voters.members().keySet().equals(consensus.raftMembers().keySet())) {
-            consensus.stepDown();
-            LOG.warn("stepping down as Raft leader: no majority of voters answers by UDP");
-        }
-    }
-
-    private Optional<NodeId> heir() {
-        ClusterState state = consensus.applied().state();
-        return heirs.at(state, loop.now())
-                .all()
-                .filter(n -> !n.equals(self) && state.isVoter(n))
-                .findFirst();
     }
 
     private void observeLeadership() {
         Consensus.Leadership leadership = consensus.leadership();
         boolean now = leadership.leading();
         if (now) {
-            reconfiguration.leadingIn(leadership.term());
+            membership.leadingIn(leadership.term());
         }
         if (now != leading) {
             leading = now;
-            leadingSince = loop.now();
+            membership.leadershipChanged(loop.now());
             expiry.clear();
-            settle.clear();
             givenBack.clear();
             timings.clear();
             losses.clear();
-            conflicts.begin(leadingSince);
+            conflicts.begin(loop.now());
             LOG.atInfo()
                     .addKeyValue("term", leadership.term())
                     .log(leading ? "this node leads" : "this node no longer leads");
         }
-    }
-
-    /** Asks the voters to close the sessions to which this voter's promise ends, and warms up the log before. */
-    private void askToClose(ClusterState state, long now) {
-        List<SessionId> lapsed = new ArrayList<>();
-        if (!ownVoter.table().inQuarantine(now)) {
-            openSessions(state).forEach(session -> {
-                long left = lapsesAt(session, now) - now;
-                if (left <= VoterTable.AHEAD.toNanos()) {
-                    lapsed.add(session);
-                } else if (left <= WARM_UP_BEFORE.toNanos()) {
-                    warmUpLog(now);
-                }
-            });
-        }
-        timings.lapsed(lapsed, now);
-        VoterSet voters = state.voters().orElseThrow();
-        for (ExpiryWatch.Ask ask : expiry.tick(lapsed, voters, state.settling(), now)) {
-            toVoters(voters, new Message.Close(clusterId(state), ask.session(), ask.version(), ask.dryRun()));
-        }
-    }
-
-    private static Stream<SessionId> openSessions(ClusterState state) {
-        return state.members().values().stream().flatMap(member -> member.session().stream());
     }
 
     /**
@@ -520,26 +427,8 @@ public final class LeaderController {
         if (leading && renew.eligible()) {
             tick();
         } else if (leading && (renew.holdingPages() > 1 || !renew.holding().isEmpty())) {
-            warmUpLog(loop.now());
+            expiry.warmUpLog(loop.now());
         }
-    }
-
-    private void warmUpLog(long now) {
-        if (now - lastEntryAt >= STAYS_WARM.toNanos()) {
-            lastEntryAt = now;
-            var unused = consensus.propose(List.of(new Command.Release(
-                    NOTHING, NEVER_GRANTED, new SessionId(self, 1), TransitionReason.NODE_STOPPING)));
-        }
-    }
-
-    /**
-     * When this voter's current promise to the session ends. A session that is new in the log gets some time for its
-     * first renewal.
-     */
-    private long lapsesAt(SessionId session, long now) {
-        long shielded = ages.since(session, now) + liveSpan.toNanos();
-        long promised = ownVoter.table().promisedUntil(session, now).orElse(now);
-        return promised - shielded >= 0 ? promised : shielded;
     }
 
     /** Proposes expired sessions, a settled change of voters and assignments as one log entry. */
@@ -549,11 +438,11 @@ public final class LeaderController {
         }
         List<Command> commands = new ArrayList<>();
         VoterSet voters = state.voters().orElseThrow();
-        for (SessionId session : expiry.ready(voters.version())) {
+        for (SessionId session : expiry.closed(voters)) {
             commands.addAll(claims.before(state, ending -> ending.session().equals(session)));
             commands.add(new Command.ExpireSession(session, voters.version()));
         }
-        if (state.settling().filter(settle::ready).isPresent()) {
+        if (expiry.isSettled(state)) {
             commands.add(new Command.Settled(voters.version()));
         }
         if (!rehearsing) {
@@ -568,7 +457,7 @@ public final class LeaderController {
         for (Command command : commands) {
             after = after.apply(command).state();
         }
-        commands.addAll(PlacementPlanner.plan(after, outlook.at(after, now)));
+        commands.addAll(PlacementPlanner.plan(after, inputs.at(after, now)));
         commands.addAll(conflicts.commands(after, now, wallClock.millis()));
         if (commands.isEmpty()) {
             return;
@@ -595,116 +484,6 @@ public final class LeaderController {
                 .flatMap(Vip::assignment)
                 .filter(a -> a.grant().equals(release.grant()) && a.session().equals(release.session()))
                 .isPresent();
-    }
-
-    private void membership(ClusterState state, long now) {
-        if (occupied() || now - nextMembershipStep < 0) {
-            return;
-        }
-        nextMembershipStep = now + MEMBERSHIP_INTERVAL.toNanos();
-        var live = peers.live(liveSpan, now);
-        Set<NodeId> lost = state.members().keySet().stream()
-                .filter(n -> !peers.heardWithin(n, LOST_AFTER, now) && now - leadingSince > LOST_AFTER.toNanos())
-                .collect(Collectors.toSet());
-        boolean suspectsOwnLink = heirs.suspectsOwnLink(now);
-        Optional<Step> step = MembershipPlanner.next(new MembershipPlanner.View(
-                state,
-                consensus.raftMembers(),
-                live,
-                lost,
-                heirs.at(state, now),
-                suspectsOwnLink,
-                self,
-                reconfiguration.own(),
-                reconfiguration.next(state.reconfiguration()),
-                voterRules));
-        if (suspectsOwnLink && step.orElse(null) instanceof Step.TransferLeadership) {
-            heirs.handsOverLossyLinks(now);
-            LOG.warn("this leader's links to all nodes lose many datagrams: handing leadership over");
-        }
-        step.ifPresent(this::take);
-    }
-
-    private void take(Step step) {
-        stepping = true;
-        LOG.atInfo().addKeyValue("step", step).log("changing the membership");
-        if (step instanceof Step.Propose(Command.OpenReconfiguration(ReconfigurationEpoch epoch))) {
-            reconfiguration.opening(epoch);
-        } else {
-            reconfiguration.used();
-        }
-        CompletableFuture<?> done = switch (step) {
-            case Step.Propose(Command command) -> propose(command);
-            case Step.ChangeRaft(var members) -> consensus.changeRaftMembers(members);
-            case Step.TransferLeadership(NodeId to) -> consensus.transferLeadership(to);
-            case Step.StepDown down -> stepDown();
-        };
-        loop.whenDone(done, (result, failure) -> {
-            stepping = false;
-            if (failure == null && step instanceof Step.Propose(Command.OpenReconfiguration(var epoch))) {
-                reconfiguration.opened(epoch);
-                nextMembershipStep = loop.now();
-                tick();
-            } else if (failure != null) {
-                nextMembershipStep = loop.now() + AFTER_FAILED_STEP.toNanos();
-                if (step instanceof Step.TransferLeadership(NodeId heir)) {
-                    heirs.passOver(heir, loop.now());
-                }
-                LOG.atWarn()
-                        .addKeyValue("step", step)
-                        .addKeyValue("reason", failure.getMessage())
-                        .log("a membership step failed and will be planned again");
-            }
-        });
-    }
-
-    /** Proposes one command. The result also fails if the log refuses the command. */
-    private CompletableFuture<Void> propose(Command command) {
-        return consensus.propose(List.of(command)).thenAccept(outcomes -> {
-            if (outcomes.getFirst() instanceof Outcome.Refused(RefusalCause cause)) {
-                throw new CompletionException("the log refuses it: " + cause, null);
-            }
-        });
-    }
-
-    private CompletableFuture<Void> stepDown() {
-        consensus.stepDown();
-        return CompletableFuture.completedFuture(null);
-    }
-
-    /**
-     * Sends the voters' addresses to members that are silent. Such a node may have restarted with an empty disk and be
-     * looking for its cluster.
-     */
-    private void beacon(ClusterState state, long now) {
-        if (now - nextBeacon < 0) {
-            return;
-        }
-        nextBeacon = now + BEACON_INTERVAL.toNanos();
-        Message beacon = new Message.Beacon(clusterId(state), state.voters().orElseThrow());
-        for (Member member : state.members().values()) {
-            if (!member.id().equals(self) && !peers.heardWithin(member.id(), liveSpan, now)) {
-                outbox.send(member.address(), beacon);
-            }
-        }
-    }
-
-    /**
-     * Sends a message to all voters. The other nodes come first, so that they can answer while this node's own voter
-     * works.
-     */
-    private void toVoters(VoterSet voters, Message message) {
-        var others = new TreeMap<>(voters.members());
-        others.remove(self);
-        outbox.sendToAll(others.values(), message);
-        if (!voters.contains(self)) {
-            return;
-        }
-        if (message instanceof Message.Close close) {
-            ownVoter.close(close, (reply, due) -> loop.at(due, () -> closeAnswered(self, reply)));
-        } else if (message instanceof Message.Settle request) {
-            ownVoter.settle(request, reply -> settleAnswered(self, (Message.SettleReply) reply));
-        }
     }
 
     private static UUID clusterId(ClusterState state) {

@@ -1,0 +1,442 @@
+package dev.quorumvip.agent.app.member;
+
+import dev.quorumvip.agent.linux.netlink.NetlinkException;
+import dev.quorumvip.agent.model.ClockSlew;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
+import dev.quorumvip.agent.model.protocol.Message.Claimant;
+import dev.quorumvip.agent.model.protocol.Message.Stray;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.ConflictKind;
+import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.agent.model.state.VipChanges.Changed;
+import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
+import dev.quorumvip.agent.placement.eligibility.EligibilityReporter.Defined;
+import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
+import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.quorum.session.HoldingPages;
+import dev.quorumvip.agent.quorum.session.LateRounds;
+import dev.quorumvip.agent.quorum.session.ReleaseProposer;
+import dev.quorumvip.agent.quorum.session.SessionClient;
+import dev.quorumvip.agent.quorum.session.TakeoverReport;
+import dev.quorumvip.agent.runtime.Alarm;
+import dev.quorumvip.agent.serving.Advertiser;
+import dev.quorumvip.agent.serving.HeldVip;
+import dev.quorumvip.agent.serving.address.BoundAddress;
+import dev.quorumvip.agent.serving.address.NetworkEvent;
+import dev.quorumvip.agent.serving.holder.AddressKeeper;
+import dev.quorumvip.agent.serving.holder.HolderListener;
+import dev.quorumvip.agent.serving.layer2.Layer2Advertiser;
+import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This member as a holder of VIPs: binds what its session is assigned while the lease is valid, advertises it, and releases
+ * what it cannot or may not hold.
+ */
+final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalHolder.class);
+
+    private static final Duration SHORTEST_WAIT = Duration.ofMillis(1);
+
+    /** Binding many VIPs causes many events. Those within this time are handled together. */
+    private static final Duration LOOK_WITHIN = Duration.ofMillis(50);
+
+    /** How long a node that stops goes on serving after it has said so. */
+    private static final Duration ANNOUNCES_STOP = Duration.ofMillis(25);
+
+    private final AgentParts parts;
+    private final SessionClient session;
+    private final MemberMessenger messenger;
+    private final ClusterMember.Owner owner;
+    private final AddressKeeper keeper;
+    private final ReleaseProposer releases;
+    private final EligibilityReporter abilities;
+    private final Advertiser advertiser;
+    private final SegmentMonitor segment;
+    private final DefinitionRules rules = new DefinitionRules();
+    private final TakeoverReport takeovers;
+    private final HeldGauges heldGauges;
+    private final LateRounds lateRounds;
+    private final Alarm deadline;
+    private final Alarm announcements;
+    private final Alarm interfaces;
+    private final HoldingPages holdings = new HoldingPages();
+    private boolean stopping;
+    private boolean givesBackAll;
+    private boolean usable;
+    private boolean leaseWasValid;
+
+    LocalHolder(AgentParts parts, SessionClient session, MemberMessenger messenger, ClusterMember.Owner owner) {
+        this.parts = parts;
+        this.session = session;
+        this.messenger = messenger;
+        this.owner = owner;
+        this.advertiser = new Layer2Advertiser(parts.announcer(), this::segment);
+        this.keeper = new AddressKeeper(
+                parts.addresses(),
+                parts.links(),
+                parts.routes(),
+                advertiser,
+                parts.clock(),
+                parts.wallClock(),
+                parts.fence().gates(),
+                parts.fence().plan(),
+                parts.nodeDefault(),
+                rules,
+                this);
+        this.segment = new SegmentMonitor(
+                parts.self(), parts.loop(), parts.addresses(), parts.links(), parts.announcer(), keeper, this);
+        this.heldGauges = new HeldGauges(parts.metrics());
+        this.releases = new ReleaseProposer(parts.loop(), parts.consensus(), messenger::tellOfReleases);
+        this.takeovers = new TakeoverReport(parts.loop(), parts.consensus(), messenger::tellLeader);
+        this.lateRounds = new LateRounds(parts.fence().plan().bindWindow());
+        this.deadline = new Alarm(parts.loop(), this::watchDeadline);
+        // As a signal: a timer that is always due again would keep renewals waiting.
+        this.announcements = new Alarm(parts.loop(), parts.loop().signal(this::announce)::raise);
+        this.interfaces = new Alarm(parts.loop(), this::interfacesChanged);
+        this.abilities = new EligibilityReporter(
+                parts.loop(), parts.timing(), parts.checks(), keeper::withoutInterface, messenger::tellAbilities);
+    }
+
+    void start() {
+        usable = keeper.interfaceUsable();
+    }
+
+    AddressKeeper keeper() {
+        return keeper;
+    }
+
+    SegmentMonitor segment() {
+        return segment;
+    }
+
+    boolean interfaceUsable() {
+        return usable;
+    }
+
+    /** What this node says about itself in a renewal. */
+    SessionClient.NodeReport report(long round, FeatureLevel level) {
+        return new SessionClient.NodeReport(
+                usable && !stopping && !lateRounds.lasting(),
+                owner.raftIncarnation(),
+                holdings.next(round, level, parts.loop().now()));
+    }
+
+    /** The next renewals list all held VIPs again, because a voter may have missed some. */
+    void listAgain() {
+        holdings.listAgain();
+    }
+
+    void observe(List<Changed> changes) {
+        heldGauges.observe(changes);
+    }
+
+    void observe(ClusterState state) {
+        advertiser.observe(state);
+    }
+
+    void updateHooks() {
+        parts.hooks().look(abilities::isHeld, vip -> !usable || abilities.isUnable(vip), rules::of);
+    }
+
+    /** A VIP's health on this node has changed. */
+    void healthChanged(VipChange change) {
+        LOG.atInfo()
+                .addKeyValue("vip", change.vip())
+                .addKeyValue("from", change.before())
+                .addKeyValue("to", change.after())
+                .addKeyValue("reason", change.reason())
+                .log("this node's health for the VIP changed");
+        abilities.healthChanged(change.vip(), change.after());
+        parts.metrics().healths(abilities.passing());
+    }
+
+    /** An interface or an address has changed. */
+    void observe(NetworkEvent event) {
+        if (event instanceof NetworkEvent.AddressAdded(BoundAddress address) && keeper.holds(address.place())) {
+            return; // an extended lifetime, on a kernel that does not say whose the address is
+        }
+        advertiser.observe(event);
+        keeper.observe(event, session.lease());
+        abilities.interfacesChanged();
+        announce();
+        switch (event) {
+            case NetworkEvent.AddressAdded added -> interfaces.within(LOOK_WITHIN);
+            case NetworkEvent.AddressRemoved removed -> interfaces.within(LOOK_WITHIN);
+            default -> interfacesChanged();
+        }
+    }
+
+    private void interfacesChanged() {
+        segment.interfacesChanged();
+        boolean now = keeper.interfaceUsable();
+        if (now != usable) {
+            usable = now;
+            LOG.atWarn()
+                    .addKeyValue("interface", parts.nodeDefault())
+                    .log(
+                            now
+                                    ? "the interface can be used again"
+                                    : "the interface cannot be used: no VIP can be held here");
+            session.renew();
+        }
+    }
+
+    /** Removes all VIPs from this node and gives them back to the cluster. Completes when that is in the log. */
+    CompletableFuture<Void> stop() {
+        stopping = true;
+        session.stop();
+        SessionLease lease = session.lease();
+        // This renewal says that the node is stopping: it gets no new VIPs, and the leader prepares the log. The node
+        // serves clients meanwhile.
+        session.renew();
+        CompletableFuture<Void> announced = new CompletableFuture<>();
+        parts.loop().after(keeper.held().isEmpty() ? Duration.ZERO : ANNOUNCES_STOP, () -> announced.complete(null));
+        return announced.thenCompose(done -> giveBackAll(lease));
+    }
+
+    private CompletableFuture<Void> giveBackAll(@Nullable SessionLease lease) {
+        givesBackAll = true;
+        keeper.letGoAll("this agent is stopping");
+        if (lease != null) {
+            session.book().all().forEach(vip -> giveBack(vip, TransitionReason.NODE_STOPPING));
+        }
+        parts.hooks().stop();
+        return releases.allDone();
+    }
+
+    void sessionChanged() {
+        keeper.letGoAll("the session is over");
+        segment.clear();
+        releases.forgetAll();
+        abilities.sessionOpened();
+        segment.sessionOpened();
+        takeovers.clear();
+    }
+
+    @Override
+    public void bringInLine() {
+        List<AssignedVip> revoked = session.book().revoked();
+        if (!revoked.isEmpty()) {
+            keeper.letGo(revoked.stream().map(AssignedVip::grant).toList(), "the cluster asks for it back");
+            revoked.forEach(vip -> giveBack(vip, TransitionReason.VIP_CHANGED));
+        }
+        if (givesBackAll) {
+            session.book().all().forEach(vip -> giveBack(vip, TransitionReason.NODE_STOPPING));
+        }
+        List<AssignedVip> wanted = session.wanted();
+        takeovers.learned(wanted);
+        boolean roundTooOld = keeper.keep(advertiser.advertisable(wanted), session.lease());
+        if (lateRounds.lasting()) {
+            giveBackUnbound(wanted);
+        } else if (roundTooOld) {
+            session.renewUnlessJustDone();
+        }
+        observeLease();
+        announce();
+    }
+
+    /** A paused VIP stays, because no node would get it again. */
+    private void giveBackUnbound(List<AssignedVip> wanted) {
+        for (AssignedVip vip : wanted) {
+            if (keeper.held(vip.grant()).isEmpty()
+                    && rules.of(vip.vip()).filter(VipDefinition::paused).isEmpty()) {
+                giveBack(vip, TransitionReason.BIND_FAILED);
+            }
+        }
+    }
+
+    void confirmed(Duration roundTrip, Duration marginLeft) {
+        lateRounds.confirmed(roundTrip, parts.loop().now());
+        parts.metrics().renewalAcknowledged(roundTrip);
+        parts.metrics().leaseExtended(marginLeft);
+        if (marginLeft.isZero()) {
+            observeLease(false); // the ack may have overtaken the deadline's timer
+        }
+        watchDeadline();
+    }
+
+    @Override
+    public void boundChanged(Collection<HeldVip> held) {
+        holdings.hold(held.stream().map(ClusterStatusReport::holding).toList());
+        parts.journal().bound(held);
+        advertiser.holds(held);
+        if (abilities.holds(held.stream().map(each -> each.vip().vip()).collect(Collectors.toUnmodifiableSet()))) {
+            parts.metrics().healths(abilities.passing());
+        }
+        parts.sourceNat().translate(rules.egress(held));
+        countHeld();
+    }
+
+    @Override
+    public void keptChanged(Collection<HeldVip> kept) {
+        countHeld();
+    }
+
+    @Override
+    public void bound(AssignedVip vip) {
+        takeovers.bound(vip);
+    }
+
+    @Override
+    public void announced(AssignedVip vip) {
+        takeovers.announced(vip);
+        parts.hooks().isHere(vip.vip(), rules.of(vip.vip()));
+    }
+
+    @Override
+    public void refusedByKernel(IOException why) {
+        if (why instanceof NetlinkException refusal) {
+            parts.metrics().netlinkError(refusal.errno());
+        }
+    }
+
+    @Override
+    public void cannotHold(AssignedVip vip, TransitionReason reason) {
+        LOG.atWarn()
+                .addKeyValue("vip", vip.vip())
+                .addKeyValue("grant", vip.grant())
+                .addKeyValue("reason", reason)
+                .log("this node cannot hold the VIP: releasing it");
+        giveBack(vip, reason);
+    }
+
+    @Override
+    public void unbindFailed(HeldVip held, Exception cause) {
+        owner.fault("cannot take " + held.addresses() + " off " + held.link().name(), cause);
+    }
+
+    @Override
+    public void fenceFailed(Exception cause) {
+        owner.fault("the kernel fence cannot be extended", cause);
+    }
+
+    void defined(SortedMap<String, Defined> known, SortedMap<String, VipDefinition> all, long upTo) {
+        rules.learn(known);
+        advertiser.defined(known.values().stream().map(Defined::definition).toList(), all);
+        abilities.learn(known, upTo);
+        parts.metrics().healths(abilities.passing());
+        keeper.rulesChanged();
+        parts.ports().limit(DefinitionRules.openPorts(all.values()));
+        parts.sourceNat().translate(rules.egress(keeper.held()));
+        announce();
+    }
+
+    private void giveBack(AssignedVip vip, TransitionReason reason) {
+        SessionLease lease = session.lease();
+        if (lease != null && session.release(vip.grant())) {
+            releases.release(vip, lease.session(), reason);
+        }
+    }
+
+    @Override
+    public void describe() {
+        session.describe();
+    }
+
+    @Override
+    public void refuse(AssignedVip vip) {
+        giveBack(vip, TransitionReason.ADDRESS_CONFLICT);
+    }
+
+    @Override
+    public void noticed(ConflictKind kind) {
+        parts.metrics().conflict(kind.name().toLowerCase(Locale.ROOT));
+    }
+
+    /**
+     * Sends the announcements that are due, but only with a valid lease: a process that was suspended may have lost its
+     * VIPs.
+     */
+    @Override
+    public void announce() {
+        if (mayHold() || keeper.keeps()) {
+            OptionalLong due = advertiser.tick();
+            due.ifPresent(at ->
+                    announcements.within(Duration.ofNanos(at - parts.loop().now())));
+        }
+    }
+
+    @Override
+    public boolean mayHold() {
+        SessionLease lease = session.lease();
+        return lease != null && lease.validAt(parts.loop().now());
+    }
+
+    @Override
+    public boolean followsLog() {
+        return !session.catchesUp() && !session.lagsAt(parts.loop().now());
+    }
+
+    /** Removes the VIPs when the lease expires. This timer is the fastest layer of the fence. */
+    void watchDeadline() {
+        SessionLease lease = session.lease();
+        long now = parts.loop().now();
+        long remaining = lease == null ? 0 : lease.remainingAt(now);
+        if (remaining == 0) {
+            keeper.keep(advertiser.advertisable(session.wanted()), lease);
+            observeLease();
+            announce();
+        }
+        // A wait may end late. So the thread wakes up once before the deadline, and then waits for the rest.
+        Duration next = remaining == 0
+                ? parts.timing().renewInterval()
+                : Duration.ofNanos(Math.max(SHORTEST_WAIT.toNanos(), ClockSlew.within(remaining)));
+        deadline.after(next);
+    }
+
+    void observeLease() {
+        observeLease(mayHold());
+    }
+
+    private void observeLease(boolean valid) {
+        if (valid != leaseWasValid) {
+            leaseWasValid = valid;
+            parts.metrics().leaseValid(valid);
+            if (valid) {
+                LOG.atInfo()
+                        .addKeyValue("epoch", session.epoch())
+                        .log("the lease is good: a majority of voters answers");
+            } else if (!stopping) {
+                parts.metrics().leaseExpired();
+                LOG.atWarn()
+                        .addKeyValue("epoch", session.epoch())
+                        .log("the lease has expired: no majority of voters answered in time");
+            }
+        }
+        parts.metrics().quorum(valid);
+    }
+
+    private void countHeld() {
+        List<HeldVip> kept = keeper.kept();
+        parts.metrics().keeps(kept.stream().map(h -> h.vip().vip()).toList());
+        heldGauges.holding(
+                kept.isEmpty()
+                        ? keeper.held()
+                        : keeper.held().stream().filter(h -> !kept.contains(h)).toList());
+    }
+
+    @Override
+    public void tellLeader(String vip, Optional<Claimant> claimant) {
+        messenger.tellLeader(vip, claimant);
+    }
+
+    @Override
+    public void tellVoters(List<Stray> strays) {
+        messenger.tellVoters(strays);
+    }
+}

@@ -1,0 +1,214 @@
+package dev.quorumvip.agent.quorum.membership;
+
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.ReconfigurationEpoch;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.model.state.Outcome;
+import dev.quorumvip.agent.model.state.RefusalCause;
+import dev.quorumvip.agent.quorum.membership.MembershipPlanner.Step;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Outbox;
+import dev.quorumvip.agent.runtime.log.Consensus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** On the leader: carries out the steps of {@link MembershipPlanner} one at a time, and sends beacons to silent members. */
+public final class MembershipController {
+    private static final Logger LOG = LoggerFactory.getLogger(MembershipController.class);
+
+    /** How long a voter may be silent before another member replaces it. A restart of an agent takes less. */
+    public static final Duration LOST_AFTER = Duration.ofSeconds(10);
+
+    private static final Duration BEACON_INTERVAL = Duration.ofMillis(500);
+    private static final Duration AFTER_FAILED_STEP = Duration.ofSeconds(1);
+
+    private static final Duration MEMBERSHIP_INTERVAL = Duration.ofMillis(250);
+
+    private final NodeId self;
+    private final AgentLoop loop;
+    private final Outbox outbox;
+    private final Consensus consensus;
+    private final PeerView peers;
+    private final SuccessorChooser successors;
+    private final Duration liveSpan;
+    private final VoterRules voterRules;
+    private final Runnable lookAgain;
+    private final OwnReconfiguration reconfiguration = new OwnReconfiguration();
+    private long leadingSince;
+    private long nextBeacon;
+    private long nextMembershipStep;
+    private boolean stepping;
+
+    /** @param lookAgain is called when the next step can be planned at once */
+    public MembershipController(
+            NodeId self,
+            AgentLoop loop,
+            Outbox outbox,
+            Consensus consensus,
+            PeerView peers,
+            SuccessorChooser successors,
+            Duration liveSpan,
+            VoterRules voterRules,
+            Runnable lookAgain) {
+        this.self = self;
+        this.loop = loop;
+        this.outbox = outbox;
+        this.consensus = consensus;
+        this.peers = peers;
+        this.successors = successors;
+        this.liveSpan = liveSpan;
+        this.voterRules = voterRules;
+        this.lookAgain = lookAgain;
+    }
+
+    /** Call it whenever this node is seen to lead. */
+    public void leadingIn(long term) {
+        reconfiguration.leadingIn(term);
+    }
+
+    public void leadershipChanged(long now) {
+        leadingSince = now;
+    }
+
+    /** Whether a step is under way. */
+    public boolean stepping() {
+        return stepping;
+    }
+
+    public void transferLeadership(NodeId to) {
+        take(new Step.TransferLeadership(to));
+    }
+
+    /** Takes the next step, unless one is under way. */
+    public void plan(ClusterState state, long now) {
+        if (stepping || now - nextMembershipStep < 0) {
+            return;
+        }
+        nextMembershipStep = now + MEMBERSHIP_INTERVAL.toNanos();
+        var live = peers.live(liveSpan, now);
+        Set<NodeId> lost = state.members().keySet().stream()
+                .filter(n -> !peers.heardWithin(n, LOST_AFTER, now) && now - leadingSince > LOST_AFTER.toNanos())
+                .collect(Collectors.toSet());
+        boolean suspectsOwnLink = successors.suspectsOwnLink(now);
+        Optional<Step> step = MembershipPlanner.next(new MembershipPlanner.View(
+                state,
+                consensus.raftMembers(),
+                live,
+                lost,
+                successors.at(state, now),
+                suspectsOwnLink,
+                self,
+                reconfiguration.own(),
+                reconfiguration.next(state.reconfiguration()),
+                voterRules));
+        if (suspectsOwnLink && step.orElse(null) instanceof Step.TransferLeadership) {
+            successors.handsOverLossyLinks(now);
+            LOG.warn("this leader's links to all nodes lose many datagrams: handing leadership over");
+        }
+        step.ifPresent(this::take);
+    }
+
+    private void take(Step step) {
+        stepping = true;
+        LOG.atInfo().addKeyValue("step", step).log("changing the membership");
+        if (step instanceof Step.Propose(Command.OpenReconfiguration(ReconfigurationEpoch epoch))) {
+            reconfiguration.opening(epoch);
+        } else {
+            reconfiguration.used();
+        }
+        CompletableFuture<?> done = switch (step) {
+            case Step.Propose(Command command) -> propose(command);
+            case Step.ChangeRaft(var members) -> consensus.changeRaftMembers(members);
+            case Step.TransferLeadership(NodeId to) -> consensus.transferLeadership(to);
+            case Step.StepDown down -> stepDown();
+        };
+        loop.whenDone(done, (result, failure) -> {
+            stepping = false;
+            if (failure == null && step instanceof Step.Propose(Command.OpenReconfiguration(var epoch))) {
+                reconfiguration.opened(epoch);
+                nextMembershipStep = loop.now();
+                lookAgain.run();
+            } else if (failure != null) {
+                nextMembershipStep = loop.now() + AFTER_FAILED_STEP.toNanos();
+                if (step instanceof Step.TransferLeadership(NodeId successor)) {
+                    successors.passOver(successor, loop.now());
+                }
+                LOG.atWarn()
+                        .addKeyValue("step", step)
+                        .addKeyValue("reason", failure.getMessage())
+                        .log("a membership step failed and will be planned again");
+            }
+        });
+    }
+
+    /** Proposes one command. The result also fails if the log refuses the command. */
+    private CompletableFuture<Void> propose(Command command) {
+        return consensus.propose(List.of(command)).thenAccept(outcomes -> {
+            if (outcomes.getFirst() instanceof Outcome.Refused(RefusalCause cause)) {
+                throw new CompletionException("the log refuses it: " + cause, null);
+            }
+        });
+    }
+
+    private CompletableFuture<Void> stepDown() {
+        consensus.stepDown();
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /**
+     * Sends the voters' addresses to members that are silent. Such a node may have restarted with an empty disk and be
+     * looking for its cluster.
+     */
+    public void beacon(ClusterState state, long now) {
+        if (now - nextBeacon < 0) {
+            return;
+        }
+        nextBeacon = now + BEACON_INTERVAL.toNanos();
+        Message beacon = new Message.Beacon(
+                state.clusterId().orElseThrow(), state.voters().orElseThrow());
+        for (Member member : state.members().values()) {
+            if (!member.id().equals(self) && !peers.heardWithin(member.id(), liveSpan, now)) {
+                outbox.send(member.address(), beacon);
+            }
+        }
+    }
+
+    /** A live voter that could lead instead of this node. */
+    public Optional<NodeId> successor() {
+        ClusterState state = consensus.applied().state();
+        return successors
+                .at(state, loop.now())
+                .all()
+                .filter(n -> !n.equals(self) && state.isVoter(n))
+                .findFirst();
+    }
+
+    /**
+     * No majority answers this node's datagrams. If it still leads, only Raft's connections work. It cannot end any
+     * session then, not even its own, so it steps down if the other voters are a majority without it.
+     */
+    public void cutOff() {
+        if (loop.now() - leadingSince < liveSpan.toNanos()) {
+            return;
+        }
+        VoterSet voters = consensus.applied().state().voters().orElse(null);
+        // While the two groups differ, voters may be dead although Raft has a majority. Only a leader can mend that.
+        if (voters != null
+                && voters.members().size() > voters.majority()
+                && voters.members().keySet().equals(consensus.raftMembers().keySet())) {
+            consensus.stepDown();
+            LOG.warn("stepping down as Raft leader: no majority of voters answers by UDP");
+        }
+    }
+}
