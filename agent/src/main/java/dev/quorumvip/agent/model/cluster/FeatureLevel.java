@@ -12,10 +12,11 @@ package dev.quorumvip.agent.model.cluster;
  * nothing ({@code @LeftOutWhenEmpty}), so that older agents go on reading what does not use it.
  *
  * <ul>
- *   <li>1: the first release.
- *   <li>2: the level itself is in the log ({@code raise-level}); virtual IPs have a {@code gateway}, {@code ports} and
+ *   <li>1: release 0.1.0.
+ *   <li>2: release 0.2.0. The level itself is in the log ({@code raise-level}); virtual IPs have a {@code gateway}, {@code ports} and
  *       {@code egress}, and their health checks a {@code weight}; members can change their names;
  *       renewals count as Raft's heartbeats, and need not list their sender's VIPs.
+ *   <li>3: release 0.3.0.
  * </ul>
  *
  * @param value 1 or more
@@ -24,8 +25,11 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
     /** What every agent can read. One that does not say its level can read no other. */
     public static final FeatureLevel FIRST = new FeatureLevel(1);
 
+    public static final FeatureLevel SECOND = new FeatureLevel(2);
+    public static final FeatureLevel THIRD = new FeatureLevel(3);
+
     /** The highest level that this program can read. */
-    public static final FeatureLevel NEWEST = new FeatureLevel(2);
+    public static final FeatureLevel NEWEST = THIRD;
 
     public FeatureLevel {
         if (value < 1) {
