@@ -64,7 +64,7 @@ class KeptVipTest {
 
     @Test
     void anExpiryIsLoggedAndCountedAlsoWhenAnAckOvertakesItsTimer() {
-        Logger logger = (Logger) LoggerFactory.getLogger(ClusterMember.class);
+        Logger logger = (Logger) LoggerFactory.getLogger(LocalHolder.class);
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
         logger.addAppender(lines);

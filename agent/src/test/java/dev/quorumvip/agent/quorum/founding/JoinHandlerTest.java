@@ -215,7 +215,7 @@ class JoinHandlerTest {
         assertThat(log.takeProposed()).isEmpty();
         Message.JoinReply reply = onlyReply();
         assertThat(reply.verdict()).isEqualTo(JoinVerdict.REFUSED);
-        assertThat(reply.detail()).contains("feature level 2", "reads only 1", "install");
+        assertThat(reply.detail()).contains("feature level 3", "reads only 1", "install");
     }
 
     @Test
