@@ -7,11 +7,7 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import dev.quorumvip.agent.app.config.LogFormat;
 import org.slf4j.event.Level;
 
-/**
- * What holds until the agent has read its configuration, and for the commands that ask an agent: warnings, as text. In
- * place of an XML file, because reading that takes 0.1 s and the JDK's XML parser. {@link LogProvider} calls it, and with
- * Logback's own provider the service loader finds it.
- */
+/** Logging before the configuration is read, and for the commands: warnings, as text. Logback finds it as a service. */
 public final class FirstLogging extends ContextAwareBase implements Configurator {
     @Override
     public ExecutionStatus configure(LoggerContext context) {

@@ -24,7 +24,8 @@ final class NodeCommand extends PrintingCommand {
                     String idOrName,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
-        print(Moves.drain(connection.client(), idOrName));
+        connection.client().post(MembersCommand.path(idOrName) + "/drain");
+        print("node " + idOrName + " is being drained; 'quorumvip status' shows what it still holds");
     }
 
     @Command(name = "undrain", description = "Let a node have virtual IPs again.")
@@ -33,6 +34,7 @@ final class NodeCommand extends PrintingCommand {
                     String idOrName,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
-        print(Moves.undrain(connection.client(), idOrName));
+        connection.client().post(MembersCommand.path(idOrName) + "/undrain");
+        print("node " + idOrName + " can be given virtual IPs again");
     }
 }

@@ -3,9 +3,7 @@ package dev.quorumvip.agent.cli;
 import dev.quorumvip.client.AgentCallException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.lang.reflect.Method;
 import java.util.concurrent.Callable;
-import picocli.CommandLine;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -23,12 +21,6 @@ abstract class PrintingCommand implements Callable<Integer> {
     }
 
     abstract void run() throws AgentCallException, IOException, InterruptedException;
-
-    /** This group of commands with just one of its methods, so that picocli does not read the options of the others. */
-    final CommandLine withOnly(Method subcommand) {
-        spec = CommandSpec.wrapWithoutInspection(this);
-        return new CommandLine(spec).addSubcommand(subcommand);
-    }
 
     /** At once: what happens now is what somebody waits for. */
     final void print(String text) {

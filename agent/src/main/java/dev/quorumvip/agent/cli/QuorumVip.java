@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.app.config.AgentConfig;
-import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.node.AgentLifecycle;
 import dev.quorumvip.agent.cli.completion.CompletionCommand;
 import dev.quorumvip.agent.cli.keepalived.ImportCommand;
@@ -14,8 +12,6 @@ import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.client.AgentCallException;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.List;
-import java.util.OptionalInt;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -57,70 +53,23 @@ public final class QuorumVip implements Runnable {
     private CommandSpec spec = CommandSpec.create();
 
     /** Runs the command line and exits with its code. */
-    public static void main(String[] args) throws InterruptedException {
+    public static void main(String[] args) {
         JnaLibrary.locate();
-        List<String> words = List.of(args);
-        if (words.equals(List.of("--version"))) {
-            System.out.println(new VersionLine().getVersion()[0]);
-            exitQuickly(CommandLine.ExitCode.OK);
-        }
-        if (OneCommand.knows(words)) {
-            exitQuickly(runDaily(args));
-        }
-        OptionalInt ended = OptionalInt.empty();
-        if (words.indexOf("start") == 0) {
-            SlowClasses.initialise();
-            ended = PlainStart.run(
-                    words.subList(1, words.size()), AgentConfigLoader.ofThisProcess(), QuorumVip::runAgent);
-        }
-        System.exit(ended.orElseGet(() -> {
-            CommandLine commandLine = commandLine();
-            return commandLine.execute(ElectCommand.withTwoDashes(commandLine, args));
-        }));
-    }
-
-    /** Runs a command that asks an agent, and returns its exit code. */
-    static int runDaily(String... args) throws InterruptedException {
-        List<String> words = List.of(args);
-        Thread slowClasses = SlowClasses.initialiseFor(words);
-        OptionalInt answered = PlainCommands.run(
-                words, System.getenv(), () -> new ConnectionOptions().client(), System.out, System.err);
-        if (answered.isPresent()) {
-            return answered.getAsInt();
-        }
-        CommandLine commandLine = commandLine(args);
-        // Two threads that initialise Jackson's classes in different orders could deadlock.
-        slowClasses.join();
-        return commandLine.execute(args);
-    }
-
-    /** For commands without shutdown hooks. {@link System#exit} would open every jar to look for a logger. */
-    private static void exitQuickly(int code) {
-        System.out.flush();
-        System.err.flush();
-        Runtime.getRuntime().halt(code);
-    }
-
-    /** As much of the command line as these arguments need, ready to execute. */
-    static CommandLine commandLine(String... args) {
-        List<String> words = List.of(args);
-        return OneCommand.knows(words) ? configured(OneCommand.of(words)) : commandLine();
+        CommandLine commandLine = commandLine();
+        System.exit(commandLine.execute(ElectCommand.withTwoDashes(commandLine, args)));
     }
 
     /** The whole command line, ready to execute. */
     public static CommandLine commandLine() {
         return configured(new CommandLine(new QuorumVip())
-                .addSubcommand(new CommandLine(new StartCommand(QuorumVip::runAgent)))
+                .addSubcommand(new CommandLine(new StartCommand(config -> {
+                    StopSignals.install();
+                    return AgentLifecycle.run(config, LogSetup::halt);
+                })))
                 .addSubcommand(new CommandLine(new ElectCommand(config -> {
                     StopSignals.install();
                     return ElectLifecycle.run(config, LogSetup::halt);
                 }))));
-    }
-
-    private static int runAgent(AgentConfig config) {
-        // It waits for the C library, which this thread does not need yet.
-        Thread.ofPlatform().daemon().name("stop-signals").start(StopSignals::install);
-        return AgentLifecycle.run(config, LogSetup::halt);
     }
 
     /** A refusal is one line; only a fault of the program itself shows where it came from. */

@@ -21,7 +21,7 @@ final class RehearseCommand implements Callable<Integer> {
     private String agent = "";
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() {
         for (String command : commands) {
             run(Stream.concat(Stream.of(command.split(" ")), Stream.of("--http", agent))
                     .toArray(String[]::new));
@@ -30,8 +30,8 @@ final class RehearseCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private static void run(String... words) throws InterruptedException {
-        int exitCode = QuorumVip.runDaily(words);
+    private static void run(String... words) {
+        int exitCode = QuorumVip.commandLine().execute(words);
         if (exitCode != ExitCode.OK) {
             throw new CommandFailedException("'quorumvip " + String.join(" ", words) + "' exited with " + exitCode);
         }

@@ -4,8 +4,11 @@ import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.AgentConfigException;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.AgentConfigLoader.LoadedConfig;
+import dev.quorumvip.agent.storage.StorageException;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,6 +32,8 @@ import picocli.CommandLine.Spec;
                     + "'quorumvip reset' makes it a new node"
         })
 public final class StartCommand implements Callable<Integer> {
+    private static final Logger log = LoggerFactory.getLogger(StartCommand.class);
+
     private final ToIntFunction<AgentConfig> runner;
     private final AgentConfigLoader loader;
 
@@ -54,6 +59,21 @@ public final class StartCommand implements Callable<Integer> {
             ConfigReport.print(spec, e);
             return ExitCode.USAGE;
         }
-        return PlainStart.run(loaded, runner);
+        LogSetup.apply(loaded.config().logFormat(), loaded.config().logLevel());
+        ConfigReport.log(log, loaded.warnings());
+        try {
+            return runner.applyAsInt(loaded.config());
+        } catch (StorageException e) {
+            log.atError()
+                    .addKeyValue("path", e.path())
+                    .addKeyValue("reason", e.what())
+                    .log(String.valueOf(e.getMessage()));
+            return 1;
+        } catch (RuntimeException e) {
+            log.atError().setCause(e).log("the agent failed");
+            return 1;
+        } finally {
+            LogSetup.drain();
+        }
     }
 }

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.cli;
 import dev.quorumvip.agent.app.config.DefinitionFiles;
 import dev.quorumvip.api.Accepted;
 import dev.quorumvip.api.Json;
+import dev.quorumvip.api.MoveRequest;
 import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;
@@ -241,7 +242,8 @@ final class VipCommand extends PrintingCommand {
                     String to,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
-        print(Moves.move(connection.client(), name, to));
+        connection.client().post(path(name) + "/move", new MoveRequest(to));
+        print("virtual IP " + name + " moves to " + to + "; 'quorumvip status' shows when it is there");
     }
 
     @Command(name = "delete", description = "Delete a virtual IP, and wait until no node has it any more.")

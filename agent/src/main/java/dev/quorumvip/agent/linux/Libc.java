@@ -44,7 +44,6 @@ public final class Libc {
     public static final int SCHED_BATCH = 3;
     public static final int SCHED_RESET_ON_FORK = 0x40000000;
     public static final int PRIO_PROCESS = 0;
-    public static final int MADV_DONTNEED = 4;
 
     static {
         Native.register(Libc.class, "c");
@@ -91,6 +90,4 @@ public final class Libc {
     public static native int clock_gettime(int clock, long[] timespec);
 
     public static native int adjtimex(long[] timex);
-
-    public static native int madvise(Pointer address, long length, int advice);
 }

@@ -5,7 +5,6 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message;
-import dev.quorumvip.agent.model.protocol.Message.GivenBack;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Vip;
@@ -81,7 +80,7 @@ public final class LeaderController implements SessionExpiry.Listener {
     private final MembershipController membership;
     private boolean leading;
     private boolean proposing;
-    private boolean rehearsing;
+    private long lastEntryAt;
     private boolean stopping;
     private boolean looksAgain;
     private long restsUntil;
@@ -118,7 +117,7 @@ public final class LeaderController implements SessionExpiry.Listener {
         this.inputs =
                 new PlacementInputs(self, peers, abilities, ages, levels, eligibleSpan, wallClock, failures, losses);
         this.successors = new SuccessorChooser(peers, ages, losses, eligibleSpan);
-        this.expiry = new SessionExpiry(self, loop, outbox, consensus, ownVoter, ages, liveSpan, this);
+        this.expiry = new SessionExpiry(self, loop, outbox, ownVoter, ages, liveSpan, this);
         this.membership = new MembershipController(
                 self, loop, outbox, consensus, peers, successors, liveSpan, voterRules, this::tick);
         this.nextLook = new Alarm(loop, this::lookAgain);
@@ -149,7 +148,7 @@ public final class LeaderController implements SessionExpiry.Listener {
 
     /** Remembers what this class needs from the log. Call it on every node, not only on the leader. */
     public void observe(ClusterState state) {
-        expiry.entryApplied(loop.now());
+        lastEntryAt = loop.now();
         ages.observe(state, loop.now());
         failures.observe(state, loop.now());
         losses.retain(state.members().keySet(), state::isVoter);
@@ -191,7 +190,7 @@ public final class LeaderController implements SessionExpiry.Listener {
      * message, a log entry or the end of a promise, and each of these causes a {@link #tick}.
      */
     private boolean isCalm(ClusterState state, long now) {
-        if (now - expiry.lastEntryAt() < CALM_AFTER.toNanos() || proposing || membership.stepping() || busy()) {
+        if (now - lastEntryAt < CALM_AFTER.toNanos() || proposing || membership.stepping() || busy()) {
             return false;
         }
         return !leading
@@ -322,20 +321,6 @@ public final class LeaderController implements SessionExpiry.Listener {
         }
     }
 
-    /** Runs the code of a release with one that the log refuses, so that the JVM compiles it. Changes nothing. */
-    public void rehearse() {
-        if (leading) {
-            rehearsing = true;
-            Command.Release refused = expiry.refusedRelease();
-            released(
-                    self,
-                    new Message.Released(
-                            clusterId(consensus.applied().state()),
-                            refused.session(),
-                            List.of(new GivenBack(refused.vip(), refused.grant(), refused.reason()))));
-        }
-    }
-
     /** A node reports that another machine has a VIP's address, or that this conflict is over. */
     public void conflictSeen(NodeId sender, Message.Conflict seen) {
         if (leading && sender.equals(seen.session().node())) {
@@ -419,15 +404,10 @@ public final class LeaderController implements SessionExpiry.Listener {
         }
     }
 
-    /**
-     * If a node becomes eligible, the leader looks for VIPs to give it. If a holder becomes ineligible, the leader warms up
-     * the log, because a release may follow.
-     */
+    /** If a node becomes eligible, the leader looks for VIPs to give it. */
     public void eligibilityChanged(Message.Renew renew) {
         if (leading && renew.eligible()) {
             tick();
-        } else if (leading && (renew.holdingPages() > 1 || !renew.holding().isEmpty())) {
-            expiry.warmUpLog(loop.now());
         }
     }
 
@@ -445,10 +425,7 @@ public final class LeaderController implements SessionExpiry.Listener {
         if (expiry.isSettled(state)) {
             commands.add(new Command.Settled(voters.version()));
         }
-        if (!rehearsing) {
-            givenBack.values().removeIf(r -> !isAssigned(state, r));
-        }
-        rehearsing = false;
+        givenBack.values().removeIf(r -> !isAssigned(state, r));
         if (!givenBack.isEmpty()) {
             commands.addAll(claims.before(state, ending -> givenBack.containsKey(ending.grant())));
         }

@@ -14,12 +14,8 @@ import dev.quorumvip.agent.testkit.Ports;
 import dev.quorumvip.api.AnnouncementSpec;
 import dev.quorumvip.api.PreemptionSpec;
 import dev.quorumvip.api.VipSpec;
-import dev.quorumvip.client.AgentClient;
-import dev.quorumvip.client.Endpoint;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -31,14 +27,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 @Timeout(180)
@@ -359,40 +352,6 @@ class AgentCommandsTest {
                         """);
     }
 
-    /** Most commands are typed so, and then run by another way. */
-    @ParameterizedTest
-    @ValueSource(strings = {"status", "vip list", "vip show web", "members list", "health", "events"})
-    void withoutOptionsACommandSaysTheSame(String command) {
-        on("vip", "set", "web", "10.0.0.5/24");
-        server.plane.moved(7, "web", "it moved");
-        for (String line : List.of(command, command + " -o json")) {
-            Execution plain = plainly(line, Map.of("PATH", "/bin"));
-            plain.succeeded();
-            assertThat(withoutAges(plain.out()))
-                    .isEqualTo(withoutAges(on(line.split(" ")).out()));
-            assertThat(plainly(line, Map.of("QUORUMVIP_HTTP", "b:9900")).code())
-                    .as("somebody has said more")
-                    .isEqualTo(-1);
-        }
-        server.plane.mood = Mood.FAULTY;
-        assertThat(plainly("status", Map.of())).isEqualTo(on("status"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "vip move web --to node-2",
-                "vip move web --to no\"body",
-                "vip move none --to node-2",
-                "node drain node-2",
-                "node drain nobody",
-                "node undrain node-2"
-            })
-    void withoutOptionsAMoveEndsTheSame(String command) {
-        on("vip", "set", "web", "10.0.0.5/24");
-        assertThat(plainly(command, Map.of())).isEqualTo(on(command.split(" ")));
-    }
-
     @Test
     void rehearsalChangesNothingThatItIsNotToldTo() {
         on("vip", "set", "one", "10.0.0.5/24");
@@ -401,48 +360,6 @@ class AgentCommandsTest {
         assertThat(on("rehearse").code()).isEqualTo(2);
 
         assertThat(on("vip", "list", "-o", "yaml").out()).isEqualTo(before);
-    }
-
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "vip",
-                "vip show --help",
-                "vip show @names",
-                "vip show web --to b",
-                "vip move web",
-                "vip move web --to --help",
-                "vip move web --to b -o json",
-                "node drain a b",
-                "node drain b -o json",
-                "status --watch",
-                "members remove b",
-                "-o json"
-            })
-    void allElseIsForTheWholeCommandLine(String command) {
-        assertThat(plainly(command, Map.of()).code()).isEqualTo(-1);
-    }
-
-    private static String withoutAges(String text) {
-        return text.replaceAll("[(][^()]* ago[)]", "");
-    }
-
-    /** With exit code -1 if it was not run. */
-    private Execution plainly(String line, Map<String, String> environment) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        try (AgentClient agent =
-                new AgentClient(Endpoint.http(server.hostPort()), Duration.ofSeconds(60), Optional.empty())) {
-            int code = PlainCommands.run(
-                            List.of(line.split(" ")),
-                            environment,
-                            () -> agent,
-                            new PrintStream(out),
-                            new PrintStream(err))
-                    .orElse(-1);
-            return new Execution(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
-        }
     }
 
     @Test

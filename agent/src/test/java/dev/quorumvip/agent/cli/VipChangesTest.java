@@ -155,7 +155,9 @@ class VipChangesTest {
 
     private Execution edit(Editor editor) {
         return Execution.run(
-                QuorumVip.configured(new CommandLine(new OneCommand()).addSubcommand(new VipCommand(editor))),
+                QuorumVip.configured(
+                        new CommandLine(CommandLine.Model.CommandSpec.create().name("quorumvip"))
+                                .addSubcommand(new VipCommand(editor))),
                 "vip",
                 "edit",
                 "web",

@@ -29,7 +29,6 @@ import dev.quorumvip.agent.model.protocol.Message.Knowledge;
 import dev.quorumvip.agent.model.protocol.Message.MemberState;
 import dev.quorumvip.agent.model.protocol.Message.Timing;
 import dev.quorumvip.agent.model.protocol.MessagePages;
-import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.RefusalCause;
 import dev.quorumvip.agent.model.state.TransitionReason;
@@ -207,28 +206,6 @@ class LeaderControllerTest {
     }
 
     @Test
-    void aRehearsalGoesThroughTheLogAndChangesNothing() {
-        tick();
-        ClusterState before = log.state();
-        bench.run(controller::rehearse);
-        assertThat(log.takeOnlyProposal()).hasSize(1);
-        log.commit();
-        tick();
-        assertThat(log.state()).isEqualTo(before);
-        assertThat(log.takeProposed()).as("once").isEmpty();
-    }
-
-    @Test
-    void whoDoesNotLeadRehearsesNothing() {
-        log.lead(false, B);
-        tick();
-        bench.run(controller::rehearse);
-        log.lead(true, A);
-        tick();
-        assertThat(log.takeProposed()).isEmpty();
-    }
-
-    @Test
     void asksWhetherTheVotersWouldCloseShortlyBeforeItsOwnPromiseRunsOut() {
         tick();
         keepAliveFor(PROMISE.minus(VoterTable.AHEAD), A, B);
@@ -253,18 +230,6 @@ class LeaderControllerTest {
                 .isEmpty();
         bench.advance(Duration.ofMillis(5));
         assertThat(outbox.take(Message.Close.class)).containsOnly(new Message.Close(CLUSTER, DEAD, V3, true));
-    }
-
-    /** The first entry after an idle time takes longer than the next. */
-    @Test
-    void warmsUpTheLogWhenANodeHasGoneSilent() {
-        keepAliveFor(Duration.ofSeconds(2), A, B, C);
-        assertThat(log.takeProposed()).isEmpty();
-        ClusterState before = log.state();
-        keepAliveFor(PROMISE.minusMillis(20), A, B);
-        assertThat(log.takeOnlyProposal()).hasSize(1);
-        log.commit();
-        assertThat(log.state()).isEqualTo(before);
     }
 
     @Test
@@ -600,7 +565,6 @@ class LeaderControllerTest {
     void leadersThatEachMissANodeTakeTurnsSlowly() {
         afterALeaderMissedC();
         keepAliveFor(LIVE, A, B);
-        log.takeProposed().forEach(warmUp -> log.commit());
 
         refusesFor(SuccessorChooser.TAKES_TURN);
         assertThat(log.heirs()).isEmpty();
@@ -690,16 +654,6 @@ class LeaderControllerTest {
             List.of(A, B).forEach(this::renew);
             controller.closeAnswered(B, new Message.CloseReply(CLUSTER, DEAD, V3, true, CloseVerdict.STILL_PROMISED));
         });
-    }
-
-    @Test
-    void warmsUpTheLogForAHolderThatCanGetNoVips() {
-        Message.Renew slow = renewal(C, 1, false, new Message.Holding(grantOf("web"), 1, "eth0", 0));
-
-        keepAliveFor(Duration.ofSeconds(2), A, B, C);
-        bench.run(() -> controller.eligibilityChanged(slow));
-
-        assertThat(log.takeProposed()).hasSize(1);
     }
 
     private GrantNumber grantOf(String vip) {
@@ -792,8 +746,7 @@ class LeaderControllerTest {
         tick();
         keepAliveFor(PROMISE.plusMillis(25), A, B);
         assertThat(outbox.take(Message.Close.class)).isNotEmpty();
-        assertThat(log.takeProposed()).as("warms up the log").hasSize(1);
-        log.commit();
+        assertThat(log.takeProposed()).isEmpty();
     }
 
     private void renew(NodeId node) {

@@ -316,11 +316,6 @@ public final class ClusterMember implements SessionClient.Events {
         return peers;
     }
 
-    /** If this node leads: has all nodes run the code of a handover without moving a VIP. */
-    public void rehearse() {
-        leader.rehearse();
-    }
-
     public boolean mayHold() {
         return holder.mayHold();
     }

@@ -201,8 +201,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
         stopping = true;
         session.stop();
         SessionLease lease = session.lease();
-        // This renewal says that the node is stopping: it gets no new VIPs, and the leader prepares the log. The node
-        // serves clients meanwhile.
+        // This renewal says that the node is stopping: it gets no new VIPs. The node serves clients meanwhile.
         session.renew();
         CompletableFuture<Void> announced = new CompletableFuture<>();
         parts.loop().after(keeper.held().isEmpty() ? Duration.ZERO : ANNOUNCES_STOP, () -> announced.complete(null));

@@ -5,7 +5,6 @@ import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.member.Fence;
-import dev.quorumvip.agent.app.warmup.LogWarmUp;
 import dev.quorumvip.agent.app.warmup.WarmUp;
 import dev.quorumvip.agent.linux.clock.MonotonicRawClock;
 import dev.quorumvip.agent.linux.frames.PcapFramePorts;
@@ -262,7 +261,6 @@ public final class Agent implements AutoCloseable {
                 if (warmsUp) {
                     home.whenReady(
                             () -> WarmUp.begin(addresses, routes, frames::warmUp, fence.spare(config, clock), clock));
-                    new LogWarmUp(owner, consensus, () -> home.cluster().ifPresent(ClusterMember::rehearse)).begin();
                 }
             };
             // It runs before the datagrams and requests that wait already.

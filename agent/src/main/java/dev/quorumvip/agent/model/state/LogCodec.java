@@ -1,12 +1,9 @@
 package dev.quorumvip.agent.model.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorumvip.agent.model.cluster.NodeId;
-import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.json.JsonTree;
 import dev.quorumvip.agent.model.json.WrongJsonException;
 import java.util.List;
-import java.util.TreeMap;
 
 /**
  * The bytes of log entries, of the answers to them, and of snapshots: UTF-8 JSON, each with its version.
@@ -30,22 +27,6 @@ public final class LogCodec {
     private record Answer(int v, List<Outcome> outcomes) {}
 
     private record Snapshot(int v, ClusterState state) {}
-
-    /** Loads what an agent needs for the log at each start, by applying an entry to an empty state. Any thread may call it. */
-    public static void prepare() {
-        NodeId node = new NodeId(1);
-        List<Command> opening = List.of(
-                new Command.OpenSession(new SessionId(node, 1)),
-                new Command.DescribeMember(node, new TreeMap<>(), List.of()));
-        try {
-            ClusterState state = decodeSnapshot(encodeSnapshot(ClusterState.unfounded()));
-            for (Command command : decodeEntry(encodeEntry(opening))) {
-                decodeOutcomes(encodeOutcomes(List.of(state.apply(command).outcome())));
-            }
-        } catch (UnknownEntryException e) {
-            throw new IllegalStateException("this release cannot read what it writes", e);
-        }
-    }
 
     /** One log entry, which holds a batch of commands. */
     public static byte[] encodeEntry(List<Command> commands) {

@@ -1,18 +1,14 @@
 package dev.quorumvip.agent.quorum.membership;
 
-import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.ClusterState;
-import dev.quorumvip.agent.model.state.Command;
-import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Outbox;
-import dev.quorumvip.agent.runtime.log.Consensus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,20 +21,7 @@ public final class SessionExpiry {
     /** How long the leader waits for voters' answers before it repeats a question. */
     public static final Duration ASK_AGAIN = Duration.ofMillis(20);
 
-    /**
-     * When a session has no more than this left, an entry that changes nothing warms up the log for the one that will end
-     * the session. After an idle time the first entry takes twice as long as the next.
-     */
-    private static final Duration WARM_UP_BEFORE = Duration.ofMillis(150);
-
-    private static final Duration STAYS_WARM = Duration.ofSeconds(1);
-
     private static final Duration SETTLE_AGAIN = Duration.ofMillis(100);
-    /** A name that no virtual IP can have. */
-    private static final String NOTHING = "-";
-
-    private static final GrantNumber NEVER_GRANTED = new GrantNumber(Long.MAX_VALUE);
-
     /** Learns of lapsed sessions, and gets the answers of this node's own voter. */
     public interface Listener {
         void lapsed(List<SessionId> sessions, long now);
@@ -51,20 +34,17 @@ public final class SessionExpiry {
     private final NodeId self;
     private final AgentLoop loop;
     private final Outbox outbox;
-    private final Consensus consensus;
     private final LeaseVoter ownVoter;
     private final SessionAges ages;
     private final Duration liveSpan;
     private final Listener listener;
     private final ExpiryWatch expiry = new ExpiryWatch(ASK_AGAIN.toNanos());
     private final SettleWatch settle = new SettleWatch(SETTLE_AGAIN.toNanos());
-    private long lastEntryAt;
 
     public SessionExpiry(
             NodeId self,
             AgentLoop loop,
             Outbox outbox,
-            Consensus consensus,
             LeaseVoter ownVoter,
             SessionAges ages,
             Duration liveSpan,
@@ -72,19 +52,11 @@ public final class SessionExpiry {
         this.self = self;
         this.loop = loop;
         this.outbox = outbox;
-        this.consensus = consensus;
+
         this.ownVoter = ownVoter;
         this.ages = ages;
         this.liveSpan = liveSpan;
         this.listener = listener;
-    }
-
-    public void entryApplied(long now) {
-        lastEntryAt = now;
-    }
-
-    public long lastEntryAt() {
-        return lastEntryAt;
     }
 
     /** Whether a session is being closed. */
@@ -127,22 +99,17 @@ public final class SessionExpiry {
 
     /** Nanoseconds until the first session is about to lapse; not positive if one is. */
     public long quietFor(ClusterState state) {
-        return untilLapses(state).min().orElse(Long.MAX_VALUE) - WARM_UP_BEFORE.toNanos();
+        return untilLapses(state).min().orElse(Long.MAX_VALUE) - VoterTable.AHEAD.toNanos();
     }
 
     /** Nanoseconds until {@link #ask} has work to do. */
     public long untilDue(ClusterState state) {
         long next = untilLapses(state)
-                .flatMap(left -> LongStream.of(left - WARM_UP_BEFORE.toNanos(), left - VoterTable.AHEAD.toNanos()))
+                .map(left -> left - VoterTable.AHEAD.toNanos())
                 .filter(span -> span > 0)
                 .min()
                 .orElse(Long.MAX_VALUE);
         return state.settling().isPresent() ? Math.min(next, SETTLE_AGAIN.toNanos()) : next;
-    }
-
-    /** A release that the log always refuses. */
-    public Command.Release refusedRelease() {
-        return new Command.Release(NOTHING, NEVER_GRANTED, new SessionId(self, 1), TransitionReason.NODE_STOPPING);
     }
 
     /** How long it takes until this voter's promise to each session ends. */
@@ -151,7 +118,7 @@ public final class SessionExpiry {
         return openSessions(state).mapToLong(session -> lapsesAt(session, now) - now);
     }
 
-    /** Asks the voters to close the sessions to which this voter's promise ends, and warms up the log before. */
+    /** Asks the voters to close the sessions to which this voter's promise ends. */
     private void askToClose(ClusterState state, long now) {
         List<SessionId> lapsed = new ArrayList<>();
         if (!ownVoter.table().inQuarantine(now)) {
@@ -159,8 +126,6 @@ public final class SessionExpiry {
                 long left = lapsesAt(session, now) - now;
                 if (left <= VoterTable.AHEAD.toNanos()) {
                     lapsed.add(session);
-                } else if (left <= WARM_UP_BEFORE.toNanos()) {
-                    warmUpLog(now);
                 }
             });
         }
@@ -175,14 +140,6 @@ public final class SessionExpiry {
 
     private static Stream<SessionId> openSessions(ClusterState state) {
         return state.members().values().stream().flatMap(member -> member.session().stream());
-    }
-
-    /** Proposes an entry that changes nothing, unless there was a recent one. */
-    public void warmUpLog(long now) {
-        if (now - lastEntryAt >= STAYS_WARM.toNanos()) {
-            lastEntryAt = now;
-            var unused = consensus.propose(List.of(refusedRelease()));
-        }
     }
 
     /**

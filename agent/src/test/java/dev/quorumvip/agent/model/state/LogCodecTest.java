@@ -2,7 +2,6 @@ package dev.quorumvip.agent.model.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -147,11 +146,6 @@ class LogCodecTest {
     }
 
     /** It runs on a thread of its own, where a failure would only make the start slower. */
-    @Test
-    void canBePrepared() {
-        assertThatCode(LogCodec::prepare).doesNotThrowAnyException();
-    }
-
     @Test
     void namesOfLaterCommandsStay() {
         assertThat(new String(LogCodec.encodeEntry(laterCommands()), UTF_8))
