@@ -2,7 +2,6 @@ package dev.quorumvip.client;
 
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.Problem;
-import dev.quorumvip.api.RecordReader;
 import dev.quorumvip.client.AgentCallException.Kind;
 import dev.quorumvip.client.Endpoint.Scheme;
 import dev.quorumvip.tls.TlsIdentity;
@@ -10,9 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
-import java.net.InetAddress;
 import java.net.ProtocolException;
-import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -27,9 +24,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -52,9 +47,8 @@ public final class AgentClient implements AutoCloseable {
     private final Endpoint endpoint;
     private final Duration timeout;
     private final Optional<ClientTls> tls;
-    private final Set<PlainExchange> underWay = ConcurrentHashMap.newKeySet();
     private @Nullable HttpClient http;
-    private volatile boolean closed;
+    private boolean closed;
 
     /**
      * A client that has not connected yet.
@@ -72,8 +66,11 @@ public final class AgentClient implements AutoCloseable {
         this.tls = tls;
     }
 
-    /** Made when it is first needed: to ask an agent in clear takes less. */
-    private synchronized HttpClient http() {
+    /** Made when it is first needed, because it starts a thread. */
+    private synchronized HttpClient http() throws AgentCallException {
+        if (closed) {
+            throw unreachable("this client was closed");
+        }
         HttpClient present = http;
         if (present != null) {
             return present;
@@ -175,7 +172,7 @@ public final class AgentClient implements AutoCloseable {
         HttpResponse<InputStream> response = answer(request.GET(), body);
         try {
             if (response.statusCode() / 100 != 2) {
-                throw refusal(whole(response, response.body().readAllBytes()));
+                throw refusal(response, response.body().readAllBytes());
             }
         } catch (IOException e) {
             throw unreachable("the connection broke");
@@ -187,7 +184,6 @@ public final class AgentClient implements AutoCloseable {
     @Override
     public synchronized void close() {
         closed = true;
-        underWay.forEach(PlainExchange::close);
         if (http != null) {
             http.shutdownNow();
         }
@@ -207,7 +203,11 @@ public final class AgentClient implements AutoCloseable {
     /** A record of the contract from bytes that {@link #get(String)} brought. */
     public <T> T read(byte[] body, Class<T> type) throws AgentCallException {
         try {
-            return RecordReader.read(body, type);
+            T value = Json.read(body, type);
+            if (value == null) {
+                throw noAgent();
+            }
+            return value;
         } catch (IOException e) {
             throw noAgent();
         }
@@ -216,7 +216,7 @@ public final class AgentClient implements AutoCloseable {
     /** What an object in such bytes says, each field as a text: strings as they are, and all else as JSON. */
     public Map<String, String> texts(byte[] body, String object) throws AgentCallException {
         try {
-            return RecordReader.texts(body, object);
+            return Json.fields(Json.mapper().readTree(body).path(object));
         } catch (IOException e) {
             throw noAgent();
         }
@@ -234,35 +234,6 @@ public final class AgentClient implements AutoCloseable {
     }
 
     private byte[] send(String method, String path, byte[] body) throws AgentCallException {
-        Optional<InetAddress> plainly = endpoint.scheme() == Scheme.HTTP ? endpoint.address() : Optional.empty();
-        Answer answer =
-                plainly.isPresent() ? plainly(plainly.get(), method, path, body) : overHttpClient(method, path, body);
-        if (!answer.succeeded()) {
-            throw refusal(answer);
-        }
-        return answer.body();
-    }
-
-    private Answer plainly(InetAddress address, String method, String path, byte[] body) throws AgentCallException {
-        try (PlainExchange exchange = new PlainExchange(timeout)) {
-            underWay.add(exchange);
-            try {
-                if (closed) {
-                    throw unreachable("this client was closed");
-                }
-                return exchange.send(address, endpoint.uri(path), method, body);
-            } finally {
-                underWay.remove(exchange);
-            }
-        } catch (IOException e) {
-            if (Thread.currentThread().isInterrupted()) {
-                throw new AgentCallException(Kind.INTERRUPTED, "interrupted");
-            }
-            throw e instanceof SocketTimeoutException ? late() : unreachable(why(endpoint, e));
-        }
-    }
-
-    private Answer overHttpClient(String method, String path, byte[] body) throws AgentCallException {
         HttpRequest.Builder request = HttpRequest.newBuilder(endpoint.uri(path))
                 .header("Accept", "application/json")
                 .method(method, body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
@@ -270,14 +241,10 @@ public final class AgentClient implements AutoCloseable {
             request.header("Content-Type", "application/json");
         }
         HttpResponse<byte[]> response = answer(request, BodyHandlers.ofByteArray());
-        return whole(response, response.body());
-    }
-
-    private static Answer whole(HttpResponse<?> response, byte[] body) {
-        return new Answer(
-                response.statusCode(),
-                response.headers().firstValue("Content-Type").orElse(""),
-                body);
+        if (response.statusCode() / 100 != 2) {
+            throw refusal(response, response.body());
+        }
+        return response.body();
     }
 
     private <T> HttpResponse<T> answer(HttpRequest.Builder request, BodyHandler<T> body) throws AgentCallException {
@@ -301,16 +268,16 @@ public final class AgentClient implements AutoCloseable {
         return unreachable("no answer within " + timeout.toMillis() + " ms; is that its address?");
     }
 
-    private AgentCallException refusal(Answer answer) throws AgentCallException {
-        if (!answer.type().startsWith("application/problem+json")) {
+    private AgentCallException refusal(HttpResponse<?> answer, byte[] body) throws AgentCallException {
+        if (!answer.headers().firstValue("Content-Type").orElse("").startsWith("application/problem+json")) {
             return new AgentCallException(
                     Kind.NOT_AN_AGENT,
-                    "what answers at " + endpoint + " said HTTP " + answer.status() + ": no quorum-vip agent?",
-                    answer.status(),
+                    "what answers at " + endpoint + " said HTTP " + answer.statusCode() + ": no quorum-vip agent?",
+                    answer.statusCode(),
                     null);
         }
-        Problem said = read(answer.body(), Problem.class);
-        return new AgentCallException(Kind.REFUSED, text(said), answer.status(), said);
+        Problem said = read(body, Problem.class);
+        return new AgentCallException(Kind.REFUSED, text(said), answer.statusCode(), said);
     }
 
     private static String text(Problem said) {

@@ -1,9 +1,7 @@
 package dev.quorumvip.client;
 
-import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.util.Optional;
 
 /**
  * Where an agent's REST face is.
@@ -48,16 +46,6 @@ public record Endpoint(Scheme scheme, String hostPort) {
     /** The absolute URI of a path, which begins with a slash and may have a query. */
     public URI uri(String path) {
         return URI.create((scheme == Scheme.HTTPS ? "https://" : "http://") + hostPort + path);
-    }
-
-    /** Its IP address, if that is how it is written; a name would have to be looked up. */
-    Optional<InetAddress> address() {
-        String host = hostPort.substring(0, hostPort.lastIndexOf(':'));
-        try {
-            return Optional.of(InetAddress.ofLiteral(host));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
     }
 
     /** {@code HOST:PORT}. */

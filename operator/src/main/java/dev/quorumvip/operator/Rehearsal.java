@@ -2,8 +2,8 @@ package dev.quorumvip.operator;
 
 import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.api.ClusterStanding;
+import dev.quorumvip.api.Json;
 import dev.quorumvip.api.NodeStatus;
-import dev.quorumvip.api.RecordReader;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.ClientTls;
 import dev.quorumvip.crd.VirtualIP;
@@ -72,9 +72,9 @@ final class Rehearsal {
     }
 
     static void answers() throws IOException {
-        RecordReader.read("{}".getBytes(StandardCharsets.UTF_8), ClusterStanding.class);
-        RecordReader.read(AGENT_STATUS.getBytes(StandardCharsets.UTF_8), NodeStatus.class);
-        RecordReader.read("{}".getBytes(StandardCharsets.UTF_8), ClusterEvent.class);
+        Json.read("{}".getBytes(StandardCharsets.UTF_8), ClusterStanding.class);
+        Json.read(AGENT_STATUS.getBytes(StandardCharsets.UTF_8), NodeStatus.class);
+        Json.read("{}".getBytes(StandardCharsets.UTF_8), ClusterEvent.class);
     }
 
     /** It answers that it has no such page, or not by TLS, which takes the same classes as an answer. */

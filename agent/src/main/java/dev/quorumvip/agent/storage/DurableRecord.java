@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.storage;
 
-import dev.quorumvip.agent.model.json.JsonTree;
 import dev.quorumvip.agent.model.json.StrictJson;
 import dev.quorumvip.agent.model.json.ValueForm;
 import dev.quorumvip.agent.model.json.WrongJsonException;
@@ -95,7 +94,7 @@ public final class DurableRecord<T> {
                                 + ": start the release that wrote it, or a later one",
                         null);
             }
-            return JSON.read(JsonTree.parse(content.body().getBytes(StandardCharsets.UTF_8)), type);
+            return JSON.read(JSON.parse(content.body().getBytes(StandardCharsets.UTF_8)), type);
         } catch (CorruptRecordException | WrongJsonException e) {
             throw corrupt(
                     path, String.valueOf(e.getMessage()).lines().findFirst().orElse(""), e);

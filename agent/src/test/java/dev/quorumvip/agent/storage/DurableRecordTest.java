@@ -46,6 +46,29 @@ class DurableRecordTest {
         keeps(value);
     }
 
+    /** The golden file has these records as 0.1.0 and 0.2.0 write them, one on each line. */
+    @Test
+    void readsAndWritesTheReleasedFormat() throws Exception {
+        List<String> golden = Files.readAllLines(Path.of("src/test/resources/storage/records-v1.jsonl"));
+        assertThat(golden).hasSameSizeAs(RECORDS);
+        for (int i = 0; i < golden.size(); i++) {
+            Record value = RECORDS.get(i);
+            Files.write(directory.resolve("thing"), RecordFormat.encode("thing", 1, golden.get(i) + "\n"));
+            assertThat(DurableRecord.open(directory, "thing", 1, value.getClass())
+                            .value()
+                            .orElseThrow())
+                    .isEqualTo(value);
+
+            keeps(value);
+            String written = RecordFormat.decode("thing", Files.readAllBytes(directory.resolve("thing")))
+                    .body();
+            // A set has no order.
+            assertThat(written.strip().toCharArray())
+                    .as(written)
+                    .containsExactlyInAnyOrder(golden.get(i).toCharArray());
+        }
+    }
+
     @SuppressWarnings("unchecked")
     private <T extends Record> void keeps(T value) {
         Class<T> type = (Class<T>) value.getClass();

@@ -1,19 +1,31 @@
 package dev.quorumvip.agent.model.json;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.ByteArrayOutputStream;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.cfg.CoercionAction;
+import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Writes records as JSON, and reads them back. Safe for use by several threads.
+ * Jackson, configured for the records that an agent stores. Safe for use by several threads.
  *
  * <ul>
  *   <li>A record is an object with its components in their order. One that is null is left out.
@@ -23,105 +35,72 @@ import java.util.TreeMap;
  *   <li>A map is an object, in the order of its keys. A set or list is an array. An enum constant is its name.
  * </ul>
  *
- * <p>Reading refuses everything else: unknown and missing fields, other nulls, and values of another type.
+ * <p>Reading refuses everything else: unknown, repeated and missing fields, other nulls, and values of another type.
  */
 public final class StrictJson {
-    private final List<ValueForm<?>> forms;
-    private final StrictReader reader;
+    private final JsonMapper mapper;
 
-    private final ClassValue<Optional<ValueForm<?>>> formOf = new ClassValue<>() {
-        @Override
-        protected Optional<ValueForm<?>> computeValue(Class<?> type) {
-            return forms.stream()
-                    .filter(form -> form.type().isAssignableFrom(type))
-                    .findFirst();
-        }
-    };
-
-    /** @param forms of the types that are written otherwise */
+    /** @param forms of the types that are not written field by field */
     public StrictJson(ValueForm<?>... forms) {
-        this.forms = List.of(forms);
-        this.reader = new StrictReader(formOf::get);
+        SimpleModule values = new SimpleModule();
+        Stream.of(forms).forEach(form -> form.addTo(values));
+        mapper = JsonMapper.builder()
+                .addModules(new Jdk8Module(), values)
+                .annotationIntrospector(new RecordConventions(List.of(forms)))
+                .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
+                .defaultPropertyInclusion(
+                        JsonInclude.Value.construct(JsonInclude.Include.NON_NULL, JsonInclude.Include.ALWAYS))
+                .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
+                .withConfigOverride(
+                        Optional.class,
+                        optional -> optional.setSetterInfo(JsonSetter.Value.construct(Nulls.SET, Nulls.SET)))
+                .withCoercionConfigDefaults(coercions -> Stream.of(CoercionInputShape.values())
+                        .forEach(shape -> coercions.setCoercion(shape, CoercionAction.Fail)))
+                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .enable(DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+                .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)
+                .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
+                .disable(MapperFeature.USE_GETTERS_AS_SETTERS)
+                .build();
+    }
+
+    /** @throws WrongJsonException unless the bytes are exactly one value, in which no object has a field twice */
+    public JsonNode parse(byte[] json) throws WrongJsonException {
+        try {
+            return mapper.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(json);
+        } catch (IOException e) {
+            throw refusal(e);
+        }
     }
 
     public <T> T read(JsonNode json, Class<T> type) throws WrongJsonException {
-        return type.cast(reader.read(json, type));
+        if (!json.isObject()) {
+            throw new WrongJsonException("must be an object");
+        }
+        try {
+            return mapper.treeToValue(json, type);
+        } catch (IOException e) {
+            throw refusal(e);
+        }
     }
 
     /** The value in UTF-8. */
     public byte[] write(Object value) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator out = JsonTree.FACTORY.createGenerator(bytes)) {
-            write(value, out);
+        try {
+            return mapper.writeValueAsBytes(value);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot be written as JSON: " + value, e);
         }
-        return bytes.toByteArray();
     }
 
-    private void write(Object value, JsonGenerator out) throws IOException {
-        switch (inItsForm(value)) {
-            case String text -> out.writeString(text);
-            case Boolean yes -> out.writeBoolean(yes);
-            case Integer number -> out.writeNumber(number);
-            case Long number -> out.writeNumber(number);
-            case Enum<?> constant -> out.writeString(constant.name());
-            case Optional<?> none when none.isEmpty() -> out.writeNull();
-            case Optional<?> optional -> write(optional.get(), out);
-            case Record fields -> writeRecord(fields, out);
-            case SortedMap<?, ?> map -> writeObject(map.entrySet(), out);
-            case Map<?, ?> map -> writeObject(new TreeMap<>(map).entrySet(), out);
-            case Collection<?> values -> writeArray(values, out);
-            case JsonNode tree -> writeTree(tree, out);
-            default -> throw new IllegalArgumentException(value.getClass().getName() + " has no JSON form");
+    private static WrongJsonException refusal(IOException failure) {
+        String reason = failure instanceof JacksonException known ? known.getOriginalMessage() : failure.toString();
+        if (failure instanceof JsonMappingException mapping
+                && !mapping.getPath().isEmpty()) {
+            return new WrongJsonException(mapping.getPath().stream()
+                    .map(step -> step.getFieldName() == null ? Integer.toString(step.getIndex()) : step.getFieldName())
+                    .collect(Collectors.joining(".", "", ": " + reason)));
         }
-    }
-
-    private Object inItsForm(Object value) {
-        Optional<ValueForm<?>> form = formOf.get(value.getClass());
-        return form.isPresent() ? form.get().write(value) : value;
-    }
-
-    private void writeRecord(Record value, JsonGenerator out) throws IOException {
-        RecordShape shape = RecordShape.of(value.getClass());
-        out.writeStartObject();
-        if (shape.kind().isPresent()) {
-            out.writeStringField(RecordShape.KIND, shape.kind().get());
-        }
-        for (RecordShape.Field field : shape.fields()) {
-            Object part = field.of(value);
-            if (part != null && !(field.leftOutWhenEmpty() && Optional.empty().equals(part))) {
-                out.writeFieldName(field.name());
-                write(part, out);
-            }
-        }
-        out.writeEndObject();
-    }
-
-    private void writeTree(JsonNode tree, JsonGenerator out) throws IOException {
-        switch (tree.getNodeType()) {
-            case OBJECT -> writeObject(tree.properties(), out);
-            case ARRAY -> writeArray(tree, out);
-            case STRING -> out.writeString(tree.textValue());
-            case NUMBER, BOOLEAN, NULL -> out.writeRawValue(tree.asText());
-            default -> throw new IllegalArgumentException(tree.getNodeType() + " has no JSON form");
-        }
-    }
-
-    private void writeObject(Iterable<? extends Map.Entry<?, ?>> entries, JsonGenerator out) throws IOException {
-        out.writeStartObject();
-        for (Map.Entry<?, ?> entry : entries) {
-            out.writeFieldName(inItsForm(entry.getKey()).toString());
-            write(entry.getValue(), out);
-        }
-        out.writeEndObject();
-    }
-
-    private void writeArray(Iterable<?> values, JsonGenerator out) throws IOException {
-        out.writeStartArray();
-        for (Object value : values) {
-            write(value, out);
-        }
-        out.writeEndArray();
+        return new WrongJsonException(reason);
     }
 }

@@ -1,6 +1,17 @@
 package dev.quorumvip.agent.model.json;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.JsonSerializer;
+import com.fasterxml.jackson.databind.KeyDeserializer;
+import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.LongNode;
+import java.io.IOException;
 import java.time.DateTimeException;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -19,22 +30,60 @@ public record ValueForm<T>(Class<T> type, Function<T, Object> writer, Reader<T> 
     }
 
     public static <T> ValueForm<T> number(Class<T> type, ToLongFunction<T> toNumber, LongFunction<T> fromNumber) {
-        return new ValueForm<>(type, toNumber::applyAsLong, json -> fromNumber.apply(StrictReader.number(json)));
+        return new ValueForm<>(type, toNumber::applyAsLong, json -> fromNumber.apply(wholeNumber(json)));
     }
 
     public static <T> ValueForm<T> text(Class<T> type, Function<T, String> toText, Function<String, T> fromText) {
-        return new ValueForm<>(type, toText::apply, json -> fromText.apply(StrictReader.text(json)));
+        return new ValueForm<>(type, toText::apply, json -> fromText.apply(string(json)));
     }
 
-    Object write(Object value) {
-        return writer.apply(type.cast(value));
+    /** Registers this form, also for map keys, which must be of a type that is written as a number. */
+    void addTo(SimpleModule module) {
+        module.addSerializer(type, new JsonSerializer<T>() {
+            @Override
+            public void serialize(T value, JsonGenerator out, SerializerProvider provider) throws IOException {
+                provider.defaultSerializeValue(writer.apply(value), out);
+            }
+        });
+        module.addKeySerializer(type, new JsonSerializer<T>() {
+            @Override
+            public void serialize(T value, JsonGenerator out, SerializerProvider provider) throws IOException {
+                out.writeFieldName(writer.apply(value).toString());
+            }
+        });
+        module.addDeserializer(type, new JsonDeserializer<T>() {
+            @Override
+            public T deserialize(JsonParser in, DeserializationContext context) throws IOException {
+                return read(context.readTree(in), context);
+            }
+        });
+        module.addKeyDeserializer(type, new KeyDeserializer() {
+            @Override
+            public T deserializeKey(String key, DeserializationContext context) throws IOException {
+                return read(LongNode.valueOf(Long.parseLong(key)), context);
+            }
+        });
     }
 
-    T read(JsonNode json) throws WrongJsonException {
+    private T read(JsonNode json, DeserializationContext context) throws JsonMappingException {
         try {
             return reader.read(json);
-        } catch (IllegalArgumentException | DateTimeException e) {
-            throw new WrongJsonException(String.valueOf(e.getMessage()));
+        } catch (WrongJsonException | IllegalArgumentException | DateTimeException e) {
+            throw JsonMappingException.from(context, e.getMessage(), e);
         }
+    }
+
+    private static String string(JsonNode json) throws WrongJsonException {
+        if (!json.isTextual()) {
+            throw new WrongJsonException("must be a string");
+        }
+        return json.textValue();
+    }
+
+    private static long wholeNumber(JsonNode json) throws WrongJsonException {
+        if (!json.isInt() && !json.isLong()) {
+            throw new WrongJsonException("must be a whole number");
+        }
+        return json.longValue();
     }
 }

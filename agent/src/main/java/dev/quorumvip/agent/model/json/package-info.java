@@ -1,7 +1,4 @@
-/**
- * Strict JSON for what an agent stores, on Jackson's parser and generator. Jackson's {@code ObjectMapper} is not used
- * here: to set it up and have it learn these types takes a tenth of an agent's start.
- */
+/** Jackson's configuration for the log and the data directory. Golden files hold the formats. */
 @NullMarked
 package dev.quorumvip.agent.model.json;
 

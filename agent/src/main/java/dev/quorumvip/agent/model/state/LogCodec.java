@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.model.state;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorumvip.agent.model.json.JsonTree;
 import dev.quorumvip.agent.model.json.WrongJsonException;
 import java.util.List;
 
@@ -60,7 +59,7 @@ public final class LogCodec {
 
     private static <T> T decode(byte[] bytes, Class<T> type, String what) throws UnknownEntryException {
         try {
-            JsonNode tree = JsonTree.parse(bytes);
+            JsonNode tree = StoredJson.JSON.parse(bytes);
             JsonNode version = tree.path("v");
             if (!version.isInt()) {
                 throw new UnknownEntryException("these bytes are not a " + what + " of quorum-vip: no version in them");

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.net.rest;
 
-import dev.quorumvip.agent.model.json.StrictJson;
+import dev.quorumvip.api.Json;
 import dev.quorumvip.api.Liveness;
 import dev.quorumvip.api.Readiness;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -11,9 +11,6 @@ import java.util.Map;
 record ProbeRoutes(Probes probes, PrometheusMeterRegistry metrics) {
     /** The Prometheus text format, which {@link PrometheusMeterRegistry#scrape()} writes. */
     private static final String METRICS_MEDIA_TYPE = "text/plain; version=0.0.4; charset=utf-8";
-
-    /** Probes come while the agent starts. It should not have to set up Jackson's mapper just then. */
-    private static final StrictJson JSON = new StrictJson();
 
     void addTo(Router router) {
         router.add("GET", "/livez", this::live)
@@ -32,7 +29,7 @@ record ProbeRoutes(Probes probes, PrometheusMeterRegistry metrics) {
     }
 
     private static Response answer(boolean yes, Record body) {
-        return new Response(yes ? 200 : 503, "application/json", Map.of(), JSON.write(body));
+        return new Response(yes ? 200 : 503, "application/json", Map.of(), Json.bytes(body));
     }
 
     private Response metrics(Request request) {

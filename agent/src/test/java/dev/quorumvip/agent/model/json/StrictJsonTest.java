@@ -50,7 +50,7 @@ class StrictJsonTest {
             "done":{"9":false,"10":true},"days":["MONDAY"],"at":null}""";
 
     private static Plan read(String text) throws WrongJsonException {
-        return JSON.read(JsonTree.parse(text.getBytes(UTF_8)), Plan.class);
+        return JSON.read(JSON.parse(text.getBytes(UTF_8)), Plan.class);
     }
 
     @Test
@@ -68,33 +68,33 @@ class StrictJsonTest {
     @Test
     void treeIsWrittenAsItWasParsed() throws Exception {
         byte[] json = "{\"b\":[1,4294967296,1.5,true,null,\"x\"],\"a\":{}}".getBytes(UTF_8);
-        assertThat(JSON.write(JsonTree.parse(json))).isEqualTo(json);
+        assertThat(JSON.write(JSON.parse(json))).isEqualTo(json);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            :3              | :"3"                    | steps.0.seconds: must be a whole number of 32 bits
-            :3              | :3.0                    | steps.0.seconds: must be a whole number of 32 bits
-            :3              | :4294967299             | steps.0.seconds: must be a whole number of 32 bits
-            :3              | :-3                     | steps.0: negative seconds
-            :3              | :3,"more":1             | steps.0.more: is not known
-            :3              | :3,"seconds":3          | seconds: is there twice
-            "stop"          | "go"                    | steps.1.type: 'go' is not known
-            {"type":"stop"} | null                    | steps.1: must be an object
-            "9"             | "nine"                  | done.nine: must be a whole number
-            false           | 0                       | done.9: must be true or false
-            ["MONDAY"]      | "MONDAY"                | days: must be a list
-            "MONDAY"        | 0                       | days.0: must be a string
-            MONDAY          | Monday                  | days.0: 'Monday' is not known
+            :3              | :"3"                    | steps.0.seconds: Cannot coerce
+            :3              | :3.0                    | steps.0.seconds: Cannot coerce
+            :3              | :4294967299             | steps.0.seconds: Numeric value
+            :3              | :-3                     | steps.0: .*negative seconds
+            :3              | :3,"more":1             | steps.0.more: Unrecognized field
+            :3              | :3,"seconds":3          | Duplicate field 'seconds'
+            "stop"          | "go"                    | steps.1: Could not resolve type id 'go'
+            {"type":"stop"} | null                    | steps.1: Invalid .null. value
+            "9"             | "nine"                  | done: .*"nine"
+            false           | 0                       | done.9: Cannot coerce Integer
+            ["MONDAY"]      | "MONDAY"                | days: Cannot deserialize
+            "MONDAY"        | 0                       | days.0: .*number
+            MONDAY          | Monday                  | days.0: .*"Monday"
             "at":null       | "at":"noon"             | at: Text 'noon' could not be parsed at index 0
-            "at":null       | "note":null             | at: is missing
-            "at":null       | "at":null,"type":"plan" | type: is not known
-            "at":null}      | "at":null}{}            | something follows the value
+            "at":null       | "note":null             | at: Missing required
+            "at":null       | "at":null,"type":"plan" | type: Unrecognized field
+            "at":null}      | "at":null}{}            | Trailing token
             """)
     void refusalNamesFieldAndReason(String right, String wrong, String message) {
         assertThatThrownBy(() -> read(TEXT.replace(right, wrong)))
                 .isInstanceOf(WrongJsonException.class)
-                .hasMessage(message);
+                .hasMessageMatching("(?s)" + message + ".*");
     }
 
     @Test

@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** It must read what the annotations have databind read. */
-class RecordReaderTest {
+class JsonReadingTest {
     @ParameterizedTest
     @ValueSource(
             classes = {
@@ -32,17 +31,17 @@ class RecordReaderTest {
                 Accepted.class,
                 Problem.class
             })
-    void readsWhatDatabindReads(Class<?> type) throws Exception {
+    void readsWhatWasWritten(Class<?> type) throws Exception {
         byte[] json = Json.bytes(sample(type));
 
-        assertThat(RecordReader.read(json, type)).isEqualTo(sample(type)).isEqualTo(Json.read(json, type));
+        assertThat(Json.read(json, type)).isEqualTo(sample(type));
     }
 
     @Test
     void everyConstantIsReadAsItIsWritten() throws Exception {
         for (EventType event : EventType.values()) {
             byte[] json = Json.bytes(new ClusterEvent("1-1", null, event, null, null, null, null, null, null, null));
-            assertThat(RecordReader.read(json, ClusterEvent.class)).isEqualTo(Json.read(json, ClusterEvent.class));
+            assertThat(Json.read(json, ClusterEvent.class).type()).isEqualTo(event);
         }
         for (Role role : Role.values()) {
             assertThat(((Map<?, ?>) Json.read(Json.bytes(Map.of("role", role)), Map.class)).get("role"))
@@ -69,12 +68,12 @@ class RecordReaderTest {
     void tellsAnObjectsFieldsAsTexts() throws Exception {
         byte[] json = "{\"a\":{\"x\":1},\"spec\":{\"s\":\"é\",\"l\":[1,\"é\"],\"n\":null,\"t\":true,\"o\":{}},\"z\":2}"
                 .getBytes(StandardCharsets.UTF_8);
-        assertThat(RecordReader.texts(json, "spec"))
+        assertThat(Json.fields(Json.mapper().readTree(json).path("spec")))
                 .isEqualTo(Map.of("s", "é", "l", "[1,\"é\"]", "t", "true", "o", "{}"));
     }
 
     private static ClusterEvent read(String json) throws IOException {
-        return RecordReader.read(json.getBytes(StandardCharsets.UTF_8), ClusterEvent.class);
+        return Json.read(json.getBytes(StandardCharsets.UTF_8), ClusterEvent.class);
     }
 
     /** With something in every component. */
