@@ -28,7 +28,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -461,9 +460,5 @@ public final class LeaderController implements SessionExpiry.Listener {
                 .flatMap(Vip::assignment)
                 .filter(a -> a.grant().equals(release.grant()) && a.session().equals(release.session()))
                 .isPresent();
-    }
-
-    private static UUID clusterId(ClusterState state) {
-        return state.clusterId().orElseThrow();
     }
 }
