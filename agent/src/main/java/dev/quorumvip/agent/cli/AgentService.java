@@ -125,6 +125,7 @@ final class AgentService {
     void start(String secret, Map<String, Object> settings) throws IOException {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("data-dir", data.toString());
+        all.put("http-access", "admins");
         all.putAll(settings);
         all.put("cluster-secret-file", directory.resolve(SECRET).toString());
         Path file = directory.resolve(SECRET);

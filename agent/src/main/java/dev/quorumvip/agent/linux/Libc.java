@@ -17,6 +17,7 @@ public final class Libc {
     public static final int SOCK_RAW = 3;
     public static final int SOCK_CLOEXEC = 0x80000;
     public static final int NETLINK_ROUTE = 0;
+    public static final int NETLINK_SOCK_DIAG = 4;
     public static final int NETLINK_NETFILTER = 12;
 
     public static final int SOL_SOCKET = 1;
@@ -90,4 +91,6 @@ public final class Libc {
     public static native int clock_gettime(int clock, long[] timespec);
 
     public static native int adjtimex(long[] timex);
+
+    public static native int geteuid();
 }

@@ -22,6 +22,7 @@ import org.slf4j.event.Level;
  * @param dataDir where the agent keeps what it must not forget
  * @param bindCluster this agent's own address for its peers: TCP for the log, UDP for the leases, one port number
  * @param bindHttp where the REST endpoints listen
+ * @param httpAccess who may make changes through them
  * @param iface the interface that carries the VIPs
  * @param join members of a cluster to join, never this agent itself; empty if none were given
  * @param initialPeers the founders of a new cluster, this agent among them; empty if none were given. At most one of
@@ -50,6 +51,7 @@ public record AgentConfig(
         Path dataDir,
         ClusterAddress bindCluster,
         HostPort bindHttp,
+        HttpAccess httpAccess,
         DefaultInterface iface,
         List<ClusterAddress> join,
         List<ClusterAddress> initialPeers,
@@ -80,5 +82,10 @@ public record AgentConfig(
         foundingVips = Collections.unmodifiableSortedMap(new TreeMap<>(foundingVips));
         hooks = Collections.unmodifiableSortedMap(new TreeMap<>(hooks));
         labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
+    }
+
+    /** Whether every client of the REST port may make changes. */
+    public boolean restIsOpen() {
+        return tls.isEmpty() && httpAccess == HttpAccess.ANYONE;
     }
 }

@@ -22,6 +22,11 @@ public enum ConfigKey {
     BIND_HTTP(
             "HOST:PORT",
             "Where the REST endpoints listen; :9900 for all addresses of this machine. Default: 127.0.0.1:9900"),
+    HTTP_ACCESS(
+            "WHO",
+            "Who may make changes through REST without TLS, and read the headers of health checks. admins: root, "
+                    + "the agent's user and the group quorumvip, on this machine. anyone: every client. "
+                    + "Default: anyone; 'init' and 'join' write admins"),
     IFACE(
             "IF",
             "The interface for VIPs that name none, or 'auto' for the one with the address of "

@@ -32,6 +32,7 @@ final class Values {
         Optional<ClusterAddress> bindCluster = peers.findOwn();
         Optional<HostPort> bindHttp =
                 reader.unlessGiven(ConfigKey.BIND_HTTP, Optional.of(DEFAULT_BIND_HTTP), HostPort::parse);
+        HttpAccess httpAccess = reader.word(ConfigKey.HTTP_ACCESS, HttpAccess.ANYONE);
         Optional<DefaultInterface> iface =
                 reader.one(ConfigKey.IFACE, text -> InterfaceSetting.parse(text, bindCluster));
         peers.checkAddresses(bindCluster, bindHttp);
@@ -69,6 +70,7 @@ final class Values {
                                 dataDir.orElseThrow(),
                                 bindCluster.orElseThrow(),
                                 bindHttp.orElseThrow(),
+                                httpAccess,
                                 iface.orElseThrow(),
                                 join,
                                 initialPeers,

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.ClusterSecret;
+import dev.quorumvip.agent.app.config.HttpAccess;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.member.Fence;
@@ -18,10 +19,12 @@ import dev.quorumvip.agent.linux.nftables.NftPortFilter;
 import dev.quorumvip.agent.linux.nftables.NftSourceNat;
 import dev.quorumvip.agent.linux.probe.CheckProbes;
 import dev.quorumvip.agent.linux.probe.HealthMonitor;
+import dev.quorumvip.agent.linux.process.Administrators;
 import dev.quorumvip.agent.linux.process.Program;
 import dev.quorumvip.agent.linux.process.RealTimeThreads;
 import dev.quorumvip.agent.linux.process.ThreadPriority;
 import dev.quorumvip.agent.model.AgentVersion;
+import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -79,6 +82,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntConsumer;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -247,8 +251,12 @@ public final class Agent implements AutoCloseable {
             NodeLifecycle home = new NodeLifecycle(parts, consensus, config, data, random, tls, faults, startedAt);
             home.resume();
             residence = home;
-            RestServer rest = closing(
-                    new RestServer(config.bindHttp().resolve(), home.controlPlane(health::report), registry, tls));
+            RestServer rest = closing(new RestServer(
+                    config.bindHttp().resolve(),
+                    home.controlPlane(health::report),
+                    registry,
+                    tls,
+                    administrators(clock)));
             listening("--bind-http " + config.bindHttp(), rest::start);
             if (link.isPresent()) {
                 prepare(speaker, link.get());
@@ -356,6 +364,12 @@ public final class Agent implements AutoCloseable {
                             + links.list().stream().map(Link::name).toList());
         }
         return link;
+    }
+
+    private Optional<LongPredicate> administrators(MonotonicClock clock) {
+        return config.httpAccess() == HttpAccess.ADMINS
+                ? Optional.of(Administrators.withGroup(HttpAccess.GROUP, clock)::include)
+                : Optional.empty();
     }
 
     private static void prepare(Announcer speaker, Link link) throws FramePortException {

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.config.HttpAccess;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.member.ClusterStatusReport;
@@ -238,6 +239,9 @@ final class NodeStatusReport {
         List<String> warnings = new ArrayList<>();
         if (config.clusterSecret().isEmpty()) {
             warnings.add("there is no cluster secret: give every node the same --cluster-secret-file");
+        }
+        if (config.restIsOpen()) {
+            warnings.add(HttpAccess.OPEN + ": " + HttpAccess.REMEDY);
         }
         view.members().stream()
                 .filter(member -> member.self() && !member.name().equals(config.nodeName()))

@@ -1,9 +1,11 @@
 package dev.quorumvip.agent.cli.doctor;
 
+import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.app.config.ConfigProblem;
 import dev.quorumvip.agent.app.config.HostPort;
+import dev.quorumvip.agent.app.config.HttpAccess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -61,6 +63,9 @@ public final class Checks {
         }
         for (ConfigProblem warning : config.warnings()) {
             checks.add(() -> Finding.warn("configuration", warning.toString(), ""));
+        }
+        if (config.complete().filter(AgentConfig::restIsOpen).isPresent()) {
+            checks.add(() -> Finding.warn("REST access", HttpAccess.OPEN, HttpAccess.REMEDY));
         }
         if (!config.missing().isEmpty()) {
             String keys = config.missing().stream().map(ConfigKey::yaml).collect(Collectors.joining(", "));

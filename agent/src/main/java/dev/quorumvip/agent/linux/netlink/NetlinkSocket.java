@@ -32,6 +32,7 @@ public final class NetlinkSocket implements AutoCloseable {
         /** Addresses and links: rtnetlink(7). */
         ROUTE(Libc.NETLINK_ROUTE),
         /** Packet filters: {@code linux/netfilter/nfnetlink.h}. */
+        SOCK_DIAG(Libc.NETLINK_SOCK_DIAG),
         NETFILTER(Libc.NETLINK_NETFILTER);
 
         private final int number;

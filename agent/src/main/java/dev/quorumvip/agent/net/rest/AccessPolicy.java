@@ -6,12 +6,11 @@ import java.util.Set;
 /** Decides what a client may do. */
 @FunctionalInterface
 interface AccessPolicy {
-    /** Everybody may do everything. Only the address on which the server listens keeps others out. */
-    AccessPolicy OPEN = exchange -> new Access(Level.ALL, "");
-
     /** What a request needs. Each level includes those before it. */
     enum Level {
         PROBES,
+        /** Reading, without the headers of health checks. */
+        READ_PUBLIC,
         READ,
         ALL
     }
@@ -19,9 +18,10 @@ interface AccessPolicy {
     /**
      * What a client may do.
      *
+     * @param client who it is, for the log
      * @param denial the answer to requests that need a higher level: why it has this one, and what would give it more
      */
-    record Access(Level level, String denial) {
+    record Access(Level level, String client, String denial) {
         /**
          * Whether the connection stays open for the next request. That of an unknown client does not: when the JDK's
          * server closes an idle TLS connection, it sends a last message, and as long as a client that does not read leaves
@@ -36,10 +36,13 @@ interface AccessPolicy {
 
     /** Probes and metrics need no certificate, because monitoring systems have none of this installation's. */
     static Level needed(String method, String path) {
-        boolean reads = method.equals("GET") || method.equals("HEAD");
-        if (!reads) {
+        if (!isRead(method)) {
             return Level.ALL;
         }
-        return Set.of("/livez", "/readyz", "/metrics").contains(path) ? Level.PROBES : Level.READ;
+        return Set.of("/livez", "/readyz", "/metrics").contains(path) ? Level.PROBES : Level.READ_PUBLIC;
+    }
+
+    static boolean isRead(String method) {
+        return method.equals("GET") || method.equals("HEAD");
     }
 }

@@ -31,24 +31,29 @@ record CertificateAccess(TlsIdentity identity) implements AccessPolicy {
         } catch (SSLPeerUnverifiedException e) {
             return new Access(
                     Level.PROBES,
+                    "no certificate",
                     "this needs a client certificate of this installation's CA; without one you can only read /livez,"
                             + " /readyz and /metrics");
         }
+        String client = "certificate " + chain[0].getSubjectX500Principal().getName() + ", serial "
+                + chain[0].getSerialNumber().toString(16);
         if (!isTrusted(session, chain)) {
-            return new Access(Level.PROBES, "the client certificate is no longer trusted");
+            return new Access(Level.PROBES, client, "the client certificate is no longer trusted");
         }
         Set<TlsRole> roles = TlsRole.of(chain[0]);
         if (roles.contains(TlsRole.OPERATOR)) {
-            return new Access(Level.ALL, "");
+            return new Access(Level.ALL, client, "");
         }
         if (roles.contains(TlsRole.AGENT)) {
             return new Access(
                     Level.READ,
+                    client,
                     "the certificate of an agent allows only reading; changes need one with the DNS name "
                             + TlsRole.OPERATOR.dnsName());
         }
         return new Access(
                 Level.PROBES,
+                client,
                 "the client certificate has neither the DNS name " + TlsRole.OPERATOR.dnsName()
                         + ", which allows changes, nor " + TlsRole.AGENT.dnsName() + ", which allows reading");
     }

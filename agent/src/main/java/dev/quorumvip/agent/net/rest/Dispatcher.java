@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Handles each request of the JDK's server: checks access, finds the route, reads the body, runs the handler, answers. Reads
@@ -18,6 +19,7 @@ import org.slf4j.LoggerFactory;
 record Dispatcher(
         Router router,
         AccessPolicy access,
+        BrowserGuard browsers,
         CallLimiter reads,
         CallLimiter changes,
         StreamLimiter streams,
@@ -36,10 +38,14 @@ record Dispatcher(
             Response response;
             try {
                 response = answer(exchange, client);
+                if (client.level() == AccessPolicy.Level.READ_PUBLIC) {
+                    response = HiddenHeaders.in(response);
+                }
             } catch (RuntimeException | Error e) {
                 log.atError().setCause(e).addKeyValue("reason", e.toString()).log("a REST handler failed");
                 response = Problems.internalError();
             }
+            logChange(exchange, client, response);
             if (!client.keepsConnection()) {
                 response = response.with("Connection", "close");
             }
@@ -64,6 +70,10 @@ record Dispatcher(
         if (client.level().compareTo(AccessPolicy.needed(method, path)) < 0) {
             return Problems.forbidden(client.denial());
         }
+        boolean safe = AccessPolicy.isRead(method);
+        if (!safe && browsers.isCrossSite(exchange.getRequestHeaders())) {
+            return Problems.forbidden(BrowserGuard.DENIAL);
+        }
         return switch (router.match(method, path)) {
             case Match.NoSuchPath none -> Problems.noSuchPath();
             case Match.WrongMethod(SortedSet<String> allowed) -> Problems.wrongMethod(allowed);
@@ -74,7 +84,6 @@ record Dispatcher(
                 if (body.length > HttpLimits.BODY_BYTES) {
                     yield Problems.bodyTooLarge();
                 }
-                boolean safe = method.equals("GET") || method.equals("HEAD");
                 yield (safe ? reads : changes)
                         .call(
                                 handler,
@@ -85,6 +94,22 @@ record Dispatcher(
                                         exchange.getRequestHeaders().getFirst("Last-Event-ID")));
             }
         };
+    }
+
+    /** Refused requests changed nothing, and anyone could fill the log with them. One that timed out may still take effect. */
+    private static void logChange(HttpExchange exchange, AccessPolicy.Access client, Response response) {
+        if (!AccessPolicy.isRead(exchange.getRequestMethod())) {
+            log.atLevel(response.status() / 100 == 4 ? Level.DEBUG : Level.INFO)
+                    .addKeyValue(
+                            "request",
+                            exchange.getRequestMethod() + " "
+                                    + exchange.getRequestURI().toASCIIString())
+                    .addKeyValue("by", client.client())
+                    .addKeyValue(
+                            "from", exchange.getRemoteAddress().getAddress().getHostAddress())
+                    .addKeyValue("status", response.status())
+                    .log("change requested");
+        }
     }
 
     private void sendIfThereIsRoom(HttpExchange exchange, Response response) throws IOException {

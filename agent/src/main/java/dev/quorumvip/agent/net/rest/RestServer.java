@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,7 @@ public final class RestServer implements AutoCloseable {
     private final InetSocketAddress bind;
     private final Router router;
     private final Optional<TlsIdentity> tls;
+    private final Optional<LongPredicate> administrators;
     private final WriteTimeout writes;
     private final Duration ending;
     private final StreamLimiter streams = new StreamLimiter(HttpLimits.STREAMS);
@@ -41,21 +43,32 @@ public final class RestServer implements AutoCloseable {
      *
      * @param bind where to listen; with port 0 on any free port
      * @param metrics what {@code /metrics} shows
-     * @param tls the server's certificate, and which clients it trusts. If it is empty, the server speaks HTTP, and everybody
-     *     may do everything
+     * @param tls the server's certificate, and which clients it trusts. If it is empty, the server speaks HTTP
+     * @param administrators without TLS, the local users who may make changes, by uid. If it is empty, every client may
      */
     public RestServer(
-            InetSocketAddress bind, ControlPlane plane, PrometheusMeterRegistry metrics, Optional<TlsIdentity> tls) {
-        this(bind, routes(plane, metrics, HttpLimits.HEARTBEAT), tls, HttpLimits.WRITING, ENDING);
+            InetSocketAddress bind,
+            ControlPlane plane,
+            PrometheusMeterRegistry metrics,
+            Optional<TlsIdentity> tls,
+            Optional<LongPredicate> administrators) {
+        this(bind, routes(plane, metrics, HttpLimits.HEARTBEAT), tls, administrators, HttpLimits.WRITING, ENDING);
     }
 
     /**
      * @param writing how long a client may take to read a response, or one write of a stream
      * @param ending how long {@link #close} waits for streams to write their end
      */
-    RestServer(InetSocketAddress bind, Router router, Optional<TlsIdentity> tls, Duration writing, Duration ending) {
+    RestServer(
+            InetSocketAddress bind,
+            Router router,
+            Optional<TlsIdentity> tls,
+            Optional<LongPredicate> administrators,
+            Duration writing,
+            Duration ending) {
         this.bind = bind;
         this.tls = tls;
+        this.administrators = administrators;
         this.router = router;
         this.writes = new WriteTimeout(writing);
         this.ending = ending;
@@ -65,7 +78,7 @@ public final class RestServer implements AutoCloseable {
     public static RestServer ofProbes(InetSocketAddress bind, Probes probes, PrometheusMeterRegistry metrics) {
         Router router = new Router();
         new ProbeRoutes(probes, metrics).addTo(router);
-        return new RestServer(bind, router, Optional.empty(), HttpLimits.WRITING, ENDING);
+        return new RestServer(bind, router, Optional.empty(), Optional.empty(), HttpLimits.WRITING, ENDING);
     }
 
     /** Begins to listen. It may be called once. */
@@ -77,11 +90,14 @@ public final class RestServer implements AutoCloseable {
         HttpServer listening = tls.isPresent() ? secured(tls.get()) : HttpServer.create(bind, BACKLOG);
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
         listening.setExecutor(threads);
+        BrowserGuard browsers = new BrowserGuard(bind.getHostString());
         listening.createContext(
                 "/",
                 new Dispatcher(
                         router,
-                        tls.<AccessPolicy>map(CertificateAccess::new).orElse(AccessPolicy.OPEN),
+                        tls.<AccessPolicy>map(CertificateAccess::new)
+                                .orElseGet(() -> new LocalUserAccess(administrators, browsers)),
+                        browsers,
                         new CallLimiter("read", HttpLimits.CALLS, HttpLimits.HANDLING),
                         new CallLimiter("change", HttpLimits.CALLS, HttpLimits.HANDLING),
                         streams,

@@ -29,6 +29,9 @@ final class Browser implements AutoCloseable {
     private static final List<String> ALONE = List.of(
             "--headless=new",
             "--disable-gpu",
+            "--no-proxy-server",
+            // What DNS rebinding achieves.
+            "--host-resolver-rules=MAP foreign.test 127.0.0.1",
             "--disable-quic",
             "--no-first-run",
             "--disable-background-networking",

@@ -107,6 +107,32 @@ class PageTest {
     }
 
     @Test
+    void aPageOfAnotherSiteChangesNothing() throws Exception {
+        int port = server.address().getPort();
+        String drain = "/v1/members/node-2/drain";
+        browser.open("http://foreign.test:" + port + "/livez");
+
+        assertThat(fetched("http://127.0.0.1:" + port + drain, "method: 'POST', mode: 'no-cors', body: 'x'"))
+                .as("sent; the page cannot read the status")
+                .isZero();
+        assertThat(fetched(drain, "method: 'POST'")).isEqualTo(403);
+        assertThat(fetched("/v1/vips/web", "method: 'PUT', body: JSON.stringify({address: '10.0.0.5/24'})"))
+                .isEqualTo(403);
+        assertThat(fetched("/v1/members/node-3", "method: 'DELETE'")).isEqualTo(403);
+        assertThat(plane.asked).isEmpty();
+        assertThat(plane.specs).isEmpty();
+
+        browser.open("http://127.0.0.1:" + port + "/livez");
+        assertThat(fetched(drain, "method: 'POST'")).isEqualTo(202);
+    }
+
+    /** The status of a request by the open page. */
+    private int fetched(String url, String options) throws Exception {
+        return browser.run("return fetch('" + url + "', {" + options + "}).then(response => response.status)")
+                .asInt(-1);
+    }
+
+    @Test
     void showsNewEventsImmediately() throws Exception {
         plane.told = Optional.of(status(vips(1, i -> 2)));
         plane.events.append(
@@ -208,6 +234,7 @@ class PageTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
                 plane,
                 AgentMetrics.newRegistry(),
+                Optional.empty(),
                 Optional.empty());
         serving.start();
         return serving;

@@ -313,6 +313,7 @@ class RestServerTest {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 plane,
                 AgentMetrics.newRegistry(),
+                Optional.empty(),
                 Optional.empty());
         assertThatIllegalStateException().isThrownBy(other::address);
         other.start();

@@ -66,6 +66,7 @@ public final class RunningServer implements AutoCloseable {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 RestServer.routes(plane, registry, HEARTBEAT),
                 tls,
+                Optional.empty(),
                 WRITING,
                 ENDING);
         try {

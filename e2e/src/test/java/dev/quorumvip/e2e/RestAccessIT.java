@@ -1,0 +1,113 @@
+package dev.quorumvip.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorumvip.e2e.agent.Cluster;
+import dev.quorumvip.e2e.net.NetworkNamespace;
+import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.TestNetwork;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Who may use the REST API of an agent without TLS. */
+class RestAccessIT {
+    private static final Duration LIMIT = Duration.ofSeconds(90);
+    private static final int ROOT = 0;
+    private static final int NOBODY = 65_534;
+    private static final String LOCAL = "http://127.0.0.1:9900";
+    private static final String SECRET = "Bearer 0123456789";
+    private static final String DEFINITION = """
+            {"address": "10.77.0.50/24", "healthChecks": [{"name": "a", "http": {"port": 1, "headers": {"Authorization": "%s"}}}]}""".formatted(SECRET);
+
+    @Test
+    void onlyAdministratorsChangeTheClusterAndReadHeaders() throws Exception {
+        try (TestNetwork network = TestNetwork.create(2);
+                Cluster cluster = Cluster.on(
+                        network, Path.of("target", "e2e", "RestAccessIT").toAbsolutePath())) {
+            Node guarded = network.nodes().getFirst();
+            Node open = network.nodes().getLast();
+            cluster.start(
+                    guarded,
+                    cluster.optionsAlone(guarded)
+                            .foundedBy(List.of(guarded))
+                            .servingOn(":9900")
+                            .with("--http-access", "admins"));
+            cluster.start(open, cluster.optionsAlone(open).foundedBy(List.of(open)));
+            assertThat(cluster.awaitReady(network.nodes(), LIMIT))
+                    .as(cluster::condition)
+                    .isTrue();
+            NetworkNamespace machine = guarded.namespace();
+            String web = LOCAL + "/v1/vips/web";
+
+            assertThat(curl(machine, ROOT, "-XPUT", "-d", DEFINITION, web)).endsWith("202");
+            assertThat(curl(machine, NOBODY, "-XDELETE", web))
+                    .contains("uid 65534", "sudo")
+                    .endsWith("403");
+            assertThat(curl(machine, NOBODY, "-XPUT", "-d", "{}", LOCAL + "/vip"))
+                    .endsWith("403");
+            assertThat(curl(machine, NOBODY, "-XPOST", LOCAL + "/v1/members/" + guarded.name() + "/drain"))
+                    .endsWith("403");
+            assertThat(curl(network.client(), ROOT, "-XDELETE", "http://" + guarded.address() + ":9900/v1/vips/web"))
+                    .as("root of another machine")
+                    .endsWith("403");
+            assertThat(curl(machine, ROOT, "-XDELETE", "-HOrigin: http://foreign.test", "-HHost: foreign.test", web))
+                    .endsWith("403");
+
+            for (String path : List.of("/v1/vips/web", "/v1/vips", "/v1/status")) {
+                assertThat(Cluster.await(
+                                LIMIT, () -> curl(machine, ROOT, LOCAL + path).contains(SECRET)))
+                        .as(path)
+                        .isTrue();
+                assertThat(curl(machine, NOBODY, LOCAL + path))
+                        .contains("Authorization")
+                        .doesNotContain(SECRET)
+                        .endsWith("200");
+            }
+            assertThat(curl(machine, ROOT, "-HHost: foreign.test", web)).doesNotContain(SECRET);
+            assertThat(curl(machine, NOBODY, LOCAL + "/v1/health", LOCAL + "/v1/events?follow=false"))
+                    .doesNotContain(SECRET);
+            assertThat(curl(machine, ROOT, "-XDELETE", "-HHost: proxy.test", web))
+                    .as("a proxy")
+                    .endsWith("202");
+            assertLogged(cluster, guarded, "uid 0");
+            assertThat(curl(machine, ROOT, LOCAL + "/v1/status")).doesNotContain("http-access");
+
+            assertThat(curl(open.namespace(), NOBODY, "-XPOST", LOCAL + "/v1/rebalance"))
+                    .endsWith("202");
+            assertLogged(cluster, open, "uid 65534");
+            assertThat(cluster.cli(open, "status").output()).contains("http-access: admins");
+        }
+    }
+
+    private static void assertLogged(Cluster cluster, Node node, String who) {
+        assertThat(Cluster.await(
+                        LIMIT,
+                        () -> cluster.agent(node)
+                                .output()
+                                .lines()
+                                .anyMatch(line -> line.contains("change requested") && line.contains(who))))
+                .as(cluster::condition)
+                .isTrue();
+    }
+
+    /** The response's body, followed by its status. */
+    private static String curl(NetworkNamespace machine, int uid, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                "setpriv",
+                "--reuid=" + uid,
+                "--regid=" + uid,
+                "--clear-groups",
+                "curl",
+                "-q",
+                "-s",
+                "--noproxy",
+                "*",
+                "-w",
+                "%{http_code}"));
+        command.addAll(List.of(arguments));
+        return machine.attempt(command, LIMIT).output();
+    }
+}
