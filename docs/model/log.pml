@@ -1,5 +1,5 @@
 /*
- * The log: dev.quorumvip.agent.state. Who leads, who proposes and when does not matter: a step is here possible as soon
+ * The log: dev.quorumvip.agent.model.state. Who leads, who proposes and when does not matter: a step is here possible as soon
  * as what it rests on was said, and for as long as ClusterState accepts it.
  */
 
