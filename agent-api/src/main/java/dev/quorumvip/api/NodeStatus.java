@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param members every member
  * @param warnings sentences for people, each with what to do
  * @param featureLevel what the cluster's agents can read of each other; null when the answering node cannot tell, and from
- *     agents of the first release
+ *     agents of 0.1.0
+ * @param failureTolerance how many failures the cluster survives; null when the answering node cannot tell, and from agents
+ *     before 0.3.0
+ * @param blockedPorts cluster ports that members cannot reach; null from agents before 0.3.0
  */
 public record NodeStatus(
         NodeIdentity node,
@@ -37,15 +40,53 @@ public record NodeStatus(
         List<VipStatus> vips,
         List<MemberStatus> members,
         List<String> warnings,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FeatureLevelStatus featureLevel) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FeatureLevelStatus featureLevel,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FailureTolerance failureTolerance,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<BlockedPort> blockedPorts) {
     public NodeStatus {
         fence = List.copyOf(fence);
         vips = List.copyOf(vips);
         members = List.copyOf(members);
         warnings = List.copyOf(warnings);
+        blockedPorts = blockedPorts == null ? null : List.copyOf(blockedPorts);
     }
 
-    /** As the first release has it. */
+    /** As in 0.2.0. */
+    public NodeStatus(
+            NodeIdentity node,
+            @Nullable String clusterId,
+            MembershipState state,
+            QuorumStatus quorum,
+            @Nullable LeaderStatus leader,
+            long voterSetVersion,
+            @Nullable SessionStatus session,
+            TimingStatus timing,
+            List<FenceLayer> fence,
+            RebalanceStatus rebalancing,
+            List<VipStatus> vips,
+            List<MemberStatus> members,
+            List<String> warnings,
+            @Nullable FeatureLevelStatus featureLevel) {
+        this(
+                node,
+                clusterId,
+                state,
+                quorum,
+                leader,
+                voterSetVersion,
+                session,
+                timing,
+                fence,
+                rebalancing,
+                vips,
+                members,
+                warnings,
+                featureLevel,
+                null,
+                null);
+    }
+
+    /** As in 0.1.0. */
     public NodeStatus(
             NodeIdentity node,
             @Nullable String clusterId,

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.FenceLayer;
 import dev.quorumvip.api.LeaderStatus;
@@ -24,10 +25,15 @@ final class StatusText {
         blocks.add(node(status).toString());
         blocks.add(VipText.of(status.vips(), status.members(), now));
         blocks.add(MemberText.of(status.members()));
-        if (!status.warnings().isEmpty()) {
-            TextTable warnings = new TextTable();
-            status.warnings().forEach(warning -> warnings.row("WARNING", warning));
-            blocks.add(warnings.toString());
+        List<String> warnings = new ArrayList<>(status.warnings());
+        FailureTolerance tolerance = status.failureTolerance();
+        if (tolerance != null && tolerance.failures() == 0) {
+            warnings.add(tolerance(tolerance));
+        }
+        if (!warnings.isEmpty()) {
+            TextTable table = new TextTable();
+            warnings.forEach(warning -> table.row("WARNING", warning));
+            blocks.add(table.toString());
         }
         return String.join("\n\n", blocks);
     }
@@ -41,12 +47,17 @@ final class StatusText {
                 .row("Version", status.node().version())
                 .row("Cluster", Objects.requireNonNullElse(status.clusterId(), "none"))
                 .row("State", state(status))
-                .row("Quorum", quorum(status.quorum()))
+                .row("Quorum", quorum(status.quorum(), status.failureTolerance()))
                 .row("Leader", leader(status.leader()))
                 .row("Lease", lease(status))
                 .row("Fence", fence(status.fence()))
                 .row("Balance", rebalancing(status.rebalancing()))
                 .row("Level", level(status.featureLevel()));
+    }
+
+    /** Such as {@code the cluster survives 0 failures: a is the only voter; add …}. */
+    static String tolerance(FailureTolerance tolerance) {
+        return "the cluster " + tolerance.summary() + (tolerance.advice() == null ? "" : ": " + tolerance.advice());
     }
 
     private static String level(@Nullable FeatureLevelStatus level) {
@@ -74,9 +85,11 @@ final class StatusText {
         return status.state() + role;
     }
 
-    private static String quorum(QuorumStatus quorum) {
+    private static String quorum(QuorumStatus quorum, @Nullable FailureTolerance tolerance) {
         Long age = quorum.lastConfirmedMillisAgo();
-        return quorum.state() + (age == null ? "" : " (last confirmed " + age + " ms ago)");
+        return quorum.state()
+                + (age == null ? "" : " (last confirmed " + age + " ms ago)")
+                + (tolerance == null ? "" : ", " + tolerance.summary());
     }
 
     private static String leader(@Nullable LeaderStatus leader) {

@@ -136,6 +136,10 @@ public final class LeaderController implements SessionExpiry.Listener {
         return levels;
     }
 
+    public MembershipController membership() {
+        return membership;
+    }
+
     public TimingRecorder timings() {
         return timings;
     }

@@ -25,6 +25,7 @@ import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
+import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.LaggingMember;
 import java.time.Duration;
@@ -159,7 +160,10 @@ public final class ClusterMember implements SessionClient.Events {
     public void start() {
         holder.start();
         renewals.renew();
-        parts.loop().every(COUNT_LEVEL, this::countLevel);
+        parts.loop().every(COUNT_LEVEL, () -> {
+            countLevel();
+            parts.metrics().failureTolerance(failureTolerance().map(FailureTolerance::failures));
+        });
         definitions.start();
         leader.tick();
         holder.watchDeadline();
@@ -242,6 +246,15 @@ public final class ClusterMember implements SessionClient.Events {
     /** The feature level in this node's replica, and the members that keep it from rising. */
     public FeatureLevelStatus featureLevel() {
         return leader.levels().status(parts.consensus().applied().state());
+    }
+
+    /** How many failures the cluster survives; empty unless this node is a voter with a quorum and a current log. */
+    public Optional<FailureTolerance> failureTolerance() {
+        ClusterState state = parts.consensus().applied().state();
+        long now = parts.loop().now();
+        return state.isVoter(self) && session.confirmedAt(now)
+                ? Optional.of(leader.membership().failureTolerance(state, now))
+                : Optional.empty();
     }
 
     /** New log entries were applied, or the leader has changed. */

@@ -16,12 +16,13 @@ import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.TransitionTiming;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.model.state.VipConflict;
-import dev.quorumvip.agent.quorum.lease.SessionLease;
 import dev.quorumvip.agent.quorum.membership.PeerView;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.holder.StrayAddress;
 import dev.quorumvip.api.AddressConflictStatus;
+import dev.quorumvip.api.BlockedPort;
+import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.InabilityStatus;
@@ -53,15 +54,29 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
     /**
      * The cluster as one node sees it. Non-voters ask the leader for it. The two may run different releases.
      *
-     * @param featureLevel null from a leader of the first release
-     * @param logIndex the last entry of the log that it contains; 0 from a leader of the first release
+     * @param featureLevel null from a leader of 0.1.0
+     * @param logIndex the last entry of the log that it contains; 0 from a leader of 0.1.0
+     * @param failureTolerance null without a quorum, and from a leader before 0.3.0
+     * @param blockedPorts null from a leader before 0.3.0
      */
     public record View(
             List<VipStatus> vips,
             List<MemberStatus> members,
             RebalanceStatus rebalancing,
             @Nullable FeatureLevelStatus featureLevel,
-            long logIndex) {
+            long logIndex,
+            @Nullable FailureTolerance failureTolerance,
+            @Nullable List<BlockedPort> blockedPorts) {
+        /** A view that says nothing about the health of the quorum. */
+        public View(
+                List<VipStatus> vips,
+                List<MemberStatus> members,
+                RebalanceStatus rebalancing,
+                @Nullable FeatureLevelStatus featureLevel,
+                long logIndex) {
+            this(vips, members, rebalancing, featureLevel, logIndex, null, null);
+        }
+
         /** The leader's view, as the node with this id reports it. */
         public View seenBy(long node) {
             return new View(
@@ -71,7 +86,9 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                             .toList(),
                     rebalancing,
                     featureLevel,
-                    logIndex);
+                    logIndex,
+                    failureTolerance,
+                    blockedPorts);
         }
 
         /** The same view, in which the named VIPs are marked as kept without a quorum. */
@@ -85,7 +102,9 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                             members,
                             rebalancing,
                             featureLevel,
-                            logIndex);
+                            logIndex,
+                            failureTolerance,
+                            blockedPorts);
         }
     }
 
@@ -114,7 +133,9 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 members(cluster, now),
                 new RebalanceStatus(state.rebalancing(), state.keptEven()),
                 cluster.featureLevel(),
-                applied.index());
+                applied.index(),
+                cluster.failureTolerance().orElse(null),
+                List.of());
     }
 
     /** The view's members alone, which are few. */
@@ -166,8 +187,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
 
     /** Whether a majority answers this node and its log keeps up with theirs. */
     public boolean confirmed(ClusterMember cluster, long now) {
-        SessionLease lease = cluster.session().lease();
-        return lease != null && lease.validAt(now) && !cluster.session().lagsAt(now);
+        return cluster.session().confirmedAt(now);
     }
 
     private VipStatus vip(Vip vip, ClusterState state, ClusterMember cluster, boolean confirmed, long now) {

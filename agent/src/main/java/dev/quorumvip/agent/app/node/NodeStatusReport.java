@@ -126,7 +126,8 @@ final class NodeStatusReport {
                 leader(cluster, ownMembers().orElse(List.of())),
                 timing(),
                 cluster.map(in -> parts.consensus().applied().state().level().value())
-                        .orElse(null));
+                        .orElse(null),
+                cluster.flatMap(ClusterMember::failureTolerance).orElse(null));
     }
 
     NodeStatus status(View view) {
@@ -145,7 +146,9 @@ final class NodeStatusReport {
                 view.vips(),
                 view.members(),
                 warnings(cluster, view),
-                view.featureLevel());
+                view.featureLevel(),
+                view.failureTolerance(),
+                view.blockedPorts());
     }
 
     private NodeIdentity identity() {

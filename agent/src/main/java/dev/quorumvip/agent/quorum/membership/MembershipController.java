@@ -13,6 +13,7 @@ import dev.quorumvip.agent.quorum.membership.MembershipPlanner.Step;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Outbox;
 import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.api.FailureTolerance;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -182,6 +183,20 @@ public final class MembershipController {
                 outbox.send(member.address(), beacon);
             }
         }
+    }
+
+    /** How many failures the cluster survives, as this voter sees it. */
+    public FailureTolerance failureTolerance(ClusterState state, long now) {
+        Set<NodeId> live = state.members().keySet().stream()
+                .filter(n -> peers.recent(n, liveSpan, now).isPresent())
+                .collect(Collectors.toSet());
+        Set<NodeId> raft = consensus.raftMembers().keySet();
+        boolean changing = state.settling().isPresent()
+                || !raft.equals(state.voters().orElseThrow().members().keySet())
+                || VoterPlanner.next(state, live, Set.of(), self, raft, voterRules)
+                        .isPresent();
+        return new QuorumHealth(state, raft, live, peers.eligible(liveSpan, now), changing, voterRules.most())
+                .tolerance();
     }
 
     /** A live voter that could lead instead of this node. */

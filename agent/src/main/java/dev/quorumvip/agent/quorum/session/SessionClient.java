@@ -263,6 +263,11 @@ public final class SessionClient {
         return behind && now - behindSince > LAG_ALLOWED.toNanos();
     }
 
+    /** Whether a majority answers this node and its log keeps up with theirs. */
+    public boolean confirmedAt(long now) {
+        return lease != null && lease.validAt(now) && !lagsAt(now);
+    }
+
     /**
      * Whether this node is a voter and has not yet applied the log up to where it was when the node started. Until then
      * it answers late, so the cluster may lose its majority if another voter stops.

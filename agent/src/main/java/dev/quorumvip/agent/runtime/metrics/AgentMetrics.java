@@ -60,6 +60,7 @@ public final class AgentMetrics {
     private final AtomicLong leader;
     private final AtomicLong term;
     private final AtomicLong featureLevel;
+    private volatile double failureTolerance = Double.NaN;
     private final LabelledGauges keptDown;
     private final LabelledGauges holders;
     private final LabelledGauges kept;
@@ -87,6 +88,10 @@ public final class AgentMetrics {
         leaseValid = meters.gauge("quorumvip.lease.valid", "1 while this node's lease allows it to hold virtual IPs");
         quorum = meters.gauge("quorumvip.quorum", "1 while a majority of the voters answers this node");
         settling = meters.gauge("quorumvip.voters.settling", "1 until the last change of voters has taken full effect");
+        meters.gauge(
+                "quorumvip.failure.tolerance",
+                "How many machines may fail now. NaN unless this node is a voter with a quorum",
+                () -> failureTolerance);
         leader = meters.gauge("quorumvip.is.leader", "1 while this node is the Raft leader");
         term = meters.gauge("quorumvip.term", "The Raft term of this node");
         featureLevel = meters.gauge("quorumvip.feature.level", "The cluster's feature level, as applied by this node");
@@ -183,6 +188,11 @@ public final class AgentMetrics {
     /** Sets whether the last change of voters has still to take full effect. Until then there is no other. */
     public void settling(boolean unfinished) {
         settling.set(unfinished ? 1 : 0);
+    }
+
+    /** Sets how many failures the cluster survives; empty if this node cannot tell. */
+    public void failureTolerance(Optional<Integer> failures) {
+        failureTolerance = failures.map(Integer::doubleValue).orElse(Double.NaN);
     }
 
     /** {@code keptDownBy} are the names of the members that keep the level from rising. */

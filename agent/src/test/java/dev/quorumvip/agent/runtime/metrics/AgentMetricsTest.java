@@ -137,6 +137,15 @@ class AgentMetricsTest {
     }
 
     @Test
+    void failureToleranceIsNoNumberWhileItIsUnknown() {
+        metrics.failureTolerance(Optional.of(0));
+        assertThat(registry.scrape().lines()).contains("quorumvip_failure_tolerance 0.0");
+
+        metrics.failureTolerance(Optional.empty());
+        assertThat(registry.scrape().lines()).contains("quorumvip_failure_tolerance NaN");
+    }
+
+    @Test
     void forgetsDeletedVips() {
         metrics.holds("web", true);
         metrics.holds("db", false);
