@@ -21,6 +21,9 @@ public final class VipAddressSyntax {
     /** RFC 4291 section 2.2: a group has four at most. The JDK takes more, if they are zeros. */
     private static final Pattern FIVE_DIGITS = Pattern.compile("[0-9a-fA-F]{5}");
 
+    private static final Pattern MASK = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
+    private static final Pattern SPACE_AT_ENDS = Pattern.compile("^[\\h\\v]++|(?<![\\h\\v])[\\h\\v]++\\z");
+
     private VipAddressSyntax() {}
 
     /**
@@ -40,6 +43,54 @@ public final class VipAddressSyntax {
      */
     public static String canonical(String text) throws VipAddressException {
         return IpText.of(parse(text)) + text.substring(text.indexOf('/'));
+    }
+
+    /**
+     * Rewrites the other usual forms of an address for {@link #check}: without spaces, without the brackets of {@code
+     * [2001:db8::5]/64}, and with a prefix length for a mask such as {@code /255.255.255.0}. An address without a prefix
+     * stays without one. Nothing else is validated.
+     *
+     * @throws VipAddressException if the ones of a mask are not contiguous
+     */
+    public static String normalize(String text) throws VipAddressException {
+        String[] parts = text.split("/", 2);
+        String address = SPACE_AT_ENDS.matcher(parts[0]).replaceAll("").replaceFirst("^\\[(.*:.*)]$", "$1");
+        if (parts.length == 1) {
+            return address;
+        }
+        String prefix = SPACE_AT_ENDS.matcher(parts[1]).replaceAll("");
+        boolean isMask = address.indexOf(':') < 0 && MASK.matcher(prefix).matches();
+        return address + "/" + (isMask ? Integer.toString(lengthOfMask(text, prefix)) : prefix);
+    }
+
+    /**
+     * Checks an address without a prefix, and returns it as a single address: {@code 10.0.0.5/32} for {@code 10.0.0.5}.
+     *
+     * @throws VipAddressException as {@code check} does
+     */
+    public static String single(String address) throws VipAddressException {
+        String cidr = address + (address.contains(":") ? "/128" : "/32");
+        try {
+            return canonical(cidr);
+        } catch (VipAddressException e) {
+            // The message quotes what the user wrote.
+            throw new VipAddressException(
+                    e.reason(), String.valueOf(e.getMessage()).replace("'" + cidr + "'", "'" + address + "'"));
+        }
+    }
+
+    private static int lengthOfMask(String text, String mask) throws VipAddressException {
+        int bits = 0;
+        boolean octets = true;
+        for (String octet : mask.split("\\.", -1)) {
+            octets &= Integer.parseInt(octet) <= 255;
+            bits = bits << Byte.SIZE | Integer.parseInt(octet);
+        }
+        if (!octets || Integer.bitCount(bits) + Integer.numberOfTrailingZeros(bits) != Integer.SIZE) {
+            throw refuse(
+                    ProblemReason.NOT_CIDR, text, mask + " is not a netmask; write for example /255.255.255.0 or /24");
+        }
+        return Integer.bitCount(bits);
     }
 
     private static InetAddress parse(String text) throws VipAddressException {

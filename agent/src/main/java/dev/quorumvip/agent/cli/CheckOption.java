@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.model.definition.ScalarText;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.LinkedHashMap;
@@ -22,14 +23,12 @@ record CheckOption(Map<String, Object> json) {
         public CheckOption convert(String text) {
             int equals = text.indexOf('=');
             try {
-                URI uri = new URI(equals < 1 ? "" : text.substring(equals + 1)).parseServerAuthority();
-                if (uri.getScheme() != null
-                        && SCHEMES.contains(uri.getScheme())
-                        && uri.getPort() != -1
-                        && uri.getUserInfo() == null) {
+                URI uri = new URI(equals < 1 ? "" : ScalarText.trim(text.substring(equals + 1))).parseServerAuthority();
+                String scheme = ScalarText.word(String.valueOf(uri.getScheme()));
+                if (SCHEMES.contains(scheme) && uri.getPort() != -1 && uri.getUserInfo() == null) {
                     Map<String, Object> check = new LinkedHashMap<>();
-                    check.put("name", text.substring(0, equals));
-                    check.put(uri.getScheme().equals("tcp") ? "tcp" : "http", target(uri));
+                    check.put("name", ScalarText.trim(text.substring(0, equals)));
+                    check.put(scheme.equals("tcp") ? "tcp" : "http", target(uri, scheme));
                     return new CheckOption(check);
                 }
             } catch (URISyntaxException e) {
@@ -40,11 +39,11 @@ record CheckOption(Map<String, Object> json) {
                     + " db=tcp://127.0.0.1:5432");
         }
 
-        private static Map<String, Object> target(URI uri) {
+        private static Map<String, Object> target(URI uri, String scheme) {
             Map<String, Object> target = new LinkedHashMap<>();
-            boolean tcp = uri.getScheme().equals("tcp");
+            boolean tcp = scheme.equals("tcp");
             if (!tcp) {
-                target.put("scheme", uri.getScheme());
+                target.put("scheme", scheme);
             }
             target.put("host", uri.getHost().replaceAll("[\\[\\]]", ""));
             target.put("port", uri.getPort());

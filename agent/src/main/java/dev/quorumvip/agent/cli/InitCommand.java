@@ -1,12 +1,17 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.linux.host.LocalSubnets;
+import dev.quorumvip.agent.linux.host.PeerNames;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.PeerAddress;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.InterfaceChoice;
+import dev.quorumvip.agent.model.definition.VipAddressText;
 import dev.quorumvip.api.ClusterRequest;
+import dev.quorumvip.api.VipAddressException;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.Endpoint;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,13 +108,16 @@ final class InitCommand extends PrintingCommand {
 
     private ClusterAddress own() {
         try {
-            List<VipAddress> vips = addresses.stream().map(VipAddress::parse).toList();
+            List<VipAddress> vips = new ArrayList<>();
+            for (String address : addresses) {
+                vips.add(VipAddressText.parse(address, new InterfaceChoice.NodeDefault(), new LocalSubnets()));
+            }
             if (bindCluster != null) {
-                return PeerAddress.parse(bindCluster);
+                return PeerNames.SYSTEM.parse(bindCluster);
             }
             return new ClusterAddress(
                     vips.isEmpty() ? OwnAddresses.only() : OwnAddresses.beside(vips.getFirst()), PORT);
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | VipAddressException e) {
             throw wrongUsage(String.valueOf(e.getMessage()));
         }
     }

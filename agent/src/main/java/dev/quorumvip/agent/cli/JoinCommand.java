@@ -1,16 +1,15 @@
 package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.app.config.ClusterSecret;
+import dev.quorumvip.agent.linux.host.PeerNames;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.PeerAddress;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.Endpoint;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -94,21 +93,14 @@ final class JoinCommand extends PrintingCommand {
 
     /** Reads a member's address, which may say another port than {@code usual}. */
     static ClusterAddress address(String text, int usual) {
-        // An IPv6 address has colons of its own.
-        boolean hasPort = text.matches("\\[.*]:\\d+|[^:]*:\\d+");
-        try {
-            return PeerAddress.parse(
-                    hasPort ? text : new ClusterAddress(InetAddress.getByName(text), usual).toString());
-        } catch (UnknownHostException e) {
-            throw new IllegalArgumentException("'" + text + "' is no address, and no name that is known here", e);
-        }
+        return PeerNames.SYSTEM.parse(text, usual, Optional.empty());
     }
 
     private ClusterAddress own(ClusterAddress other) {
         try {
             return bindCluster == null
                     ? new ClusterAddress(OwnAddresses.towards(other), other.port())
-                    : PeerAddress.parse(bindCluster);
+                    : PeerNames.SYSTEM.parse(bindCluster, other.port(), Optional.of(other.ip()));
         } catch (IllegalArgumentException e) {
             throw wrongUsage("--bind-cluster: " + e.getMessage());
         }

@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.model.DurationText;
+import dev.quorumvip.agent.model.definition.ScalarText;
 import dev.quorumvip.api.ClusterEvent;
-import java.time.Duration;
+import dev.quorumvip.api.DurationText;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -51,7 +51,7 @@ record Since(Optional<String> id, Optional<Instant> moment) {
     }
 
     private static Optional<Instant> day(String word, ZonedDateTime now) {
-        return switch (word) {
+        return switch (ScalarText.word(word)) {
             case "today" -> Optional.of(start(now.toLocalDate(), now.getZone()));
             case "yesterday" -> Optional.of(start(now.toLocalDate().minusDays(1), now.getZone()));
             default -> Optional.empty();
@@ -59,10 +59,6 @@ record Since(Optional<String> id, Optional<Instant> moment) {
     }
 
     private static Optional<Instant> before(String word, ZonedDateTime now) {
-        if (word.matches("\\d{1,4}d")) {
-            return Optional.of(now.toInstant()
-                    .minus(Duration.ofDays(Integer.parseInt(word.substring(0, word.length() - 1)))));
-        }
         try {
             return Optional.of(now.toInstant().minus(DurationText.parse(word)));
         } catch (IllegalArgumentException e) {

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.model.definition.ScalarText;
 import dev.quorumvip.api.AnnouncementSpec;
 import dev.quorumvip.api.EgressSpec;
 import dev.quorumvip.api.PreemptionSpec;
@@ -115,8 +116,8 @@ final class VipSetOptions {
 
     @Option(
             names = "--port",
-            paramLabel = "PORT/PROTOCOL",
-            description = "a port that other machines reach, such as 443/TCP or 53/UDP, and none but those that are "
+            paramLabel = "PORT[/PROTOCOL]",
+            description = "a port that other machines reach, such as 443 (TCP) or 53/UDP, and none but those that are "
                     + "named; may be repeated; default: all")
     private @Nullable List<String> ports;
 
@@ -167,8 +168,8 @@ final class VipSetOptions {
         if (preempt == null) {
             return null;
         }
-        return preempt.equals("never") || preempt.equals("always")
-                ? new PreemptionSpec(preempt, null)
+        return List.of("never", "always").contains(ScalarText.word(preempt))
+                ? new PreemptionSpec(ScalarText.word(preempt), null)
                 : new PreemptionSpec("delayed", preempt);
     }
 

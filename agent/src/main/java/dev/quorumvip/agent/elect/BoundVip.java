@@ -2,7 +2,6 @@ package dev.quorumvip.agent.elect;
 
 import dev.quorumvip.agent.app.config.KernelFenceMode;
 import dev.quorumvip.agent.elect.config.ElectConfig;
-import dev.quorumvip.agent.elect.config.GoDuration;
 import dev.quorumvip.agent.elect.hold.HoldTiming;
 import dev.quorumvip.agent.elect.hold.OwnAddress;
 import dev.quorumvip.agent.elect.hold.VipHold;
@@ -24,6 +23,7 @@ import dev.quorumvip.agent.serving.fence.NoKernelFence;
 import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
+import dev.quorumvip.api.DurationText;
 import dev.quorumvip.api.IpText;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -153,7 +153,7 @@ final class BoundVip implements AutoCloseable {
         }
         return HoldTiming.byAddressLifetime(config.lockDelay(), config.ttl())
                 .orElseThrow(() -> new ElectStartException("without the kernel fence a lock delay of "
-                        + GoDuration.text(config.lockDelay())
+                        + DurationText.of(config.lockDelay())
                         + " is too short, because the kernel may remove an address more than a second late. Give"
                         + " --lock-delay=3s or more, on every machine"));
     }

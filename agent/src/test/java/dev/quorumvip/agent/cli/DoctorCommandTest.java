@@ -55,7 +55,7 @@ class DoctorCommandTest {
         CommandLineRun run = onThisMachine(
                 "--data-dir=" + temp,
                 "--bind-cluster=127.0.0.1:18811",
-                "--bind-http=nonsense",
+                "--bind-http=non_sense",
                 "--iface=qvnone0",
                 "--initial-peers=127.0.0.1:18811,127.0.0.1:1,127.0.0.1:2");
 

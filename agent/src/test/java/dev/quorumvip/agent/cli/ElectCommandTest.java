@@ -80,8 +80,8 @@ class ElectCommandTest {
         assertThat(run).isEmpty();
         assertThat(err.toString())
                 .contains("2 problems in the configuration")
-                .contains("ttl (--ttl): is 0s, but must be from 1s to 24h0m0s")
-                .contains("lock-delay (--lock-delay): is 2m0s, but must be from 0s to 1m0s");
+                .contains("ttl (--ttl): is 0s, but must be from 1s to 24h")
+                .contains("lock-delay (--lock-delay): is 2m, but must be from 0s to 1m");
     }
 
     @Test

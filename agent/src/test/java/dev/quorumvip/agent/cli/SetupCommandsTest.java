@@ -103,7 +103,7 @@ class SetupCommandsTest {
 
     @Test
     void refusesWhatCannotBeBeforeAnythingIsWritten() {
-        assertThat(init("192.0.2.5").err()).contains("'192.0.2.5' is not ADDRESS/PREFIX");
+        assertThat(init("192.0.2").err()).contains("'192.0.2': expected ADDRESS/PREFIX");
         assertThat(init("198.51.100.5/24").err())
                 .contains("no interface of this machine has an address in the subnet of 198.51.100.5/24");
         assertThat(join("no.such.host.invalid", "--token", "abcdefghijklmnop").code())

@@ -15,8 +15,8 @@ public enum ConfigKey {
             "Directory for the agent's identity, promises and log; created if it does not exist. "
                     + "Required. A node that loses it comes back as a new member."),
     BIND_CLUSTER(
-            "IP:PORT",
-            "This agent's address for the other agents, TCP and UDP. A concrete address, not 0.0.0.0, "
+            "HOST[:PORT]",
+            "This agent's address for the other agents, TCP and UDP; the default port is 8800. A concrete address, not 0.0.0.0, "
                     + "since the others are told to connect to it. Default: the address in --initial-peers or "
                     + "--join that belongs to this machine. Required if there is none."),
     BIND_HTTP(
@@ -33,11 +33,11 @@ public enum ConfigKey {
                     + "--bind-cluster. 'none': this node only votes, holds no VIPs and needs no capabilities. "
                     + "Required."),
     JOIN(
-            "IP:PORT[,...]",
+            "HOST[:PORT][,...]",
             "Members of the cluster to join. The agent asks until one answers, and ignores this once it "
                     + "has joined."),
     INITIAL_PEERS(
-            "IP:PORT[,...]",
+            "HOST[:PORT][,...]",
             "All founders of a new cluster, this agent included; 1 to 7, best an odd number. The "
                     + "cluster is founded once a majority of them see each other with empty data directories. "
                     + "Cannot be combined with --join."),
@@ -148,6 +148,11 @@ public enum ConfigKey {
     /** Whether it takes several values: a YAML list, or values separated by commas. */
     public boolean isList() {
         return this == JOIN || this == INITIAL_PEERS || this == LABELS;
+    }
+
+    /** Whether its value is a path, in which spaces count. */
+    boolean isPath() {
+        return parameter.equals("DIR") || parameter.equals("FILE");
     }
 
     /** Whether the option alone, without a value, means true. */

@@ -2,14 +2,24 @@ package dev.quorumvip.agent.app.config;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionReader;
 import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
+import dev.quorumvip.agent.model.definition.ObjectFields;
+import dev.quorumvip.agent.model.definition.Subnets;
+import dev.quorumvip.agent.model.definition.VipAddressText;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.definition.VipName;
+import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipSpec;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +30,15 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Definitions of virtual IPs as the commands read and write them. A file has them under {@code vips:}, by name; or is what an agent
- * says of one or all; or is one definition alone, which then has the file's name.
+ * Definitions of virtual IPs as the commands read and write them. A file has one or more documents. Each has definitions under
+ * {@code vips:}, by name; or is an agent's status of one or all; or a {@code VirtualIP} manifest, or a list of them; or one
+ * definition alone, which then has the file's name. The path {@code -} is standard input.
  */
 public final class DefinitionFiles {
-    /** An agent takes no more. */
-    private static final long LARGEST = 64 * 1024;
+    /** Room for thousands of definitions; SnakeYAML reads no more. */
+    private static final int LARGEST = 3 * 1024 * 1024;
 
+    private static final Path STANDARD_INPUT = Path.of("-");
     private static final String ALL = "vips";
     private static final String NAME = "name";
     private static final String SPEC = "spec";
@@ -46,16 +58,25 @@ public final class DefinitionFiles {
      */
     public static SortedMap<String, Object> read(Path path) throws IOException {
         SortedMap<String, Object> all = new TreeMap<>();
-        if (!Files.isDirectory(path)) {
-            add(path, all);
-            return all;
-        }
-        try (Stream<Path> files = Files.list(path)) {
-            for (Path file : files.filter(each -> each.toString().matches(".*\\.(ya?ml|json)"))
-                    .sorted()
-                    .toList()) {
-                add(file, all);
+        List<String> problems = new ArrayList<>();
+        for (Path file : files(path)) {
+            for (Entry entry : entries(file)) {
+                String where = shown(file) + " line " + entry.line() + ": ";
+                if (entry.name().isEmpty()) {
+                    problems.add(
+                            where
+                                    + "the definition has no name: put it under 'vips:', as in 'vips: {web: {addresses: [192.0.2.5/24]}}'");
+                } else if (all.putIfAbsent(entry.name(), entry.definition()) != null) {
+                    problems.add(where + "'" + entry.name() + "' is defined twice");
+                } else {
+                    VipName.problemOf(NAME, entry.name())
+                            .ifPresent(problem -> problems.add(
+                                    where + "'" + ObjectFields.shown(entry.name()) + "': " + problem.message()));
+                }
             }
+        }
+        if (!problems.isEmpty()) {
+            throw new IOException(String.join("\n  ", problems));
         }
         return all;
     }
@@ -66,56 +87,113 @@ public final class DefinitionFiles {
      * @throws IOException with what is wrong, the file's name included, or if there are several
      */
     public static Object readOne(Path file) throws IOException {
-        SortedMap<String, Object> all = new TreeMap<>();
-        add(file, all);
+        List<Entry> all = entries(file);
         if (all.size() != 1) {
-            throw new IOException(
-                    file + " has " + all.size() + " definitions, and one is wanted; 'quorumvip apply -f' takes all");
+            throw new IOException(shown(file) + " has " + all.size()
+                    + " definitions, and one is wanted; 'quorumvip apply -f' takes all");
         }
-        return all.firstEntry().getValue();
+        return all.getFirst().definition();
     }
 
-    private static void add(Path file, SortedMap<String, Object> all) throws IOException {
-        JsonNode body = body(file);
-        Map<String, JsonNode> found = new LinkedHashMap<>();
-        if (body.path(ALL).isObject()) {
-            body.path(ALL).properties().forEach(vip -> found.put(vip.getKey(), vip.getValue()));
-        } else if (body.path(ALL).isArray()) {
-            body.path(ALL).forEach(vip -> found.put(vip.path(NAME).asText(), vip.path(SPEC)));
-        } else if (body.path(SPEC).isObject()) {
-            found.put(body.path(NAME).asText(), body.path(SPEC));
-        } else {
-            found.put(String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", ""), body);
-        }
-        for (Map.Entry<String, JsonNode> vip : found.entrySet()) {
-            if (all.putIfAbsent(vip.getKey(), withoutOwner(vip.getValue())) != null) {
-                throw new IOException(file + ": '" + vip.getKey() + "' is defined twice");
-            }
-        }
-    }
-
-    private static JsonNode body(Path file) throws IOException {
-        if (!Files.isRegularFile(file)) {
-            throw new IOException(file + " is not a file");
-        }
-        if (Files.size(file) > LARGEST) {
-            throw new IOException(file + " is larger than " + LARGEST + " bytes");
-        }
-        try {
-            return YamlFile.read(file).map(YamlValue::json).orElseThrow(() -> new IOException(file + " is empty"));
-        } catch (UnreadableTextException e) {
-            throw new IOException(file + " line " + e.line() + ": " + e.reason(), e);
-        }
+    /** A path as messages name it. */
+    public static String shown(Path file) {
+        return file.equals(STANDARD_INPUT) ? "standard input" : file.toString();
     }
 
     /**
-     * A definition with all its defaults, as agents say it.
+     * A definition in a file.
+     *
+     * @param name empty if it has none
+     * @param line where its document begins
+     */
+    private record Entry(String name, int line, JsonNode definition) {
+        Entry {
+            definition = withoutOwner(definition);
+        }
+    }
+
+    private static List<Path> files(Path path) throws IOException {
+        if (path.equals(STANDARD_INPUT) || !Files.isDirectory(path)) {
+            return List.of(path);
+        }
+        try (Stream<Path> files = Files.list(path)) {
+            return files.filter(each -> each.toString().matches("(?i).*\\.(ya?ml|json)"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static List<Entry> entries(Path file) throws IOException {
+        List<YamlValue> documents = documents(file);
+        boolean named = documents.size() == 1 && !file.equals(STANDARD_INPUT) && Files.isRegularFile(file);
+        String fileName = named ? String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", "") : "";
+        List<Entry> entries = new ArrayList<>();
+        for (YamlValue document : documents) {
+            try {
+                add(document.json(), document.line(), fileName, entries);
+            } catch (IllegalArgumentException e) {
+                throw new IOException(shown(file) + " line " + document.line() + ": " + e.getMessage(), e);
+            }
+        }
+        return entries;
+    }
+
+    private static void add(JsonNode body, int line, String fileName, List<Entry> entries) {
+        if (VirtualIpManifest.isManifest(body)) {
+            for (JsonNode item : body.path("items").isArray() ? body.path("items") : List.of(body)) {
+                entries.add(new Entry(item.at("/metadata/name").asText(), line, VirtualIpManifest.definition(item)));
+            }
+        } else if (body.path(ALL).isObject()) {
+            body.path(ALL).forEachEntry((name, definition) -> entries.add(new Entry(name, line, definition)));
+        } else if (body.path(ALL).isArray()) {
+            body.path(ALL).forEach(vip -> entries.add(new Entry(vip.path(NAME).asText(), line, vip.path(SPEC))));
+        } else if (body.path(SPEC).isObject()) {
+            entries.add(new Entry(body.path(NAME).asText(), line, body.path(SPEC)));
+        } else {
+            entries.add(new Entry(fileName, line, body));
+        }
+    }
+
+    private static List<YamlValue> documents(Path file) throws IOException {
+        try {
+            List<YamlValue> documents = YamlFile.documents(SavedText.decode(content(file)));
+            if (documents.isEmpty()) {
+                throw new IOException(shown(file) + " is empty");
+            }
+            return documents;
+        } catch (UnreadableTextException e) {
+            throw new IOException(shown(file) + " line " + e.line() + ": " + e.reason(), e);
+        }
+    }
+
+    private static byte[] content(Path file) throws IOException {
+        byte[] content;
+        if (file.equals(STANDARD_INPUT)) {
+            content = System.in.readNBytes(LARGEST + 1);
+        } else if (!Files.exists(file) || Files.isDirectory(file)) {
+            throw new IOException(file + " is not a file");
+        } else {
+            try (InputStream in = Files.newInputStream(file)) {
+                content = in.readNBytes(LARGEST + 1);
+            } catch (AccessDeniedException e) {
+                throw new IOException(file + " cannot be read: permission denied", e);
+            }
+        }
+        if (content.length > LARGEST) {
+            throw new IOException(shown(file) + " is larger than " + LARGEST + " bytes");
+        }
+        return content;
+    }
+
+    /**
+     * A definition with all its defaults, in canonical form. An address without a prefix stays without one: the agent
+     * knows its subnet.
      *
      * @throws IllegalArgumentException with everything that is wrong, a line for each
      */
     public static VipSpec complete(Object definition) {
         return switch (DefinitionReader.read(Json.tree(definition))) {
-            case Reading.Read(var read) -> DefinitionWriter.write(read);
+            case Reading.Read(var read) -> DefinitionWriter.write(read, addresses(Json.tree(definition), read));
             case Reading.Wrong(var problems) ->
                 throw new IllegalArgumentException(String.join(
                         "\n",
@@ -132,15 +210,33 @@ public final class DefinitionFiles {
      */
     public static List<String> differences(VipSpec before, Object after) {
         Map<String, String> former = Json.fields(withoutOwner(Json.tree(before)));
-        Map<String, String> later = Json.fields(withoutOwner(Json.tree(completeIfRight(after))));
+        Map<String, String> later = Json.fields(withoutOwner(Json.tree(completeIfRight(after, before))));
         return Stream.concat(former.keySet().stream(), later.keySet().stream())
                 .distinct()
                 .filter(field -> !Objects.equals(former.get(field), later.get(field)))
                 .toList();
     }
 
-    private static Object completeIfRight(Object definition) {
-        return DefinitionReader.read(Json.tree(definition)) instanceof Reading.Read(var read)
+    /** The canonical texts of the addresses, with a prefix only where one was written. */
+    private static List<String> addresses(JsonNode written, VipDefinition read) {
+        List<String> texts = new ArrayList<>();
+        for (VipAddress address : read.addresses()) {
+            JsonNode text = written.hasNonNull("address")
+                    ? written.path("address")
+                    : written.path("addresses").path(texts.size());
+            texts.add(VipAddressText.hasPrefix(text.asText()) ? address.toString() : IpText.of(address.ip()));
+        }
+        return texts;
+    }
+
+    /** An address without a prefix is the same as a former one with any prefix. */
+    private static Object completeIfRight(Object definition, VipSpec before) {
+        Subnets former = (ip, where) -> Objects.requireNonNullElse(before.addresses(), List.<String>of()).stream()
+                .map(VipAddress::parse)
+                .filter(address -> address.ip().equals(ip))
+                .mapToInt(VipAddress::prefixLength)
+                .findFirst();
+        return DefinitionReader.read(Json.tree(definition), former) instanceof Reading.Read(var read)
                 ? DefinitionWriter.write(read)
                 : definition;
     }

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.app.config;
 
+import dev.quorumvip.agent.model.definition.ScalarText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -40,7 +41,7 @@ public final class EnvironmentFile {
                 problems.accept(new ConfigProblem("env-file", new ConfigSource.Flag(FLAG), "cannot be read: " + e));
             }
         });
-        environment.forEach((name, value) -> all.put(SavedText.trim(name), value(value)));
+        environment.forEach((name, value) -> all.put(ScalarText.trim(name), value(value)));
         return all;
     }
 
@@ -58,7 +59,7 @@ public final class EnvironmentFile {
     }
 
     private static String value(String text) {
-        String value = SavedText.trim(text);
+        String value = ScalarText.trim(text);
         boolean quoted = value.length() > 1
                 && ((value.startsWith("\"") && value.endsWith("\"")) || (value.startsWith("'") && value.endsWith("'")));
         return quoted ? value.substring(1, value.length() - 1) : value;

@@ -4,7 +4,6 @@ import dev.quorumvip.agent.model.cluster.AddressSyntax;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
-import java.util.regex.Pattern;
 
 /**
  * A host, by name or address, and a TCP port. Reading one asks no name server.
@@ -14,28 +13,29 @@ import java.util.regex.Pattern;
  */
 public record HostPort(String host, int port) {
 
-    /** RFC 1123 §2.1: labels of letters, digits and inner hyphens, separated by dots. */
-    private static final Pattern HOST_NAME =
-            Pattern.compile("(?!-)[A-Za-z0-9-]{1,63}(?<!-)(\\.(?!-)[A-Za-z0-9-]{1,63}(?<!-))*");
-
-    /** Something that wants to be an IPv4 address, so that a mistyped one is not taken for a host name. */
-    private static final Pattern DIGITS_AND_DOTS = Pattern.compile("[0-9.]+");
+    /** The port of the REST endpoints, unless another is given. */
+    static final int DEFAULT_PORT = 9900;
 
     private static final String ANY = "0.0.0.0";
 
     /**
      * Reads {@code name:port}, {@code 192.0.2.1:port} or {@code [2001:db8::1]:port}; {@code :port} is all addresses of this
-     * machine, as in Go's programs.
+     * machine, as in Go's programs. Without a port it is {@value #DEFAULT_PORT}.
      *
      * @throws IllegalArgumentException with what is wrong
      */
     public static HostPort parse(String text) {
-        AddressSyntax.Parts parts = AddressSyntax.split(text.startsWith(":") ? ANY + text : text, "HOST:PORT");
+        boolean any = text.startsWith(":") && !text.startsWith("::");
+        AddressSyntax.Parts parts = AddressSyntax.split(any ? ANY + text : text, "HOST:PORT", DEFAULT_PORT);
         String host = parts.host();
-        if (parts.bracketed() || DIGITS_AND_DOTS.matcher(host).matches()) {
+        if (host.matches("[0-9]+") && !text.contains(":")) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' has no host: write 127.0.0.1:" + text + ", or :" + text + " for all addresses");
+        }
+        if (parts.bracketed() || host.matches("[0-9.]+")) {
             return new HostPort(AddressSyntax.address(host).getHostAddress(), parts.port());
         }
-        if (host.length() > 253 || !HOST_NAME.matcher(host).matches()) {
+        if (!AddressSyntax.isHostName(host)) {
             throw new IllegalArgumentException("'" + host + "' is neither a host name nor an IP address");
         }
         return new HostPort(host, parts.port());

@@ -22,10 +22,10 @@ final class InterfaceSetting {
      * @param own what other agents reach this one by; empty if that is wrong, which has been reported
      */
     static DefaultInterface parse(String text, Optional<ClusterAddress> own) {
-        if (text.equals(NONE)) {
+        if (text.equalsIgnoreCase(NONE)) {
             return DefaultInterface.NONE;
         }
-        return text.equals(AUTO) && own.isPresent()
+        return text.equalsIgnoreCase(AUTO) && own.isPresent()
                 ? new DefaultInterface(nameOf(own.get()), Optional.of(own.get().ip()))
                 : DefaultInterface.named(ValueSyntax.interfaceName(text));
     }

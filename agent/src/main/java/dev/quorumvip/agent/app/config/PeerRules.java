@@ -1,20 +1,45 @@
 package dev.quorumvip.agent.app.config;
 
+import dev.quorumvip.agent.linux.host.PeerNames;
+import dev.quorumvip.agent.model.cluster.AddressSyntax;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.PeerAddress;
 import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.storage.DataDirectory;
+import dev.quorumvip.agent.storage.StorageException;
+import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** What the addresses of this agent and of others have to do with each other. */
 final class PeerRules {
 
     private final SettingReader reader;
+    private final PeerNames names;
+    private final BooleanSupplier joined;
 
-    PeerRules(SettingReader reader) {
+    /** @param joined whether this agent is in a cluster already, and so starts even if its peers' names do not resolve */
+    PeerRules(SettingReader reader, PeerNames names, BooleanSupplier joined) {
         this.reader = reader;
+        Map<String, List<InetAddress>> known = new HashMap<>();
+        this.names = new PeerNames(name -> known.computeIfAbsent(name, names.lookup()));
+        this.joined = joined;
+    }
+
+    /** Whether the agent with this data directory has founded or joined a cluster. */
+    static boolean hasJoined(Path dataDir) {
+        try {
+            return DataDirectory.hasMember(dataDir);
+        } catch (StorageException e) {
+            return false; // The agent reports it when it opens the directory.
+        }
     }
 
     /**
@@ -23,15 +48,21 @@ final class PeerRules {
      */
     Optional<ClusterAddress> findOwn() {
         if (reader.isGiven(ConfigKey.BIND_CLUSTER)) {
-            return reader.one(ConfigKey.BIND_CLUSTER, PeerAddress::parse);
+            return reader.one(ConfigKey.BIND_CLUSTER, names::parse);
         }
         ConfigKey key = reader.isGiven(ConfigKey.INITIAL_PEERS) ? ConfigKey.INITIAL_PEERS : ConfigKey.JOIN;
-        Optional<List<ClusterAddress>> peers = reader.whole(key, PeerAddress::parse);
-        if (peers.isEmpty()) {
-            return Optional.empty(); // It is said elsewhere what is wrong with them.
+        List<ClusterAddress> peers = new ArrayList<>();
+        for (String entry : reader.entries(key)) {
+            try {
+                peers.add(names.parse(entry));
+            } catch (IllegalArgumentException e) {
+                if (!isDispensable(e)) {
+                    return Optional.empty(); // It is said elsewhere what is wrong with it.
+                }
+            }
         }
         List<ClusterAddress> own =
-                peers.get().stream().filter(PeerRules::isHere).toList();
+                peers.stream().distinct().filter(PeerRules::isHere).toList();
         if (own.size() == 1) {
             return Optional.of(own.getFirst());
         }
@@ -100,6 +131,12 @@ final class PeerRules {
         if (peers.isEmpty()) {
             return peers;
         }
+        if (hasNames(key) && joined.getAsBoolean()) {
+            // The names may stand for other addresses by now, and a member has no use for the founders.
+            boolean usable = peers.size() == reader.entries(key).size()
+                    && bindCluster.filter(peers::contains).isPresent();
+            return usable ? peers : List.of();
+        }
         if (peers.size() > Instruction.MOST_FOUNDERS) {
             reader.problem(
                     key,
@@ -136,7 +173,18 @@ final class PeerRules {
     }
 
     private List<ClusterAddress> readPeers(ConfigKey key, Optional<ClusterAddress> bindCluster) {
-        List<ClusterAddress> peers = reader.list(key, PeerAddress::parse);
+        List<String> unresolved = new ArrayList<>();
+        for (String entry : reader.entries(key)) {
+            try {
+                var unused = parse(entry, bindCluster);
+            } catch (IllegalArgumentException e) {
+                if (isDispensable(e)) {
+                    unresolved.add(entry);
+                    reader.warn(key, e.getMessage() + " (ignored, because this agent is a member already)");
+                }
+            }
+        }
+        List<ClusterAddress> peers = reader.list(key, unresolved, entry -> parse(entry, bindCluster));
         if (reader.isGiven(key) && reader.isEmptyList(key)) {
             reader.problem(key, "is an empty list: name at least one peer, or leave it out");
         }
@@ -147,6 +195,22 @@ final class PeerRules {
                         peer + " is an " + family(peer) + " address, but bind-cluster " + own + " is an " + family(own)
                                 + " address: agents of one cluster speak one of the two")));
         return peers;
+    }
+
+    /** A peer without a port has the same as this agent. */
+    private ClusterAddress parse(String entry, Optional<ClusterAddress> own) {
+        int port = own.filter(known -> reader.isGiven(ConfigKey.BIND_CLUSTER))
+                .map(ClusterAddress::port)
+                .orElse(PeerAddress.DEFAULT_PORT);
+        return names.parse(entry, port, own.map(ClusterAddress::ip));
+    }
+
+    private boolean hasNames(ConfigKey key) {
+        return reader.entries(key).stream().anyMatch(entry -> AddressSyntax.isHostName(entry.replaceFirst(":.*", "")));
+    }
+
+    private boolean isDispensable(IllegalArgumentException e) {
+        return e instanceof PeerNames.UnresolvedException && joined.getAsBoolean();
     }
 
     /** Whether both would be bound to the same address, as far as can be told without a name server. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +28,24 @@ public final class SavedText {
         return decode(Files.readAllBytes(file));
     }
 
+    /**
+     * Reads a file of a program that works on bytes, so that it may be in a legacy code page: what is not UTF-8 is read as Latin-1.
+     *
+     * @throws UnreadableTextException if it is no text at all
+     */
+    public static String decodeAnyEncoding(byte[] content) throws UnreadableTextException {
+        if (utf16(content).isPresent()) {
+            return decode(content);
+        }
+        ByteBuffer in = ByteBuffer.wrap(content);
+        CharBuffer out = CharBuffer.allocate(content.length);
+        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+        while (decoder.decode(in, out, true).isError()) {
+            out.put((char) Byte.toUnsignedInt(in.get()));
+        }
+        return plain(out.flip().toString());
+    }
+
     /** The text in these bytes, without a byte-order mark. */
     static String decode(byte[] content) throws UnreadableTextException {
         Charset charset = utf16(content).orElse(StandardCharsets.UTF_8);
@@ -38,6 +57,10 @@ public final class SavedText {
             throw new UnreadableTextException(
                     lineAt(text, text.length()), "is not UTF-8: save the file in that encoding");
         }
+        return plain(text);
+    }
+
+    private static String plain(String text) throws UnreadableTextException {
         int control = text.indexOf('\0');
         if (control >= 0) {
             throw new UnreadableTextException(lineAt(text, control), "is not text: is it the right file?");
@@ -58,23 +81,6 @@ public final class SavedText {
         return swapped == MARK || (swapped > 0 && swapped < 0x80)
                 ? Optional.of(StandardCharsets.UTF_16LE)
                 : Optional.empty();
-    }
-
-    /** A value without the white space around it, of whatever kind. */
-    public static String trim(String value) {
-        int from = 0;
-        int to = value.length();
-        while (from < to && isBlank(value.charAt(from))) {
-            from++;
-        }
-        while (to > from && isBlank(value.charAt(to - 1))) {
-            to--;
-        }
-        return value.substring(from, to);
-    }
-
-    private static boolean isBlank(char c) {
-        return Character.isWhitespace(c) || Character.isSpaceChar(c) || c == MARK;
     }
 
     /** Counted from 1. */

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.app.config;
 
+import dev.quorumvip.agent.model.definition.ScalarText;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.serving.hook.Hook;
 import java.io.IOException;
@@ -187,9 +188,17 @@ final class SettingReader {
 
     /** The entries of a setting that takes a list, without those that are wrong; empty if it was not given. */
     <T> List<T> list(ConfigKey key, Function<String, T> parse) {
+        return list(key, List.of(), parse);
+    }
+
+    /** The same without the {@code skipped} entries. */
+    <T> List<T> list(ConfigKey key, List<String> skipped, Function<String, T> parse) {
         List<T> values = new ArrayList<>();
         Set<T> seen = new HashSet<>();
-        for (String entry : get(key).map(RawSetting::entries).orElse(List.of())) {
+        for (String entry : entries(key)) {
+            if (skipped.contains(entry)) {
+                continue;
+            }
             parse(key, entry, parse).ifPresent(value -> {
                 if (seen.add(value)) {
                     values.add(value);
@@ -201,14 +210,9 @@ final class SettingReader {
         return values;
     }
 
-    /** All entries of a list, if it was given and none is wrong; says nothing of those that are. */
-    <T> Optional<List<T>> whole(ConfigKey key, Function<String, T> parse) {
-        try {
-            return get(key).map(given ->
-                    given.entries().stream().map(parse).distinct().toList());
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
+    /** The entries of a list as they were written; empty if it was not given. */
+    List<String> entries(ConfigKey key) {
+        return get(key).map(RawSetting::entries).orElse(List.of());
     }
 
     private Optional<RawSetting> get(ConfigKey key) {
@@ -221,7 +225,7 @@ final class SettingReader {
             return Optional.empty();
         }
         try {
-            return Optional.of(parse.apply(text));
+            return Optional.of(parse.apply(key.isPath() ? text : ScalarText.trim(text)));
         } catch (IllegalArgumentException e) {
             problem(key, e.getMessage() + (text.contains(" #") ? "; a comment has a line to itself" : ""));
             return Optional.empty();

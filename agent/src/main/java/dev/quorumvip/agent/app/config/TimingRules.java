@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.app.config;
 
-import dev.quorumvip.agent.model.DurationText;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
+import dev.quorumvip.api.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;

@@ -2,6 +2,8 @@ package dev.quorumvip.agent.app.config;
 
 import dev.quorumvip.agent.model.cluster.NodeName;
 import dev.quorumvip.agent.model.definition.NodeLabels;
+import dev.quorumvip.agent.model.definition.ScalarText;
+import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -10,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * How the settings that are neither addresses nor durations are read; all throw IllegalArgumentException with a reason.
@@ -52,27 +55,28 @@ final class ValueSyntax {
 
     /** As sched(7) has it for SCHED_RR; 0 for none. */
     static int realTimePriority(String text) {
-        if (!text.matches("\\d{1,2}")) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' is not a real-time priority: 1 (low) to 99 (high), or 0 for none");
-        }
-        return Integer.parseInt(text);
+        return number(text, 0, 99)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "'" + text + "' is not a real-time priority: 1 (low) to 99 (high), or 0 for none"));
     }
 
     /** How many members may vote. */
     static int voters(String text) {
-        if (!text.matches("[1357]")) {
-            throw new IllegalArgumentException("'" + text + "' is none of 1, 3, 5 and 7");
-        }
-        return Integer.parseInt(text);
+        return number(text, 1, 7)
+                .filter(count -> count % 2 == 1)
+                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is none of 1, 3, 5 and 7"));
+    }
+
+    private static Optional<Integer> number(String text, int least, int most) {
+        return ScalarText.wholeNumber(text)
+                .filter(number -> number.bitLength() < Integer.SIZE)
+                .map(BigInteger::intValue)
+                .filter(number -> number >= least && number <= most);
     }
 
     static boolean flag(String text) {
-        return switch (text) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw new IllegalArgumentException("'" + text + "' is neither true nor false");
-        };
+        return ScalarText.truth(text)
+                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is neither true nor false"));
     }
 
     static String nodeName(String text) {
@@ -93,7 +97,7 @@ final class ValueSyntax {
         if (equals < 1) {
             throw new IllegalArgumentException("'" + text + "' is not KEY=VALUE");
         }
-        return label(text.substring(0, equals), text.substring(equals + 1));
+        return label(ScalarText.trim(text.substring(0, equals)), ScalarText.trim(text.substring(equals + 1)));
     }
 
     private static Map.Entry<String, String> label(String key, String value) {
@@ -103,12 +107,12 @@ final class ValueSyntax {
         return Map.entry(key, value);
     }
 
-    /** The constant whose name in lower case is {@code text}. */
+    /** The constant with this name, in any letter case. */
     static <E extends Enum<E>> E oneOf(Class<E> type, String text) {
         List<String> names = Arrays.stream(type.getEnumConstants())
                 .map(constant -> constant.name().toLowerCase(Locale.ROOT))
                 .toList();
-        int index = names.indexOf(text);
+        int index = names.indexOf(ScalarText.word(text));
         if (index < 0) {
             throw new IllegalArgumentException(
                     "'" + text + "' is none of " + String.join(", ", names) + NearestName.suggestion(text, names));

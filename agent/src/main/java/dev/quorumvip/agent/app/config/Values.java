@@ -1,12 +1,13 @@
 package dev.quorumvip.agent.app.config;
 
-import dev.quorumvip.agent.model.DurationText;
+import dev.quorumvip.agent.linux.host.PeerNames;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.membership.LevelWatch;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
+import dev.quorumvip.api.DurationText;
 import dev.quorumvip.tls.TlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,13 +23,16 @@ import org.slf4j.event.Level;
 
 /** Reads each setting by its syntax, and makes the configuration of them if there are enough and all are right. */
 final class Values {
-    private static final HostPort DEFAULT_BIND_HTTP = new HostPort("127.0.0.1", 9900);
+    private static final HostPort DEFAULT_BIND_HTTP = new HostPort("127.0.0.1", HostPort.DEFAULT_PORT);
 
     private Values() {}
 
     static ConfigInspection read(SettingReader reader, Supplier<String> defaultNodeName) {
         Optional<Path> dataDir = reader.one(ConfigKey.DATA_DIR, ValueSyntax::directory);
-        PeerRules peers = new PeerRules(reader);
+        PeerRules peers = new PeerRules(
+                reader,
+                PeerNames.SYSTEM,
+                () -> dataDir.filter(PeerRules::hasJoined).isPresent());
         Optional<ClusterAddress> bindCluster = peers.findOwn();
         Optional<HostPort> bindHttp =
                 reader.unlessGiven(ConfigKey.BIND_HTTP, Optional.of(DEFAULT_BIND_HTTP), HostPort::parse);

@@ -1,10 +1,11 @@
 package dev.quorumvip.agent.app.config;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.quorumvip.agent.model.definition.ScalarText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -35,7 +36,6 @@ public final class YamlFile {
     private static final int MOST_VALUES = 100_000;
 
     private static final Pattern NO_BREAK_SPACE = Pattern.compile("(?m)^[^#\\n]*\\u00a0");
-    private static final YAMLMapper TYPES = new YAMLMapper();
 
     private final Merges merges = new Merges();
     private int values;
@@ -52,11 +52,32 @@ public final class YamlFile {
     }
 
     static Optional<YamlValue> parse(String text) throws UnreadableTextException {
+        List<YamlValue> documents = documents(text);
+        if (documents.size() > 1) {
+            throw new UnreadableTextException(
+                    documents.get(1).line(),
+                    "begins a second document, but this file takes one: remove the '---' before it");
+        }
+        return documents.stream().findFirst();
+    }
+
+    /**
+     * The documents in a text, without empty ones, such as the one after a trailing {@code ---}.
+     *
+     * @throws UnreadableTextException if it is not YAML, with the line and the cause
+     */
+    static List<YamlValue> documents(String text) throws UnreadableTextException {
         String readable = text;
         while (true) {
             try {
-                @Nullable Node root = new Yaml(options()).compose(new StringReader(readable));
-                return root == null ? Optional.empty() : Optional.of(new YamlFile().value(root, lineOf(root)));
+                YamlFile file = new YamlFile();
+                List<YamlValue> documents = new ArrayList<>();
+                for (Node root : new Yaml(options()).composeAll(new StringReader(readable))) {
+                    if (!root.getTag().equals(Tag.NULL)) {
+                        documents.add(file.value(root, lineOf(root)));
+                    }
+                }
+                return documents;
             } catch (MarkedYAMLException e) {
                 Optional<String> retry = withoutTab(readable, e.getProblemMark());
                 if (retry.isEmpty()) {
@@ -98,25 +119,28 @@ public final class YamlFile {
             }
             default -> {
                 ScalarNode scalar = (ScalarNode) node;
-                String text = scalar.isPlain() ? SavedText.trim(scalar.getValue()) : scalar.getValue();
-                return new YamlValue.Scalar(line, text, typed(scalar, text));
+                String text = scalar.isPlain() ? ScalarText.trim(scalar.getValue()) : scalar.getValue();
+                return new YamlValue.Scalar(
+                        line, text, typed(scalar, text), scalar.getTag().equals(Tag.STR));
             }
         }
     }
 
-    /** A number may be written in several ways, and not all that looks like one is. */
+    /**
+     * A scalar becomes a number or a truth value only if that keeps its text. Whoever reads a field knows its type: {@code 010} is
+     * ten as a priority and "010" as a label, but never eight.
+     */
     private static JsonNode typed(ScalarNode scalar, String text) {
         if (scalar.getTag().equals(Tag.NULL)) {
             return NullNode.getInstance();
         }
-        if (scalar.getTag().equals(Tag.STR)) {
-            return TextNode.valueOf(text);
+        if (scalar.getTag().equals(Tag.BOOL) && text.matches("true|false")) {
+            return BooleanNode.valueOf(text.equals("true"));
         }
-        try {
-            return TYPES.readTree(text);
-        } catch (JsonProcessingException e) {
-            return TextNode.valueOf(text);
+        if (scalar.getTag().equals(Tag.INT) && text.matches("0|-?[1-9][0-9]{0,8}")) {
+            return IntNode.valueOf(Integer.parseInt(text));
         }
+        return TextNode.valueOf(text);
     }
 
     private static int lineOf(Node node) {

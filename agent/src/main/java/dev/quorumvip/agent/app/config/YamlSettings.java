@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.app.config;
 
+import dev.quorumvip.agent.linux.host.LocalSubnets;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionReader;
 import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -70,14 +72,20 @@ final class YamlSettings {
 
     void read() {
         try {
-            Optional<YamlValue> document = YamlFile.read(file);
-            if (document.isEmpty()) {
-                return; // An empty file says nothing, and that is allowed.
-            }
-            if (document.get() instanceof YamlValue.Mapping(int line, Map<String, YamlValue> fields)) {
-                fields.forEach(this::readEntry);
-            } else {
-                problem("config", document.get().line(), "must be a mapping, with lines such as 'iface: eth0'");
+            // Several documents count as one.
+            Set<String> seen = new HashSet<>();
+            for (YamlValue document : YamlFile.documents(SavedText.read(file))) {
+                if (!(document instanceof YamlValue.Mapping(int line, Map<String, YamlValue> fields))) {
+                    problem("config", document.line(), "must be a mapping, with lines such as 'iface: eth0'");
+                    continue;
+                }
+                fields.forEach((key, value) -> {
+                    if (seen.add(key.toLowerCase(Locale.ROOT))) {
+                        readEntry(key, value);
+                    } else {
+                        problem(key, value.line(), "is given twice");
+                    }
+                });
             }
         } catch (UnreadableTextException e) {
             problem("config", e.line(), e.reason());
@@ -102,6 +110,14 @@ final class YamlSettings {
             return;
         }
         ConfigSource source = new ConfigSource.YamlLine(file, value.line());
+        if (key.get() == ConfigKey.LABELS
+                && value instanceof YamlValue.Mapping(int line, Map<String, YamlValue> labels)) {
+            List<String> entries = new ArrayList<>();
+            labels.forEach((label, text) ->
+                    text(name + "." + label, text).ifPresent(given -> entries.add(label + "=" + given)));
+            settings.put(key.get(), new RawSetting(entries, true, source));
+            return;
+        }
         Optional<RawSetting> setting = value instanceof YamlValue.Sequence(int line, List<YamlValue> entries)
                 ? texts(name, entries).map(texts -> new RawSetting(texts, true, source))
                 : text(name, value).map(text -> RawSetting.of(text, source));
@@ -122,7 +138,7 @@ final class YamlSettings {
 
     private void addVip(String name, YamlValue value) {
         String key = VIPS + "." + name;
-        switch (DefinitionReader.read(value.json())) {
+        switch (DefinitionReader.read(value.json(), new LocalSubnets())) {
             case Reading.Wrong(List<FieldProblem> wrong) -> problems(key, value, wrong);
             case Reading.Read(VipDefinition definition) -> {
                 for (VipAddress address : definition.addresses()) {

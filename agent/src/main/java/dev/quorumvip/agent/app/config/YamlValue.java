@@ -1,9 +1,11 @@
 package dev.quorumvip.agent.app.config;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.util.List;
 import java.util.Map;
 
@@ -12,7 +14,7 @@ public sealed interface YamlValue {
     /** From 1. */
     int line();
 
-    /** The same as JSON, with numbers and truth values as YAML has them. */
+    /** The same as JSON, in which every scalar keeps its text. */
     JsonNode json();
 
     /** Fields in the order of the file. */
@@ -40,6 +42,16 @@ public sealed interface YamlValue {
      *
      * @param text as it was written, but for quotes; of what is left empty, too
      * @param json of type null if it is left empty
+     * @param isString whether YAML itself takes it for a string: it has quotes, or looks like no number or truth value
      */
-    record Scalar(int line, String text, JsonNode json) implements YamlValue {}
+    record Scalar(int line, String text, JsonNode json, boolean isString) implements YamlValue {
+        /** The value as programs read it that go by YAML's types: to them {@code 010} is eight, and {@code yes} is true. */
+        public JsonNode byYamlTypes() {
+            try {
+                return isString || json.isNull() ? json : new YAMLMapper().readTree(text);
+            } catch (JsonProcessingException e) {
+                return json;
+            }
+        }
+    }
 }

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli.keepalived;
 
-import dev.quorumvip.agent.model.DurationText;
+import dev.quorumvip.api.DurationText;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;

@@ -4,6 +4,10 @@ import dev.quorumvip.agent.app.config.ConfigSource;
 import dev.quorumvip.agent.app.config.KernelFenceMode;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
+import dev.quorumvip.api.DurationText;
+import dev.quorumvip.api.IpText;
+import dev.quorumvip.api.VipAddressException;
+import dev.quorumvip.api.VipAddressSyntax;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -20,15 +24,15 @@ record BindSettings(ElectSettingReader reader, VipManagerFile file) {
             reader.problem(
                     "lock-delay",
                     new ConfigSource.Flag(ElectFlag.LOCK_DELAY.option()),
-                    "is " + GoDuration.text(lockDelay) + ", but must be at least "
-                            + GoDuration.text(SHORTEST_LOCK_DELAY)
+                    "is " + DurationText.of(lockDelay) + ", but must be at least "
+                            + DurationText.of(SHORTEST_LOCK_DELAY)
                             + " with --bind: this machine may hold the VIP only while no other can get the lock, and after"
                             + " the session ends that is the lock delay");
         }
         Optional<InetAddress> ip = required(VipManagerFile.IP, BindSettings::address);
         Optional<String> name = required(VipManagerFile.INTERFACE, text -> new InterfaceChoice.Named(text).name());
-        Optional<VipAddress> vip = ip.flatMap(
-                address -> required(VipManagerFile.NETMASK, text -> withMask(address, Integer.parseInt(text))));
+        Optional<VipAddress> vip =
+                ip.flatMap(address -> required(VipManagerFile.NETMASK, text -> withMask(address, text)));
         KernelFenceMode fence = ElectConfigLoader.oneOf(reader, ElectFlag.KERNEL_FENCE, KernelFenceMode.AUTO);
         return vip.flatMap(address -> name.map(there -> new ElectConfig.Bind(address, there, fence)));
     }
@@ -50,7 +54,15 @@ record BindSettings(ElectSettingReader reader, VipManagerFile file) {
     }
 
     /** vip-manager also takes -1, for the default mask. Here that is a single address. */
-    private static VipAddress withMask(InetAddress ip, int mask) {
+    private static VipAddress withMask(InetAddress ip, String text) {
+        int mask;
+        try {
+            String cidr = VipAddressSyntax.normalize(IpText.of(ip) + "/" + text.replaceFirst("^/", ""));
+            mask = Integer.parseInt(cidr.substring(cidr.indexOf('/') + 1));
+        } catch (VipAddressException | NumberFormatException e) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a netmask: write for example 24 or 255.255.255.0", e);
+        }
         return new VipAddress(ip, mask == -1 ? ip.getAddress().length * Byte.SIZE : mask);
     }
 }

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.elect.config;
 
 import dev.quorumvip.agent.app.config.ConfigSource;
 import dev.quorumvip.agent.elect.config.ElectConfig.BasicAuth;
+import dev.quorumvip.agent.model.definition.ScalarText;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLEncoder;
@@ -185,10 +186,14 @@ final class ConsulSettings {
                         new ConfigSource.EnvironmentVariable(name),
                         name,
                         variable(name).orElse(null),
-                        text -> switch (text) {
-                            case "1", "t", "T", "TRUE", "true", "True" -> true;
-                            case "0", "f", "F", "FALSE", "false", "False" -> false;
-                            default -> throw new IllegalArgumentException("'" + text + "' is neither true nor false");
+                        // Go's programs also take t and f.
+                        text -> switch (ScalarText.word(text)) {
+                            case "t" -> true;
+                            case "f" -> false;
+                            default ->
+                                ScalarText.truth(text)
+                                        .orElseThrow(() -> new IllegalArgumentException(
+                                                "'" + text + "' is neither true nor false"));
                         })
                 .orElse(otherwise);
     }

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.app.config.ConfigSource;
 import dev.quorumvip.agent.app.config.EnvironmentFile;
 import dev.quorumvip.agent.app.config.HostPort;
 import dev.quorumvip.agent.app.config.LogFormat;
+import dev.quorumvip.api.DurationText;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -97,7 +98,7 @@ public final class ElectConfigLoader {
                 .orElse(DEFAULT_LOCK_DELAY);
         Duration liveness = reader.value(
                         ElectFlag.LIVENESS_TTL,
-                        text -> GoDuration.parse(text).isZero()
+                        text -> DurationText.parse(text).isZero()
                                 ? Duration.ZERO
                                 : duration(text, SHORTEST_LIVENESS, LONGEST_TTL, ", or 0 for none"))
                 .orElse(ttl);
@@ -160,10 +161,10 @@ public final class ElectConfigLoader {
 
     /** @param note is added to the message about a duration out of range */
     private static Duration duration(String text, Duration least, Duration most, String note) {
-        Duration given = GoDuration.parse(text);
+        Duration given = DurationText.parse(text);
         if (given.compareTo(least) < 0 || given.compareTo(most) > 0) {
-            throw new IllegalArgumentException("is " + GoDuration.text(given) + ", but must be from "
-                    + GoDuration.text(least) + " to " + GoDuration.text(most) + note);
+            throw new IllegalArgumentException("is " + DurationText.of(given) + ", but must be from "
+                    + DurationText.of(least) + " to " + DurationText.of(most) + note);
         }
         return given;
     }

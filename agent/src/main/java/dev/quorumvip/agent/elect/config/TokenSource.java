@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.elect.config;
 
 import dev.quorumvip.agent.app.config.SavedText;
+import dev.quorumvip.agent.model.definition.ScalarText;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -24,7 +25,7 @@ public sealed interface TokenSource {
         return switch (this) {
             case None none -> "";
             case Given(String token) -> token;
-            case InFile(Path file) -> SavedText.trim(SavedText.read(file));
+            case InFile(Path file) -> ScalarText.trim(SavedText.read(file));
         };
     }
 }

@@ -167,12 +167,14 @@ final class VipManagerFile {
     private Optional<String> text(String key, YamlValue value) {
         String found = value instanceof YamlValue.Mapping ? "not a mapping" : "not a list";
         if (value instanceof YamlValue.Scalar scalar) {
-            JsonNode json = scalar.json();
+            JsonNode json = scalar.byYamlTypes();
             String text = scalar.text();
             if (json.isNull()) {
                 return Optional.empty();
             }
-            if (key.equals(NETMASK) ? json.isIntegralNumber() || text.matches("-?[0-9]{1,4}") : json.isTextual()) {
+            if (key.equals(NETMASK)
+                    ? json.isIntegralNumber() || text.matches("-?[0-9]{1,4}|[0-9]+(\\.[0-9]+){3}")
+                    : json.isTextual()) {
                 return Optional.of(text);
             }
             found = "but '" + text + "' is "

@@ -13,7 +13,7 @@ public record StatusRange(int from, int to) {
     public static final StatusRange SUCCESS = new StatusRange(200, 299);
 
     /** Statuses from 200 to 599. Lower ones only announce the real answer. */
-    private static final Pattern TEXT = Pattern.compile("([2-5][0-9]{2})(?:-([2-5][0-9]{2}))?");
+    private static final Pattern TEXT = Pattern.compile("([2-5][0-9]{2})(?: *- *([2-5][0-9]{2}))?");
 
     /**
      * Reads {@code 204} or {@code 200-299}.

@@ -4,12 +4,20 @@ import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.regex.Pattern;
 
-/** How addresses are written: strictly. */
+/** The syntax of IP addresses, host names and ports. */
 public final class AddressSyntax {
     /** Four decimal numbers without leading zeros, which some programs read as octal. */
     private static final Pattern IPV4 = Pattern.compile("(0|[1-9][0-9]{0,2})(\\.(0|[1-9][0-9]{0,2})){3}");
 
+    private static final Pattern MAYBE_PORT = Pattern.compile(".*[^:]:[0-9]{4,5}");
     private static final Pattern PORT = Pattern.compile("[0-9]{1,5}");
+
+    /** RFC 1123 §2.1: labels of letters, digits and inner hyphens, separated by dots. */
+    private static final Pattern HOST_NAME =
+            Pattern.compile("(?=.{1,253}$)(?!-)[A-Za-z0-9-]{1,63}(?<!-)(\\.(?!-)[A-Za-z0-9-]{1,63}(?<!-))*\\.?");
+
+    /** A mistyped IPv4 address must not be taken for a host name. */
+    private static final Pattern DIGITS_AND_DOTS = Pattern.compile("[0-9.]+");
 
     private AddressSyntax() {}
 
@@ -17,7 +25,7 @@ public final class AddressSyntax {
      * An address in two halves.
      *
      * @param host what stands before the port, without brackets
-     * @param bracketed whether there were brackets
+     * @param bracketed whether it is written as an IPv6 address
      * @param port 1 to 65535
      */
     public record Parts(String host, boolean bracketed, int port) {}
@@ -26,13 +34,22 @@ public final class AddressSyntax {
      * Takes host and port apart.
      *
      * @param shape what should have been written, for messages
+     * @param defaultPort the port of a text that names none
      * @throws IllegalArgumentException if the text has not this shape
      */
-    public static Parts split(String text, String shape) {
+    public static Parts split(String written, String shape, int defaultPort) {
+        String text = written.strip();
         int colon = text.lastIndexOf(':');
         boolean bracketed = text.startsWith("[");
-        if (colon < 0 || (bracketed && !text.substring(0, colon).endsWith("]"))) {
-            throw new IllegalArgumentException("'" + text + "' has no port: write " + shape);
+        if (colon < 0 || (bracketed && text.endsWith("]"))) {
+            return new Parts(withoutBrackets(text), bracketed, defaultPort);
+        }
+        if (bracketed && !text.substring(0, colon).endsWith("]")) {
+            throw new IllegalArgumentException("'" + text + "' is not " + shape + ": write [2001:db8::1]:8800");
+        }
+        // In 2001:db8::1:8800 the last group may be meant as a port; that is refused below.
+        if (!bracketed && text.indexOf(':') < colon && !MAYBE_PORT.matcher(text).matches()) {
+            return new Parts(text, true, defaultPort);
         }
         String host = bracketed ? text.substring(1, colon - 1) : text.substring(0, colon);
         if (!bracketed && host.contains(":")) {
@@ -43,6 +60,17 @@ public final class AddressSyntax {
             throw new IllegalArgumentException("'" + text + "' has nothing before the port: write " + shape);
         }
         return new Parts(host, bracketed, port(text.substring(colon + 1)));
+    }
+
+    /** {@code 2001:db8::1} for {@code [2001:db8::1]}; any other text is unchanged. */
+    public static String withoutBrackets(String text) {
+        return text.replaceFirst("^\\[(.*:.*)]$", "$1");
+    }
+
+    /** Whether the text is a host name, and not an IP address or an attempt at one. */
+    public static boolean isHostName(String text) {
+        return HOST_NAME.matcher(text).matches()
+                && !DIGITS_AND_DOTS.matcher(text).matches();
     }
 
     /**

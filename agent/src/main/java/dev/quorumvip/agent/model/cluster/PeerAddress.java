@@ -1,20 +1,37 @@
 package dev.quorumvip.agent.model.cluster;
 
+import dev.quorumvip.api.IpText;
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.util.function.Function;
 
 /** Reads the address of one agent that others can reach: one concrete unicast IP address and a port. */
 public final class PeerAddress {
+    /** The cluster port of an address that names none. */
+    public static final int DEFAULT_PORT = 8800;
+
     private PeerAddress() {}
 
     /**
-     * Reads {@code 192.0.2.1:8800} or {@code [2001:db8::1]:8800}.
+     * Reads {@code 192.0.2.1:8800} or {@code [2001:db8::1]:8800}, with or without the port, and refuses host names.
      *
      * @throws IllegalArgumentException with what is wrong
      */
     public static ClusterAddress parse(String text) {
-        AddressSyntax.Parts parts = AddressSyntax.split(text, "IP:PORT");
-        InetAddress ip = AddressSyntax.address(parts.host());
+        return parse(text, DEFAULT_PORT, AddressSyntax::address);
+    }
+
+    /**
+     * Reads an IP address or a host name, with or without a port.
+     *
+     * @param resolver the address of a host name; throws as this method does
+     * @throws IllegalArgumentException with what is wrong
+     */
+    public static ClusterAddress parse(String text, int defaultPort, Function<String, InetAddress> resolver) {
+        AddressSyntax.Parts parts = AddressSyntax.split(text, "IP:PORT", defaultPort);
+        InetAddress ip = !parts.bracketed() && AddressSyntax.isHostName(parts.host())
+                ? AddressSyntax.address(IpText.of(resolver.apply(parts.host())))
+                : AddressSyntax.address(parts.host());
         if (ip.isAnyLocalAddress()) {
             throw new IllegalArgumentException(
                     parts.host() + " means every address of this machine, but peers must reach this agent at one:"

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 /** A port of a transport protocol, written as in {@code 443/TCP}. */
 public record Port(int number, Transport transport) implements Comparable<Port> {
     private static final int HIGHEST = 65_535;
-    private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,4})/(TCP|UDP|SCTP)");
+    private static final Pattern FORM = Pattern.compile("0*([1-9][0-9]{0,4})(?: */ *(TCP|UDP|SCTP))?");
     private static final Comparator<Port> ORDER =
             Comparator.comparingInt(Port::number).thenComparing(Port::transport);
 
@@ -37,16 +37,18 @@ public record Port(int number, Transport transport) implements Comparable<Port> 
     }
 
     /**
-     * Reads {@code 443/TCP}.
+     * Reads {@code 443/TCP}. Without a protocol it is TCP, as in Kubernetes.
      *
      * @throws IllegalArgumentException with what is wrong
      */
     public static Port parse(String text) {
-        Matcher parts = FORM.matcher(text.toUpperCase(Locale.ROOT));
+        Matcher parts = FORM.matcher(text.strip().toUpperCase(Locale.ROOT));
         if (!parts.matches()) {
             throw new IllegalArgumentException("'" + text + "' is no port; give one such as 443/TCP or 53/UDP");
         }
-        return new Port(Integer.parseInt(parts.group(1)), Transport.valueOf(parts.group(2)));
+        return new Port(
+                Integer.parseInt(parts.group(1)),
+                parts.group(2) == null ? Transport.TCP : Transport.valueOf(parts.group(2)));
     }
 
     @Override

@@ -13,9 +13,9 @@ import dev.quorumvip.agent.model.definition.VipDefinition.NoneHealthyPolicy;
 import dev.quorumvip.agent.model.definition.VipDefinition.QuorumLossPolicy;
 import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.VipAddressException;
-import dev.quorumvip.api.VipAddressSyntax;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +25,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Reads a definition from its JSON form, {@link dev.quorumvip.api.VipSpec}, strictly: unknown fields are refused, every
- * problem is named, and nothing is corrected. What one release accepts all later ones do, since logs hold it.
+ * Reads a definition from its JSON form, {@link dev.quorumvip.api.VipSpec}. Unknown fields are refused and every problem is
+ * named. Values may be written in any form that has one meaning; {@link DefinitionWriter} writes the canonical one. What one
+ * release accepts all later ones do, since logs hold it.
  */
 public final class DefinitionReader {
     /** As many as a dual-stack VIP with a few aliases has. */
@@ -65,8 +66,10 @@ public final class DefinitionReader {
 
     private final List<FieldProblem> problems = new ArrayList<>();
     private final ObjectFields fields;
+    private final Subnets subnets;
 
-    private DefinitionReader(JsonNode object) {
+    private DefinitionReader(JsonNode object, Subnets subnets) {
+        this.subnets = subnets;
         this.fields = ObjectFields.of(object, "", FIELDS, problems);
     }
 
@@ -83,19 +86,28 @@ public final class DefinitionReader {
         }
     }
 
-    /** Reads {@code body}, the whole of a definition. */
+    /** Reads a whole definition. An address without a prefix is a single address. */
     public static Reading read(JsonNode body) {
+        return read(body, Subnets.NONE);
+    }
+
+    /** Reads a whole definition. An address without a prefix gets that of its subnet. */
+    public static Reading read(JsonNode body, Subnets subnets) {
         if (!body.isObject()) {
             return new Reading.Wrong(List.of(
                     new FieldProblem("body", ProblemReason.MALFORMED_JSON, "expected a JSON object with 'addresses'")));
         }
-        return new DefinitionReader(body).read();
+        return new DefinitionReader(body, subnets).read();
     }
 
     private Reading read() {
         Draft draft = new Draft();
-        draft.addresses = addresses();
+        int first = problems.size();
         draft.interfaceChoice = interfaceChoice();
+        int ofInterface = problems.size() - first;
+        draft.addresses = addresses(draft.interfaceChoice);
+        // Problems are reported in the order of the fields.
+        Collections.rotate(problems.subList(first, problems.size()), -ofInterface);
         draft.nodeSelector = fields.labels("nodeSelector", MOST_LABELS);
         draft.priorities = priorities();
         draft.preemption = preemption();
@@ -118,7 +130,7 @@ public final class DefinitionReader {
         return problems.isEmpty() ? new Reading.Read(draft.done()) : new Reading.Wrong(problems);
     }
 
-    private List<VipAddress> addresses() {
+    private List<VipAddress> addresses(InterfaceChoice where) {
         if (fields.has("address") && fields.has("addresses")) {
             fields.problem("address", ProblemReason.INVALID_VALUE, "give 'address' or 'addresses', not both");
             return List.of();
@@ -128,7 +140,7 @@ public final class DefinitionReader {
             return List.of();
         }
         if (fields.has("address")) {
-            return fields.text("address").flatMap(text -> address("address", text)).stream()
+            return fields.text("address").flatMap(text -> address("address", text, where)).stream()
                     .toList();
         }
         if (fields.isEmptyList("addresses")) {
@@ -136,20 +148,22 @@ public final class DefinitionReader {
         }
         List<VipAddress> addresses = new ArrayList<>();
         fields.texts("addresses", MOST_ADDRESSES)
-                .forEach((i, text) -> address("addresses[" + i + "]", text).ifPresent(address -> {
-                    if (addresses.stream().anyMatch(other -> other.ip().equals(address.ip()))) {
-                        fields.problem(
-                                "addresses[" + i + "]", ProblemReason.INVALID_VALUE, "'" + text + "' is given twice");
-                    }
-                    addresses.add(address);
-                }));
+                .forEach((i, text) -> address("addresses[" + i + "]", text, where)
+                        .ifPresent(address -> {
+                            if (addresses.stream().anyMatch(other -> other.ip().equals(address.ip()))) {
+                                fields.problem(
+                                        "addresses[" + i + "]",
+                                        ProblemReason.INVALID_VALUE,
+                                        "'" + text + "' is given twice");
+                            }
+                            addresses.add(address);
+                        }));
         return addresses;
     }
 
-    private Optional<VipAddress> address(String name, String text) {
+    private Optional<VipAddress> address(String name, String text, InterfaceChoice where) {
         try {
-            VipAddressSyntax.check(text);
-            return Optional.of(VipAddress.parse(text));
+            return Optional.of(VipAddressText.parse(text, where, subnets));
         } catch (VipAddressException e) {
             fields.problem(name, e.reason(), String.valueOf(e.getMessage()));
             return Optional.empty();
@@ -158,7 +172,7 @@ public final class DefinitionReader {
 
     private InterfaceChoice interfaceChoice() {
         boolean bySubnet = fields.flag("interfaceBySubnet").orElse(false);
-        Optional<InterfaceChoice> given = fields.text("interface").flatMap(this::namedOrMatching);
+        Optional<InterfaceChoice> given = fields.token("interface").flatMap(this::namedOrMatching);
         if (bySubnet && fields.has("interface")) {
             fields.problem(
                     "interfaceBySubnet",
@@ -281,8 +295,9 @@ public final class DefinitionReader {
 
     private static <T> List<T> list(ObjectFields fields, String name, int most, Function<String, T> read) {
         List<T> all = new ArrayList<>();
-        fields.texts(name, most)
-                .forEach((i, text) -> fields.understood(name + "[" + i + "]", ProblemReason.INVALID_VALUE, text, read)
+        fields.scalars(name, most)
+                .forEach((i, text) -> fields.understood(
+                                name + "[" + i + "]", ProblemReason.INVALID_VALUE, ScalarText.trim(text), read)
                         .ifPresent(all::add));
         return all;
     }

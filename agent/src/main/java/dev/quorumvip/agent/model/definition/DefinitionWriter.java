@@ -1,11 +1,11 @@
 package dev.quorumvip.agent.model.definition;
 
-import dev.quorumvip.agent.model.DurationText;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.cluster.Network;
 import dev.quorumvip.agent.model.cluster.Port;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.api.AnnouncementSpec;
+import dev.quorumvip.api.DurationText;
 import dev.quorumvip.api.EgressSpec;
 import dev.quorumvip.api.PreemptionSpec;
 import dev.quorumvip.api.VipSpec;
@@ -20,11 +20,18 @@ public final class DefinitionWriter {
 
     /** The whole of {@code definition}; {@link DefinitionReader} makes the same of it. */
     public static VipSpec write(VipDefinition definition) {
+        return write(
+                definition,
+                definition.addresses().stream().map(VipAddress::toString).toList());
+    }
+
+    /** The same with other texts for its addresses. */
+    public static VipSpec write(VipDefinition definition, List<String> addresses) {
         InterfaceChoice choice = definition.interfaceChoice();
         boolean bySubnet = choice instanceof InterfaceChoice.BySubnet;
         return new VipSpec(
                 null,
-                definition.addresses().stream().map(VipAddress::toString).toList(),
+                addresses,
                 bySubnet || !definition.namesInterface() ? null : choice.text(),
                 bySubnet ? Boolean.TRUE : null,
                 new TreeMap<>(definition.nodeSelector()),

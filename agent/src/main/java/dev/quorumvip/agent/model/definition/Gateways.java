@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.model.definition;
 
+import dev.quorumvip.agent.model.cluster.AddressSyntax;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.VipAddressException;
@@ -33,7 +34,8 @@ public record Gateways(List<InetAddress> ips) {
      */
     static Gateways parse(String text) {
         return new Gateways(Arrays.stream(text.split(",", -1))
-                .map(String::strip)
+                .map(ScalarText::trim)
+                .map(AddressSyntax::withoutBrackets)
                 .map(Gateways::address)
                 .toList());
     }

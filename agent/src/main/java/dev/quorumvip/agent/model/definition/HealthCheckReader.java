@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.model.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorumvip.agent.model.DurationText;
 import dev.quorumvip.agent.model.check.CheckTiming;
 import dev.quorumvip.agent.model.check.ExecCheck;
 import dev.quorumvip.agent.model.check.HealthCheck;
@@ -11,6 +10,8 @@ import dev.quorumvip.agent.model.check.HttpCheck.HttpScheme;
 import dev.quorumvip.agent.model.check.StatusRange;
 import dev.quorumvip.agent.model.check.TcpCheck;
 import dev.quorumvip.agent.model.check.TlsSettings;
+import dev.quorumvip.agent.model.cluster.AddressSyntax;
+import dev.quorumvip.api.DurationText;
 import dev.quorumvip.api.ProblemReason;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -118,7 +119,7 @@ final class HealthCheckReader {
     }
 
     private static Optional<HealthCheck> readCheck(ObjectFields fields) {
-        Optional<String> name = fields.require("name").text("name");
+        Optional<String> name = fields.require("name").token("name");
         name.flatMap(text -> VipName.problemOf("name", text))
                 .ifPresent(problem -> fields.problem("name", problem.reason(), problem.message()));
         CheckTiming timing = readTiming(fields);
@@ -166,18 +167,18 @@ final class HealthCheckReader {
                 http.word("scheme", HttpScheme.class).orElse(http.has("scheme") ? HttpScheme.HTTPS : HttpScheme.HTTP);
         HttpMethod method =
                 http.word("method", HttpMethod.class, HttpMethod::name).orElse(HttpMethod.GET);
-        String path = http.text("path").orElse("/");
+        String path = http.token("path").orElse("/");
         http.check(
                 PATH.matcher(path).matches(),
                 "path",
                 "'" + ObjectFields.shown(path)
                         + "' is not a path: it begins with '/' and has up to 1024 visible ASCII characters other than '#'");
-        Optional<String> hostHeader = http.text("hostHeader");
+        Optional<String> hostHeader = http.token("hostHeader");
         hostHeader.ifPresent(value -> http.check(
                 HOST_HEADER.matcher(value).matches(),
                 "hostHeader",
                 "'" + ObjectFields.shown(value) + "' is not a host, with or without a port"));
-        Optional<String> body = http.text("body");
+        Optional<String> body = http.scalar("body");
         body.ifPresent(text -> http.check(
                         !text.isEmpty() && text.length() <= LONGEST_BODY,
                         "body",
@@ -209,7 +210,7 @@ final class HealthCheckReader {
     }
 
     private static String host(ObjectFields fields) {
-        String host = fields.text("host").orElse(HttpCheck.DEFAULT_HOST);
+        String host = fields.token("host").map(AddressSyntax::withoutBrackets).orElse(HttpCheck.DEFAULT_HOST);
         boolean right = HealthCheck.isAddress(host)
                 ? isAddressOfMachine(host)
                 : HOST_NAME.matcher(host).matches();
@@ -268,7 +269,7 @@ final class HealthCheckReader {
             return ranges;
         }
         for (int i = 0; i < given.size(); i++) {
-            String text = ObjectFields.shown(given.get(i).asText());
+            String text = ObjectFields.shown(ScalarText.trim(given.get(i).asText()));
             http.understood("statuses[" + i + "]", ProblemReason.INVALID_VALUE, text, StatusRange::parse)
                     .ifPresent(ranges::add);
         }
@@ -284,7 +285,7 @@ final class HealthCheckReader {
                 "ca",
                 "is not a certificate in PEM, which begins with -----BEGIN CERTIFICATE-----, of at most " + LONGEST_CA
                         + " characters"));
-        Optional<String> serverName = tls.text("serverName");
+        Optional<String> serverName = tls.token("serverName");
         serverName.ifPresent(name -> tls.check(
                 HOST_NAME.matcher(name).matches() && !HealthCheck.isAddress(name),
                 "serverName",

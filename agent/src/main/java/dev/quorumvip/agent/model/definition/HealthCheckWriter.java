@@ -3,7 +3,6 @@ package dev.quorumvip.agent.model.definition;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorumvip.agent.model.DurationText;
 import dev.quorumvip.agent.model.check.CheckTiming;
 import dev.quorumvip.agent.model.check.ExecCheck;
 import dev.quorumvip.agent.model.check.HealthCheck;
@@ -11,6 +10,7 @@ import dev.quorumvip.agent.model.check.HttpCheck;
 import dev.quorumvip.agent.model.check.StatusRange;
 import dev.quorumvip.agent.model.check.TcpCheck;
 import dev.quorumvip.agent.model.check.TlsSettings;
+import dev.quorumvip.api.DurationText;
 import java.util.Collection;
 
 /**

@@ -1,9 +1,11 @@
 package dev.quorumvip.agent.model.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorumvip.agent.model.DurationText;
+import dev.quorumvip.api.DurationText;
 import dev.quorumvip.api.ProblemReason;
+import java.math.BigInteger;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +19,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of a JSON object, read strictly: whatever is not exactly of its type is a problem that names the field. A
+ * The fields of a JSON object. A value that cannot be read as its type is a problem that names the field. Quotes do not
+ * matter: {@code "10"} is a number and {@code "yes"} a truth value, as {@link ScalarText} reads them. A
  * field that is {@code null} counts as left out. What was wrong is empty, as what was left out is; the list of problems
  * tells them apart.
  */
@@ -103,6 +106,22 @@ public final class ObjectFields {
                 .map(JsonNode::asText);
     }
 
+    /** A string, or a value that would be one if it had quotes. */
+    Optional<String> scalar(String name) {
+        return typed(name, ObjectFields::isScalar, ProblemReason.NOT_A_STRING, "a string")
+                .map(JsonNode::asText);
+    }
+
+    /** A {@link #scalar} that cannot contain spaces, without those around it. */
+    Optional<String> token(String name) {
+        return scalar(name).map(ScalarText::trim);
+    }
+
+    /** Not a fraction, whose text is lost: 1.10 has become 1.1. */
+    private static boolean isScalar(JsonNode value) {
+        return value.isTextual() || value.isIntegralNumber() || value.isBoolean();
+    }
+
     /** A text that {@code read} understands; it throws {@link IllegalArgumentException} with what is wrong. */
     <T> Optional<T> text(String name, ProblemReason otherwise, Function<String, T> read) {
         return text(name).flatMap(text -> understood(name, otherwise, text, read));
@@ -119,7 +138,17 @@ public final class ObjectFields {
 
     /** A duration within these bounds. */
     public Optional<Duration> duration(String name, Duration least, Duration most) {
-        return text(name, ProblemReason.INVALID_VALUE, DurationText::parse).filter(duration -> {
+        JsonNode value = object.path(name);
+        boolean lacksUnit = value.isNumber() && value.doubleValue() != 0;
+        String wanted = lacksUnit ? "a string with a unit: write " + value + "ms or " + value + "s" : "a string";
+        Optional<Duration> given = typed(
+                        name,
+                        any -> value.isTextual() || (value.isNumber() && !lacksUnit),
+                        ProblemReason.NOT_A_STRING,
+                        wanted)
+                .flatMap(text -> understood(name, ProblemReason.INVALID_VALUE, text.asText(), DurationText::parse));
+        // Agents of 0.2.0 and earlier read nothing finer.
+        return given.map(duration -> duration.truncatedTo(ChronoUnit.MICROS)).filter(duration -> {
             boolean fits = duration.compareTo(least) >= 0 && duration.compareTo(most) <= 0;
             if (!fits) {
                 problem(
@@ -142,26 +171,34 @@ public final class ObjectFields {
     }
 
     private Optional<Long> wholeNumber(String name, JsonNode value, long least, long most) {
-        if (!value.isIntegralNumber()) {
+        Optional<BigInteger> given = value.isIntegralNumber()
+                ? Optional.of(value.bigIntegerValue())
+                : value.isTextual() ? ScalarText.wholeNumber(value.asText()) : Optional.empty();
+        if (given.isEmpty()) {
             problem(name, ProblemReason.WRONG_TYPE, "'" + name + "' must be a whole number");
             return Optional.empty();
         }
-        if (!value.canConvertToLong() || value.asLong() < least || value.asLong() > most) {
+        BigInteger number = given.get();
+        if (number.bitLength() >= Long.SIZE || number.longValue() < least || number.longValue() > most) {
             problem(
                     name,
                     ProblemReason.OUT_OF_RANGE,
-                    "'" + name + "' is " + shown(value.asText()) + ", and must be " + least + " to " + most);
+                    "'" + name + "' is " + shown(number.toString()) + ", and must be " + least + " to " + most);
             return Optional.empty();
         }
-        return Optional.of(value.asLong());
+        return Optional.of(number.longValue());
     }
 
     Optional<Boolean> flag(String name) {
-        return typed(name, JsonNode::isBoolean, ProblemReason.WRONG_TYPE, "true or false")
-                .map(JsonNode::asBoolean);
+        return typed(
+                        name,
+                        value -> ScalarText.truth(value.asText()).isPresent(),
+                        ProblemReason.WRONG_TYPE,
+                        "true or false")
+                .flatMap(value -> ScalarText.truth(value.asText()));
     }
 
-    /** One of an enum's words, which are its names in lower case. */
+    /** One of an enum's words, which are its names, in any letter case. */
     public <E extends Enum<E>> Optional<E> word(String name, Class<E> type) {
         return word(name, type, constant -> constant.name().toLowerCase(Locale.ROOT));
     }
@@ -171,7 +208,7 @@ public final class ObjectFields {
             List<String> words = new ArrayList<>();
             for (E constant : type.getEnumConstants()) {
                 String word = wordOf.apply(constant);
-                if (word.equals(text)) {
+                if (word.equalsIgnoreCase(ScalarText.trim(text))) {
                     return Optional.of(constant);
                 }
                 words.add(word);
@@ -197,12 +234,21 @@ public final class ObjectFields {
 
     /** The texts of an array, by their place in it. */
     public SortedMap<Integer, String> texts(String name, int most) {
+        return texts(name, most, JsonNode::isTextual);
+    }
+
+    /** The same for entries that may lack their quotes, as in {@code [443]}. */
+    SortedMap<Integer, String> scalars(String name, int most) {
+        return texts(name, most, ObjectFields::isScalar);
+    }
+
+    private SortedMap<Integer, String> texts(String name, int most, Predicate<JsonNode> isText) {
         SortedMap<Integer, String> texts = new TreeMap<>();
         Optional<JsonNode> array = typed(name, JsonNode::isArray, ProblemReason.WRONG_TYPE, "a list of strings")
                 .filter(list -> !tooMany(name, list.size(), most));
         for (int i = 0; array.isPresent() && i < array.get().size(); i++) {
             JsonNode entry = array.get().get(i);
-            if (entry.isTextual()) {
+            if (isText.test(entry)) {
                 texts.put(i, entry.asText());
             } else {
                 problem(name + "[" + i + "]", ProblemReason.NOT_A_STRING, "each of '" + name + "' must be a string");
@@ -213,7 +259,7 @@ public final class ObjectFields {
 
     /** A program with its arguments, which are given to it as they are: no shell is between. */
     public List<String> program(String name) {
-        SortedMap<Integer, String> command = texts(name, MOST_ARGUMENTS);
+        SortedMap<Integer, String> command = scalars(name, MOST_ARGUMENTS);
         String program = command.getOrDefault(0, "/");
         int length = command.values().stream().mapToInt(String::length).sum();
         check(!isEmptyList(name), name, "is empty: name the program")
@@ -237,7 +283,7 @@ public final class ObjectFields {
     SortedMap<String, String> textMap(String name, int most) {
         SortedMap<String, String> map = new TreeMap<>();
         entries(name, most, (key, value) -> {
-            if (value.isTextual()) {
+            if (isScalar(value)) {
                 map.put(key, value.asText());
             } else {
                 problem(name + "." + shown(key), ProblemReason.NOT_A_STRING, "'" + shown(key) + "' must be a string");
@@ -249,6 +295,7 @@ public final class ObjectFields {
     /** An object as labels of a node. */
     public SortedMap<String, String> labels(String name, int most) {
         SortedMap<String, String> labels = textMap(name, most);
+        labels.replaceAll((key, value) -> ScalarText.trim(value));
         labels.forEach((key, value) -> NodeLabels.problemOf(key, value)
                 .ifPresent(message -> problem(name + "." + shown(key), ProblemReason.INVALID_VALUE, message)));
         return labels;

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.net.rest;
 
+import dev.quorumvip.agent.linux.host.PeerNames;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.PeerAddress;
 import dev.quorumvip.agent.model.definition.ObjectFields;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.api.ProblemReason;
@@ -44,7 +44,7 @@ final class ClusterBody {
         fields.texts(name, most).forEach((i, text) -> {
             String entry = name + "[" + i + "]";
             try {
-                ClusterAddress address = PeerAddress.parse(text);
+                ClusterAddress address = PeerNames.SYSTEM.parse(text);
                 if (addresses.contains(address)) {
                     fields.problem(entry, ProblemReason.INVALID_VALUE, "'" + address + "' is given twice");
                 }

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.net.rest;
 
+import dev.quorumvip.agent.linux.host.LocalSubnets;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionReader;
 import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
@@ -25,7 +26,7 @@ record VipRequestValidator(NodeAddresses nodeAddresses) {
     VipDefinition definition(String name, byte[] body) throws InvalidRequestException, NoQuorumException {
         List<FieldProblem> problems =
                 new ArrayList<>(VipName.problemOf("name", name).stream().toList());
-        switch (DefinitionReader.read(JsonBody.tree(body))) {
+        switch (DefinitionReader.read(JsonBody.tree(body), new LocalSubnets())) {
             case Reading.Wrong(List<FieldProblem> wrong) -> problems.addAll(wrong);
             case Reading.Read(VipDefinition definition)
             when problems.isEmpty() -> {

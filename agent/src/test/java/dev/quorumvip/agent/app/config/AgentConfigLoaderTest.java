@@ -214,7 +214,7 @@ class AgentConfigLoaderTest {
     void wrongLabelsAndFlagsAreNamed() {
         assertThat(ConfigFixture.complete()
                         .flag(ConfigKey.LABELS, "zone,=a,-x=1,a=b c,k=1,k=2")
-                        .flag(ConfigKey.ALLOW_EXEC_CHECKS, "yes")
+                        .flag(ConfigKey.ALLOW_EXEC_CHECKS, "maybe")
                         .problems())
                 .satisfiesExactly(
                         zone -> assertThat(zone).isEqualTo("labels (--labels): 'zone' is not KEY=VALUE"),
@@ -223,7 +223,8 @@ class AgentConfigLoaderTest {
                         value -> assertThat(value).startsWith("labels (--labels): 'b c' is no label's value"),
                         two -> assertThat(two).isEqualTo("labels (--labels): gives k two values"),
                         exec -> assertThat(exec)
-                                .isEqualTo("allow-exec-checks (--allow-exec-checks): 'yes' is neither true nor false"));
+                                .isEqualTo(
+                                        "allow-exec-checks (--allow-exec-checks): 'maybe' is neither true nor false"));
     }
 
     @Test

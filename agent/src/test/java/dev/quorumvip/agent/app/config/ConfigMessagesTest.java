@@ -29,8 +29,6 @@ class ConfigMessagesTest {
                         ConfigKey.DATA_DIR,
                         "/proc/self/status",
                         "/proc/self/status is a file, but must be a directory"),
-                arguments(ConfigKey.BIND_CLUSTER, "192.0.2.1", "'192.0.2.1' has no port: write IP:PORT"),
-                arguments(ConfigKey.BIND_CLUSTER, "[2001:db8::1]", "'[2001:db8::1]' has no port: write IP:PORT"),
                 arguments(ConfigKey.BIND_CLUSTER, ":8800", "':8800' has nothing before the port: write IP:PORT"),
                 arguments(
                         ConfigKey.BIND_CLUSTER,
@@ -40,7 +38,7 @@ class ConfigMessagesTest {
                 arguments(ConfigKey.BIND_CLUSTER, "192.0.2.1:x", "port 'x' is not a number from 1 to 65535"),
                 arguments(ConfigKey.BIND_CLUSTER, "192.0.2.1:0", "port 0 is not from 1 to 65535"),
                 arguments(ConfigKey.BIND_CLUSTER, "192.0.2.1:65536", "port 65536 is not from 1 to 65535"),
-                arguments(ConfigKey.BIND_CLUSTER, "node1:8800", "'node1' is not an IP address"),
+                arguments(ConfigKey.BIND_CLUSTER, "node_1:8800", "'node_1' is not an IP address"),
                 arguments(ConfigKey.BIND_CLUSTER, "192.0.2.256:8800", "'192.0.2.256' is not an IP address"),
                 arguments(ConfigKey.BIND_CLUSTER, "192.0.2.01:8800", "'192.0.2.01' is not an IP address"),
                 arguments(ConfigKey.BIND_CLUSTER, "192.0.2:8800", "'192.0.2' is not an IP address"),
@@ -72,7 +70,10 @@ class ConfigMessagesTest {
                         ConfigKey.BIND_CLUSTER,
                         "255.255.255.255:8800",
                         "255.255.255.255 is the broadcast address, not the address of one machine"),
-                arguments(ConfigKey.BIND_HTTP, "9900", "'9900' has no port: write HOST:PORT"),
+                arguments(
+                        ConfigKey.BIND_HTTP,
+                        "9900",
+                        "'9900' has no host: write 127.0.0.1:9900, or :9900 for all addresses"),
                 arguments(ConfigKey.BIND_HTTP, "127.0.0.300:9900", "'127.0.0.300' is not an IP address"),
                 arguments(ConfigKey.BIND_HTTP, "my_host:9900", "'my_host' is neither a host name nor an IP address"),
                 arguments(
@@ -122,10 +123,10 @@ class ConfigMessagesTest {
                 arguments(ConfigKey.NODE_NAME, "a-", "'a-' is not a node's name: " + NodeName.RULE),
                 arguments(
                         ConfigKey.FAILOVER_PROFILE,
-                        "Fast",
-                        "'Fast' is none of fast, balanced, conservative: did you mean fast?"),
+                        "fasst",
+                        "'fasst' is none of fast, balanced, conservative: did you mean fast?"),
                 arguments(ConfigKey.LEASE_DURATION, "soon", "'soon' is not a duration: write for example 200ms or 2s"),
-                arguments(ConfigKey.LEASE_DURATION, "-2s", "'-2s' is not a duration: write for example 200ms or 2s"),
+                arguments(ConfigKey.LEASE_DURATION, "-2s", "'-2s' is negative: write for example 200ms or 2s"),
                 arguments(ConfigKey.LEASE_DURATION, "31s", "is 31s, but must be from 100ms to 30s"),
                 arguments(
                         ConfigKey.LEASE_DURATION,

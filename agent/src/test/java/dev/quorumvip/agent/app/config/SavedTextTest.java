@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.quorumvip.agent.model.definition.ScalarText;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.util.List;
@@ -36,8 +37,8 @@ class SavedTextTest {
 
     @Test
     void trimsOfWhateverKindTheSpaceIs() {
-        assertThat(SavedText.trim("\u00a0\uFEFF a b\t\r")).isEqualTo("a b");
-        assertThat(SavedText.trim(" ")).isEmpty();
+        assertThat(ScalarText.trim("\u00a0\uFEFF a b\t\r")).isEqualTo("a b");
+        assertThat(ScalarText.trim(" ")).isEmpty();
     }
 
     private static String refused(byte[] content) {

@@ -30,7 +30,7 @@ class YamlFileTest {
         assertThat(YamlFile.parse("[1, '1', 1.5, true, 'true', 12:30, ~, '', 10.0.0.5/24, !!str 1]")
                         .orElseThrow()
                         .json())
-                .hasToString("[1,\"1\",1.5,true,\"true\",\"12:30\",null,\"\",\"10.0.0.5/24\",\"1\"]");
+                .hasToString("[1,\"1\",\"1.5\",true,\"true\",\"12:30\",null,\"\",\"10.0.0.5/24\",\"1\"]");
         assertThat(YamlFile.parse("# nothing\n")).isEmpty();
     }
 

@@ -184,13 +184,10 @@ class YamlSettingsTest {
     }
 
     @Test
-    void refusesSecondDocument() throws IOException {
+    void refusesAKeyThatASecondDocumentRepeats() throws IOException {
         write("node-name: a\n---\nnode-name: b\n");
 
-        assertThat(problems())
-                .containsExactly(
-                        "config (" + file + " line 2): is not YAML that can be read: expected a single document in the"
-                                + " stream, but found another document");
+        assertThat(problems()).containsExactly("node-name (" + file + " line 3): is given twice");
     }
 
     @Test

@@ -299,16 +299,16 @@ class ElectConfigLoaderTest {
 
     @ParameterizedTest
     @CsvSource({
-        "ttl, 999ms, from 1s to 24h0m0s",
-        "ttl, 24h1s, from 1s to 24h0m0s",
-        "ttl, -10s, is -10s",
+        "ttl, 999ms, from 1s to 24h",
+        "ttl, 24h1s, from 1s to 24h",
+        "ttl, -10s, is negative",
         "ttl, 10, no unit",
-        "lock-delay, 61s, from 0s to 1m0s",
-        "lock-delay, -1ms, from 0s to 1m0s",
+        "lock-delay, 61s, from 0s to 1m",
+        "lock-delay, -1ms, is negative",
         "liveness-ttl, 999ms, or 0 for none",
         "check-interval, 0s, from 100ms",
         "check-url, ftp://a, is not a URL",
-        "bind-http, 9911, no port",
+        "bind-http, 9911, no host",
         "log-format, xml, none of text"
     })
     void reportsTheAllowedValues(String flag, String value, String reason) {

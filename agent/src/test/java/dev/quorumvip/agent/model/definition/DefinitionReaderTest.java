@@ -262,7 +262,7 @@ class DefinitionReaderTest {
                 "{\"address\":\"10.0.0.5/24\",\"Paused\":true} | Paused | UNKNOWN_FIELD | unknown field 'Paused'",
                 // Addresses.
                 "{\"address\":5} | address | NOT_A_STRING | 'address' must be a string",
-                "{\"address\":\"10.0.0.5\"} | address | NOT_CIDR | expected ADDRESS/PREFIX",
+                "{\"address\":\"10.0.0\"} | address | NOT_CIDR | expected ADDRESS/PREFIX",
                 "{\"address\":\"10.0.0.05/24\"} | address | LEADING_ZERO | without leading zeros",
                 "{\"address\":\"10.0.0.5/33\"} | address | PREFIX_OUT_OF_RANGE | the prefix must be 1 to 32",
                 "{\"address\":\"0.0.0.0/24\"} | address | UNSPECIFIED_ADDRESS | stands for no address",
@@ -278,25 +278,25 @@ class DefinitionReaderTest {
                 "{\"addresses\":[\"10.0.0.5/24\",\"10.0.0.5/16\"]} | addresses[1] | INVALID_VALUE | is given twice",
                 "{\"address\":\"10.0.0.5/24\",\"addresses\":[]} | address | INVALID_VALUE | not both",
                 // Interface.
-                "{\"address\":\"10.0.0.5/24\",\"interface\":5} | interface | NOT_A_STRING | must be a string",
+                "{\"address\":\"10.0.0.5/24\",\"interface\":[]} | interface | NOT_A_STRING | must be a string",
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"\"} | interface | INVALID_INTERFACE | 1 to 15 characters",
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"a/b\"} | interface | INVALID_INTERFACE | without '/'",
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"eth0:1\"} | interface | INVALID_INTERFACE | without '/'",
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"..\"} | interface | INVALID_INTERFACE | without '/'",
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"sixteen_letters_\"} | interface | INVALID_INTERFACE | 1 to 15",
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"e *\"} | interface | INVALID_INTERFACE | or blanks",
-                "{\"address\":\"10.0.0.5/24\",\"interfaceBySubnet\":1} | interfaceBySubnet | WRONG_TYPE | true or false",
+                "{\"address\":\"10.0.0.5/24\",\"interfaceBySubnet\":2} | interfaceBySubnet | WRONG_TYPE | true or false",
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"eth0\",\"interfaceBySubnet\":true} | interfaceBySubnet"
                         + " | INVALID_VALUE | not both",
                 // Where it goes.
                 "{\"address\":\"10.0.0.5/24\",\"nodeSelector\":[]} | nodeSelector | WRONG_TYPE | must be an object",
-                "{\"address\":\"10.0.0.5/24\",\"nodeSelector\":{\"zone\":1}} | nodeSelector.zone | NOT_A_STRING | a string",
+                "{\"address\":\"10.0.0.5/24\",\"nodeSelector\":{\"zone\":[]}} | nodeSelector.zone | NOT_A_STRING | a string",
                 "{\"address\":\"10.0.0.5/24\",\"nodeSelector\":{\"-zone\":\"a\"}} | nodeSelector.-zone | INVALID_VALUE"
                         + " | no label's key",
                 "{\"address\":\"10.0.0.5/24\",\"nodeSelector\":{\"zone\":\"a b\"}} | nodeSelector.zone | INVALID_VALUE"
                         + " | no label's value",
                 "{\"address\":\"10.0.0.5/24\",\"priorities\":5} | priorities | WRONG_TYPE | must be an object",
-                "{\"address\":\"10.0.0.5/24\",\"priorities\":{\"n1\":\"5\"}} | priorities.n1 | WRONG_TYPE | whole number",
+                "{\"address\":\"10.0.0.5/24\",\"priorities\":{\"n1\":\"five\"}} | priorities.n1 | WRONG_TYPE | whole number",
                 "{\"address\":\"10.0.0.5/24\",\"priorities\":{\"n1\":1.5}} | priorities.n1 | WRONG_TYPE | whole number",
                 "{\"address\":\"10.0.0.5/24\",\"priorities\":{\"n1\":-1}} | priorities.n1 | OUT_OF_RANGE | 0 to 1000",
                 "{\"address\":\"10.0.0.5/24\",\"priorities\":{\"n1\":1001}} | priorities.n1 | OUT_OF_RANGE | 0 to 1000",
@@ -335,9 +335,9 @@ class DefinitionReaderTest {
                 "{\"address\":\"10.0.0.5/24\",\"failoverProfile\":\"hasty\"} | failoverProfile | INVALID_VALUE | fast,",
                 "{\"address\":\"10.0.0.5/24\",\"onQuorumLoss\":\"pray\"} | onQuorumLoss | INVALID_VALUE | release, keep",
                 "{\"address\":\"10.0.0.5/24\",\"onQuorumLoss\":true} | onQuorumLoss | NOT_A_STRING | must be a string",
-                "{\"address\":\"10.0.0.5/24\",\"paused\":\"yes\"} | paused | WRONG_TYPE | true or false",
+                "{\"address\":\"10.0.0.5/24\",\"paused\":\"maybe\"} | paused | WRONG_TYPE | true or false",
                 "{\"address\":\"10.0.0.5/24\",\"ports\":\"443\"} | ports | WRONG_TYPE | must be a list of strings",
-                "{\"address\":\"10.0.0.5/24\",\"ports\":[\"443\"]} | ports[0] | INVALID_VALUE | '443' is no port; give one such as 443/TCP",
+                "{\"address\":\"10.0.0.5/24\",\"ports\":[\"https\"]} | ports[0] | INVALID_VALUE | 'https' is no port; give one such as 443/TCP",
                 "{\"address\":\"10.0.0.5/24\",\"ports\":[\"70000/TCP\"]} | ports[0] | INVALID_VALUE | 70000 is not between 1 and 65535",
                 "{\"address\":\"10.0.0.5/24\",\"egress\":{\"except\":[]}} | egress.from | MISSING_FIELD | 'from' is missing",
                 "{\"address\":\"10.0.0.5/24\",\"egress\":{\"from\":[]}} | egress.from | INVALID_VALUE | 'from' is empty",
@@ -370,7 +370,7 @@ class DefinitionReaderTest {
 
     @Test
     void namesAllThatIsWrong() throws Exception {
-        assertThat(wrong("{\"addresses\":[\"10.0.0.0/24\",1],\"paused\":0,\"lockDelay\":\"x\",\"y\":1}"))
+        assertThat(wrong("{\"addresses\":[\"10.0.0.0/24\",1],\"paused\":2,\"lockDelay\":\"x\",\"y\":1}"))
                 .extracting(FieldProblem::field)
                 .containsExactly("y", "addresses[1]", "addresses[0]", "paused", "lockDelay");
     }

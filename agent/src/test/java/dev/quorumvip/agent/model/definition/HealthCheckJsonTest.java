@@ -128,7 +128,7 @@ class HealthCheckJsonTest {
                         "{'name':'x','tcp':{'port':1},'http':{'port':1}}",
                         ": must be an object with exactly one of http, tcp and exec"),
                 arguments("{'http':{'port':80}}", ".name: 'name' is missing"),
-                arguments("{'name':5,'http':{'port':80}}", ".name: 'name' must be a string"),
+                arguments("{'name':[],'http':{'port':80}}", ".name: 'name' must be a string"),
                 arguments(
                         "{'name':'My Check','http':{'port':80}}",
                         ".name: the name must be 1 to 63 of a-z, 0-9 and '-', and begin and end with a letter or digit"),
@@ -138,7 +138,7 @@ class HealthCheckJsonTest {
                 arguments("{'name':'x','tcp':8080}", ".tcp: 'tcp' must be an object with port, host"),
                 arguments("{'name':'x','http':{}}", ".http.port: 'port' is missing"),
                 arguments("{'name':'x','http':{'port':null}}", ".http.port: 'port' is missing"),
-                arguments("{'name':'x','http':{'port':'80'}}", ".http.port: 'port' must be a whole number"),
+                arguments("{'name':'x','http':{'port':'http'}}", ".http.port: 'port' must be a whole number"),
                 arguments("{'name':'x','http':{'port':80.0}}", ".http.port: 'port' must be a whole number"),
                 arguments(
                         "{'name':'x','http':{'port':99999999999}}",
@@ -151,8 +151,8 @@ class HealthCheckJsonTest {
                         "{'name':'x','http':{'port':1,'scheme':'ftp'}}",
                         ".http.scheme: 'ftp' is unknown; there is http, https"),
                 arguments(
-                        "{'name':'x','http':{'port':1,'method':'get'}}",
-                        ".http.method: 'get' is unknown; there is GET, HEAD, POST, OPTIONS"),
+                        "{'name':'x','http':{'port':1,'method':'fetch'}}",
+                        ".http.method: 'fetch' is unknown; there is GET, HEAD, POST, OPTIONS"),
                 arguments(
                         "{'name':'x','http':{'port':1,'host':'127.0.0.256'}}",
                         ".http.host: '127.0.0.256' is neither a host name nor the IP address of one machine"),
@@ -169,8 +169,8 @@ class HealthCheckJsonTest {
                         "{'name':'x','tcp':{'port':1,'host':'0.0.0.0'}}",
                         ".tcp.host: '0.0.0.0' is neither a host name nor the IP address of one machine"),
                 arguments(
-                        "{'name':'x','tcp':{'port':1,'host':'[::1]'}}",
-                        ".tcp.host: '[::1]' is neither a host name nor the IP address of one machine"),
+                        "{'name':'x','tcp':{'port':1,'host':'[::1'}}",
+                        ".tcp.host: '[::1' is neither a host name nor the IP address of one machine"),
                 arguments(
                         "{'name':'x','http':{'port':1,'path':'primary'}}",
                         ".http.path: 'primary' is not a path: it begins with '/' and has up to 1024 visible ASCII characters other than '#'"),
@@ -178,7 +178,7 @@ class HealthCheckJsonTest {
                         "{'name':'x','http':{'port':1,'path':'/a b'}}",
                         ".http.path: '/a b' is not a path: it begins with '/' and has up to 1024 visible ASCII characters other than '#'"),
                 arguments("{'name':'x','http':{'port':1,'headers':[]}}", ".http.headers: 'headers' must be an object"),
-                arguments("{'name':'x','http':{'port':1,'headers':{'A':1}}}", ".http.headers.A: 'A' must be a string"),
+                arguments("{'name':'x','http':{'port':1,'headers':{'A':[]}}}", ".http.headers.A: 'A' must be a string"),
                 arguments(
                         "{'name':'x','http':{'port':1,'headers':{'A B':'c'}}}",
                         ".http.headers.A B: is not a header's name"),
@@ -225,7 +225,7 @@ class HealthCheckJsonTest {
                         "{'name':'x','http':{'port':1,'tls':{'skipVerify':true}}}",
                         ".http.tls: is of no use with scheme http: give scheme https"),
                 arguments(
-                        "{'name':'x','http':{'port':1,'scheme':'https','tls':{'skipVerify':'yes'}}}",
+                        "{'name':'x','http':{'port':1,'scheme':'https','tls':{'skipVerify':'maybe'}}}",
                         ".http.tls.skipVerify: 'skipVerify' must be true or false"),
                 arguments(
                         "{'name':'x','http':{'port':1,'scheme':'https','tls':{'ca':'/etc/ca.pem'}}}",
@@ -249,11 +249,13 @@ class HealthCheckJsonTest {
                         "{'name':'x','exec':{'command':['check.sh']}}",
                         ".exec.command[0]: 'check.sh' is not the absolute path of a program"),
                 arguments(
-                        "{'name':'x','exec':{'command':['/bin/a',5]}}",
+                        "{'name':'x','exec':{'command':['/bin/a',[]]}}",
                         ".exec.command[1]: each of 'command' must be a string"),
                 arguments(
                         "{'name':'x','exec':{'command':['/bin/a','b\\u0000']}}", ".exec.command: has a zero character"),
-                arguments("{'name':'x','tcp':{'port':1},'interval':1}", ".interval: 'interval' must be a string"),
+                arguments(
+                        "{'name':'x','tcp':{'port':1},'interval':1}",
+                        ".interval: 'interval' must be a string with a unit: write 1ms or 1s"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'interval':'1'}", ".interval: '1' has no unit: write 1ms or 1s"),
                 arguments(
@@ -281,7 +283,8 @@ class HealthCheckJsonTest {
                         "{'name':'x','tcp':{'port':1},'successes':101}",
                         ".successes: 'successes' is 101, and must be 1 to 100"),
                 arguments(
-                        "{'name':'x','tcp':{'port':1},'failures':'3'}", ".failures: 'failures' must be a whole number"),
+                        "{'name':'x','tcp':{'port':1},'failures':'three'}",
+                        ".failures: 'failures' must be a whole number"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'startDelay':'61m'}",
                         ".startDelay: 'startDelay' is 61m, and must be 0s to 1h"),
@@ -293,7 +296,7 @@ class HealthCheckJsonTest {
     void tellsEverythingThatIsWrongAtOnce() throws Exception {
         assertThat(read("""
                         [{"name":"x","tcp":{"port":0}},
-                         {"http":{"port":"80","tls":{}},"timeout":"x"},
+                         {"http":{"port":"http","tls":{}},"timeout":"x"},
                          {"name":"x","tcp":{"port":1}},
                          {"name":"x","tcp":{"port":2}}]""").problems())
                 .extracting(FieldProblem::toString)

@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.model;
+package dev.quorumvip.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -25,6 +25,23 @@ class DurationTextTest {
         "1m, PT1M, 1m",
         "60m, PT1H, 1h",
         "0.5h, PT30M, 30m",
+        "1m30s, PT90S, 90s",
+        "1m 30s, PT90S, 90s",
+        "500 ms, PT0.5S, 500ms",
+        "' 2 Seconds ', PT2S, 2s",
+        "5\u00a0min, PT5M, 5m",
+        "500MS, PT0.5S, 500ms",
+        "010s, PT10S, 10s",
+        "2d, PT48H, 48h",
+        ".5s, PT0.5S, 500ms",
+        "1.s, PT1S, 1s",
+        "2h45m0.5s, PT2H45M0.5S, 9900500ms",
+        "1us, PT0.000001S, 0.001ms",
+        "1\u00b5s, PT0.000001S, 0.001ms",
+        "7ns, PT0.000000007S, 0.000007ms",
+        "0, PT0S, 0s",
+        "-0, PT0S, 0s",
+        "+3s, PT3S, 3s",
         "999999999s, PT999999999S, 999999999s",
     })
     void readsAndWrites(String text, Duration duration, String written) {
@@ -34,8 +51,7 @@ class DurationTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"", " ", "s", "-1s", "+1s", "1 s", "1S", "1d", "1e3ms", "1.s", ".5s", "1,5s", "1.0001s", "1s1s"})
+    @ValueSource(strings = {"", "s", ".", "ten", "1e3ms", "1,5s", "1s-1s", "1m30", "1 5s", "1w", "--1s"})
     void refusesWhatIsNoDuration(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> DurationText.parse(text))
@@ -43,7 +59,7 @@ class DurationTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0", "200", "1.5"})
+    @ValueSource(strings = {"200", "1.5"})
     void asksForTheUnitThatIsMissing(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> DurationText.parse(text))
@@ -51,7 +67,15 @@ class DurationTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"999999999m", "999999999h"})
+    @ValueSource(strings = {"-1s", "-1m1s"})
+    void refusesNegativeDurations(String text) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> DurationText.parse(text))
+                .withMessageContaining("is negative");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"99999999999999999999s", "999999999m", "999999999h"})
     void refusesWhatCannotBeCounted(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> DurationText.parse(text))

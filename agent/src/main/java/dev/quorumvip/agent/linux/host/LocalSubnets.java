@@ -1,0 +1,50 @@
+package dev.quorumvip.agent.linux.host;
+
+import dev.quorumvip.agent.model.definition.InterfaceChoice;
+import dev.quorumvip.agent.model.definition.Subnets;
+import java.io.UncheckedIOException;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.util.OptionalInt;
+
+/** The subnets of this machine's interfaces, read anew for each question. Of several, the narrowest counts. */
+public final class LocalSubnets implements Subnets {
+    @Override
+    public OptionalInt prefixLength(InetAddress ip, InterfaceChoice where) {
+        try {
+            return NetworkInterface.networkInterfaces()
+                    // What follows a colon is the label of an address.
+                    .filter(link -> allows(where, link.getName().replaceFirst(":.*", "")))
+                    .flatMap(link -> link.getInterfaceAddresses().stream())
+                    .filter(own -> contains(own, ip))
+                    .mapToInt(InterfaceAddress::getNetworkPrefixLength)
+                    .max();
+        } catch (SocketException e) {
+            throw new UncheckedIOException("cannot read the interfaces of this machine", e);
+        }
+    }
+
+    private static boolean allows(InterfaceChoice where, String link) {
+        return switch (where) {
+            case InterfaceChoice.Named(String name) -> name.equals(link);
+            case InterfaceChoice.Matching pattern -> pattern.matches(link);
+            case InterfaceChoice.NodeDefault(), InterfaceChoice.BySubnet() -> true;
+        };
+    }
+
+    /** A single address, such as a virtual IP that an agent has bound, has no subnet. */
+    private static boolean contains(InterfaceAddress own, InetAddress ip) {
+        byte[] network = own.getAddress().getAddress();
+        int length = own.getNetworkPrefixLength();
+        if (network.length != ip.getAddress().length || length < 1 || length >= network.length * Byte.SIZE) {
+            return false;
+        }
+        int differing = new BigInteger(1, network)
+                .xor(new BigInteger(1, ip.getAddress()))
+                .bitLength();
+        return differing <= network.length * Byte.SIZE - length;
+    }
+}
