@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *     {@code owner}, and only then
  * @param gateway the router by which it answers clients beyond its subnet, such as {@code 192.0.2.1}, or one for each
  *     family: {@code 192.0.2.1,fe80::1}; default: the holder's own routes. Left out, not null, where there is none, so that
- *     agents of the first release can read the rest
+ *     agents of 0.1.0 can read the rest
  * @param ports the only ports that other machines reach, such as {@code 443/TCP}; default: all. Left out as the gateway is
  * @param egress what leaves with it as its source, of all that others send through its holder; default: nothing. Left out as the
  *     gateway is
@@ -74,7 +74,7 @@ public record VipSpec(
         priorities = priorities == null ? null : Collections.unmodifiableMap(new TreeMap<>(priorities));
     }
 
-    /** As in the first release. */
+    /** As in 0.1.0. */
     public VipSpec(
             @Nullable String address,
             @Nullable List<String> addresses,
@@ -114,5 +114,160 @@ public record VipSpec(
                 null,
                 null,
                 null);
+    }
+
+    /** A builder in which every field has its default. */
+    public static Builder builder() {
+        return new Builder();
+    }
+
+    /** Sets fields by name. Null stands for the default. */
+    public static final class Builder {
+        private @Nullable String address;
+        private @Nullable List<String> addresses;
+        private @Nullable String interfaceName;
+        private @Nullable Boolean interfaceBySubnet;
+        private @Nullable Map<String, String> nodeSelector;
+        private @Nullable Map<String, Integer> priorities;
+        private @Nullable PreemptionSpec preemption;
+        private @Nullable List<Object> healthChecks;
+        private @Nullable String ifNoneHealthy;
+        private @Nullable AnnouncementSpec announcement;
+        private @Nullable String conflictPolicy;
+        private @Nullable String failoverProfile;
+        private @Nullable String onQuorumLoss;
+        private @Nullable Boolean paused;
+        private @Nullable String lockDelay;
+        private @Nullable String owner;
+        private @Nullable Long ownerGeneration;
+        private @Nullable String gateway;
+        private @Nullable List<String> ports;
+        private @Nullable EgressSpec egress;
+
+        private Builder() {}
+
+        public Builder address(@Nullable String value) {
+            address = value;
+            return this;
+        }
+
+        public Builder addresses(@Nullable List<String> value) {
+            addresses = value;
+            return this;
+        }
+
+        public Builder interfaceName(@Nullable String value) {
+            interfaceName = value;
+            return this;
+        }
+
+        public Builder interfaceBySubnet(@Nullable Boolean value) {
+            interfaceBySubnet = value;
+            return this;
+        }
+
+        public Builder nodeSelector(@Nullable Map<String, String> value) {
+            nodeSelector = value;
+            return this;
+        }
+
+        public Builder priorities(@Nullable Map<String, Integer> value) {
+            priorities = value;
+            return this;
+        }
+
+        public Builder preemption(@Nullable PreemptionSpec value) {
+            preemption = value;
+            return this;
+        }
+
+        public Builder healthChecks(@Nullable List<Object> value) {
+            healthChecks = value;
+            return this;
+        }
+
+        public Builder ifNoneHealthy(@Nullable String value) {
+            ifNoneHealthy = value;
+            return this;
+        }
+
+        public Builder announcement(@Nullable AnnouncementSpec value) {
+            announcement = value;
+            return this;
+        }
+
+        public Builder conflictPolicy(@Nullable String value) {
+            conflictPolicy = value;
+            return this;
+        }
+
+        public Builder failoverProfile(@Nullable String value) {
+            failoverProfile = value;
+            return this;
+        }
+
+        public Builder onQuorumLoss(@Nullable String value) {
+            onQuorumLoss = value;
+            return this;
+        }
+
+        public Builder paused(@Nullable Boolean value) {
+            paused = value;
+            return this;
+        }
+
+        public Builder lockDelay(@Nullable String value) {
+            lockDelay = value;
+            return this;
+        }
+
+        public Builder owner(@Nullable String value) {
+            owner = value;
+            return this;
+        }
+
+        public Builder ownerGeneration(@Nullable Long value) {
+            ownerGeneration = value;
+            return this;
+        }
+
+        public Builder gateway(@Nullable String value) {
+            gateway = value;
+            return this;
+        }
+
+        public Builder ports(@Nullable List<String> value) {
+            ports = value;
+            return this;
+        }
+
+        public Builder egress(@Nullable EgressSpec value) {
+            egress = value;
+            return this;
+        }
+
+        public VipSpec build() {
+            return new VipSpec(
+                    address,
+                    addresses,
+                    interfaceName,
+                    interfaceBySubnet,
+                    nodeSelector,
+                    priorities,
+                    preemption,
+                    healthChecks,
+                    ifNoneHealthy,
+                    announcement,
+                    conflictPolicy,
+                    failoverProfile,
+                    onQuorumLoss,
+                    paused,
+                    lockDelay,
+                    owner,
+                    ownerGeneration,
+                    gateway,
+                    ports,
+                    egress);
+        }
     }
 }

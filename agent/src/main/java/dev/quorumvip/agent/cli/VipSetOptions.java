@@ -139,29 +139,29 @@ final class VipSetOptions {
     }
 
     private VipSpec spec(@Nullable String address, @Nullable List<String> addresses) {
-        return new VipSpec(
-                address,
-                addresses,
-                interfaceName,
-                interfaceBySubnet ? Boolean.TRUE : null,
-                nodeSelector,
-                priorities,
-                preemption(),
-                checks == null
-                        ? null
-                        : checks.stream().<Object>map(CheckOption::json).toList(),
-                ifNoneHealthy,
-                announcement(),
-                conflictPolicy,
-                failoverProfile,
-                onQuorumLoss,
-                paused ? Boolean.TRUE : null,
-                lockDelay,
-                null,
-                null,
-                gateway,
-                ports,
-                egressFrom == null ? null : new EgressSpec(egressFrom, null));
+        return VipSpec.builder()
+                .address(address)
+                .addresses(addresses)
+                .interfaceName(interfaceName)
+                .interfaceBySubnet(interfaceBySubnet ? Boolean.TRUE : null)
+                .nodeSelector(nodeSelector)
+                .priorities(priorities)
+                .preemption(preemption())
+                .healthChecks(
+                        checks == null
+                                ? null
+                                : checks.stream().<Object>map(CheckOption::json).toList())
+                .ifNoneHealthy(ifNoneHealthy)
+                .announcement(announcement())
+                .conflictPolicy(conflictPolicy)
+                .failoverProfile(failoverProfile)
+                .onQuorumLoss(onQuorumLoss)
+                .paused(paused ? Boolean.TRUE : null)
+                .lockDelay(lockDelay)
+                .gateway(gateway)
+                .ports(ports)
+                .egress(egressFrom == null ? null : new EgressSpec(egressFrom, null))
+                .build();
     }
 
     private @Nullable PreemptionSpec preemption() {

@@ -51,31 +51,33 @@ final class Definitions {
      */
     static VipSpec of(VirtualIP vip, int level) {
         VirtualIPSpec spec = vip.getSpec();
-        return new VipSpec(
-                null,
-                spec.addresses(),
-                spec.interfaceName(),
-                spec.interfaceBySubnet(),
-                selector(spec),
-                priorities(spec.preferredNodes()),
-                new PreemptionSpec(
-                        word(spec.preemption().policy()), spec.preemption().delay()),
-                spec.healthChecks().stream().<Object>map(Definitions::check).toList(),
-                word(spec.ifNoneHealthy()),
-                new AnnouncementSpec(
+        return VipSpec.builder()
+                .addresses(spec.addresses())
+                .interfaceName(spec.interfaceName())
+                .interfaceBySubnet(spec.interfaceBySubnet())
+                .nodeSelector(selector(spec))
+                .priorities(priorities(spec.preferredNodes()))
+                .preemption(new PreemptionSpec(
+                        word(spec.preemption().policy()), spec.preemption().delay()))
+                .healthChecks(spec.healthChecks().stream()
+                        .<Object>map(Definitions::check)
+                        .toList())
+                .ifNoneHealthy(word(spec.ifNoneHealthy()))
+                .announcement(new AnnouncementSpec(
                         spec.announcement().count(),
                         spec.announcement().interval(),
-                        spec.announcement().refresh()),
-                word(spec.conflictPolicy()),
-                profile(spec.failover()),
-                word(spec.onQuorumLoss()),
-                spec.paused(),
-                spec.lockDelay(),
-                owner(vip),
-                vip.getMetadata().getGeneration(),
-                spec.gateway(),
-                spec.ports().isEmpty() || level < KNOWS_PORTS_AND_EGRESS ? null : spec.ports(),
-                level < KNOWS_PORTS_AND_EGRESS ? null : egress(spec.egress()));
+                        spec.announcement().refresh()))
+                .conflictPolicy(word(spec.conflictPolicy()))
+                .failoverProfile(profile(spec.failover()))
+                .onQuorumLoss(word(spec.onQuorumLoss()))
+                .paused(spec.paused())
+                .lockDelay(spec.lockDelay())
+                .owner(owner(vip))
+                .ownerGeneration(vip.getMetadata().getGeneration())
+                .gateway(spec.gateway())
+                .ports(spec.ports().isEmpty() || level < KNOWS_PORTS_AND_EGRESS ? null : spec.ports())
+                .egress(level < KNOWS_PORTS_AND_EGRESS ? null : egress(spec.egress()))
+                .build();
     }
 
     private static @Nullable EgressSpec egress(@Nullable Egress egress) {

@@ -29,31 +29,36 @@ public final class DefinitionWriter {
     public static VipSpec write(VipDefinition definition, List<String> addresses) {
         InterfaceChoice choice = definition.interfaceChoice();
         boolean bySubnet = choice instanceof InterfaceChoice.BySubnet;
-        return new VipSpec(
-                null,
-                addresses,
-                bySubnet || !definition.namesInterface() ? null : choice.text(),
-                bySubnet ? Boolean.TRUE : null,
-                new TreeMap<>(definition.nodeSelector()),
-                new TreeMap<>(definition.priorities()),
-                preemption(definition.preemption()),
-                healthChecks(definition.healthChecks()),
-                word(definition.ifNoneHealthy()),
-                announcement(definition.announcement()),
-                word(definition.conflictPolicy()),
-                definition.failoverProfile().map(DefinitionWriter::word).orElse(null),
-                word(definition.onQuorumLoss()),
-                definition.paused(),
-                DurationText.of(definition.lockDelay()),
-                definition.owner().map(Owner::id).orElse(null),
-                definition.owner().map(Owner::generation).orElse(null),
-                definition.gateways().equals(Gateways.NONE)
-                        ? null
-                        : definition.gateways().toString(),
-                definition.ports().isEmpty()
-                        ? null
-                        : definition.ports().stream().map(Port::toString).toList(),
-                definition.egress().equals(Egress.NONE) ? null : egress(definition.egress()));
+        return VipSpec.builder()
+                .addresses(addresses)
+                .interfaceName(bySubnet || !definition.namesInterface() ? null : choice.text())
+                .interfaceBySubnet(bySubnet ? Boolean.TRUE : null)
+                .nodeSelector(new TreeMap<>(definition.nodeSelector()))
+                .priorities(new TreeMap<>(definition.priorities()))
+                .preemption(preemption(definition.preemption()))
+                .healthChecks(healthChecks(definition.healthChecks()))
+                .ifNoneHealthy(word(definition.ifNoneHealthy()))
+                .announcement(announcement(definition.announcement()))
+                .conflictPolicy(word(definition.conflictPolicy()))
+                .failoverProfile(
+                        definition.failoverProfile().map(DefinitionWriter::word).orElse(null))
+                .onQuorumLoss(word(definition.onQuorumLoss()))
+                .paused(definition.paused())
+                .lockDelay(DurationText.of(definition.lockDelay()))
+                .owner(definition.owner().map(Owner::id).orElse(null))
+                .ownerGeneration(definition.owner().map(Owner::generation).orElse(null))
+                .gateway(
+                        definition.gateways().equals(Gateways.NONE)
+                                ? null
+                                : definition.gateways().toString())
+                .ports(
+                        definition.ports().isEmpty()
+                                ? null
+                                : definition.ports().stream()
+                                        .map(Port::toString)
+                                        .toList())
+                .egress(definition.egress().equals(Egress.NONE) ? null : egress(definition.egress()))
+                .build();
     }
 
     private static PreemptionSpec preemption(Preemption preemption) {

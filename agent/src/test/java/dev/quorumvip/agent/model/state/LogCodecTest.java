@@ -145,7 +145,6 @@ class LogCodecTest {
         assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(List.of(command)))).containsExactly(command);
     }
 
-    /** It runs on a thread of its own, where a failure would only make the start slower. */
     @Test
     void namesOfLaterCommandsStay() {
         assertThat(new String(LogCodec.encodeEntry(laterCommands()), UTF_8))
