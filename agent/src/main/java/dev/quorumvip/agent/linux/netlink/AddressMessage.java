@@ -41,20 +41,19 @@ record AddressMessage(
     /**
      * An address that the agent adds. The kernel adds no route for its prefix, and an IPv6 address answers immediately.
      *
-     * <p>It is deprecated from the start: it answers, but the machine does not use it as the source of its own IPv6
-     * connections (RFC 4862 §5.5.4). For IPv4, that only tells other programs that it is not the machine's own address.
-     *
-     * @param scope an {@code RT_SCOPE_} number
+     * @param preferred false for one that is deprecated from the start: it answers, but the machine does not use it as the
+     *     source of its own IPv6 connections (RFC 4862 §5.5.4). For IPv4, that only tells other programs that it is not the
+     *     machine's own address
      */
-    static AddressMessage ours(AddressOnLink place, int scope, Duration validLifetime) {
+    static AddressMessage ours(AddressOnLink place, boolean preferred, Duration validLifetime) {
         return new AddressMessage(
                 place.ip(),
                 place.prefixLength(),
-                scope,
+                Rtnetlink.RT_SCOPE_UNIVERSE,
                 place.interfaceIndex(),
                 Rtnetlink.IFA_F_NOPREFIXROUTE | (place.ip() instanceof Inet6Address ? Rtnetlink.IFA_F_NODAD : 0),
                 OUR_PROTOCOL,
-                0,
+                preferred ? validLifetime.toSeconds() : 0,
                 validLifetime.toSeconds());
     }
 

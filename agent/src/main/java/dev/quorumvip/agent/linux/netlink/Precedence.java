@@ -2,6 +2,8 @@ package dev.quorumvip.agent.linux.netlink;
 
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import java.net.Inet4Address;
+import java.net.Inet6Address;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,13 +13,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Prevents a VIP from being the first IPv4 address of an interface. The kernel uses the first one as the source of
- * connections, unless another is in the next hop's subnet. Programs that look for the machine's address also take it.
+ * Makes a VIP the source of the machine's own connections only on an interface that has no address of its own. There it has to
+ * be the source: masquerading takes the address that the kernel chooses.
  *
- * <p>The kernel adds an address after the existing ones, but before those with a wider scope ({@code __inet_insert_ifa}
- * in net/ipv4/devinet.c). So a VIP is in the right place if it was added after an address of the machine itself. If the
- * machine has none on that interface, VIPs get the scope "host", because the kernel never uses such an address as a
- * source for packets that leave the machine.
+ * <p>For IPv4 the kernel chooses the first address of the interface, unless another is in the next hop's subnet. Programs that
+ * look for the machine's address also take it. The kernel adds an address after the existing ones of the same scope ({@code
+ * __inet_insert_ifa} in net/ipv4/devinet.c). So a VIP is in the right place if it was added after an address of the machine
+ * itself.
+ *
+ * <p>For IPv6 it avoids deprecated addresses, even in favour of those of other interfaces (RFC 6724 §5, rules 3 and 5).
  */
 final class Precedence {
     /**
@@ -29,11 +33,24 @@ final class Precedence {
     /** The interfaces whose only IPv4 addresses were VIPs when they were last listed. */
     private volatile Set<Integer> withoutOwn = Set.of();
 
-    /** The scope with which a VIP should be added. */
-    int scope(AddressOnLink vip) {
-        return vip.ip() instanceof Inet4Address && withoutOwn.contains(vip.interfaceIndex())
-                ? Rtnetlink.RT_SCOPE_HOST
-                : Rtnetlink.RT_SCOPE_UNIVERSE;
+    /** The same for IPv6 addresses of global scope. */
+    private volatile Set<Integer> withoutOwnIpv6 = Set.of();
+
+    /** A VIP as it should be added. */
+    AddressMessage message(AddressOnLink vip, Duration lifetime) {
+        return AddressMessage.ours(vip, isPreferred(vip), lifetime);
+    }
+
+    private boolean isPreferred(AddressOnLink vip) {
+        return isGlobalIpv6(vip.ip()) && withoutOwnIpv6.contains(vip.interfaceIndex());
+    }
+
+    private static boolean isGlobalIpv6(InetAddress ip) {
+        return ip instanceof Inet6Address && !ip.isLinkLocalAddress();
+    }
+
+    Set<Integer> withoutOwnIpv6() {
+        return withoutOwnIpv6;
     }
 
     Set<Integer> withoutOwn() {
@@ -41,7 +58,7 @@ final class Precedence {
     }
 
     /**
-     * The changes that bring VIPs into the right place and scope.
+     * The changes that bring VIPs into the right place, and deprecate or prefer them.
      *
      * @param there all addresses, in the kernel's order
      */
@@ -64,20 +81,37 @@ final class Precedence {
                 .map(AddressMessage::interfaceIndex)
                 .filter(index -> !withOwn.contains(index))
                 .collect(Collectors.toSet());
-        List<RtnlChannel.Change> changes = new ArrayList<>();
-        for (AddressMessage vip : before) {
-            int scope = scope(vip.place());
-            if (scope != vip.scope() || scope == Rtnetlink.RT_SCOPE_UNIVERSE) {
-                changes.addAll(replacement(vip.place(), scope, lifetime));
-            }
-        }
+        List<RtnlChannel.Change> changes = new ArrayList<>(preferences(there, vips, lifetime));
+        before.stream()
+                .filter(vip -> withOwn.contains(vip.interfaceIndex()))
+                .forEach(vip -> changes.addAll(replacement(vip.place(), lifetime)));
         return changes;
     }
 
-    private static List<RtnlChannel.Change> replacement(AddressOnLink vip, int scope, Duration lifetime) {
-        AddressMessage anew = AddressMessage.ours(vip, scope, lifetime);
-        AddressMessage spare =
-                AddressMessage.ours(new AddressOnLink(vip.interfaceIndex(), vip.ip(), SPARE_PREFIX), scope, lifetime);
+    private List<RtnlChannel.Change> preferences(
+            Collection<AddressMessage> there, Set<AddressOnLink> vips, Duration lifetime) {
+        List<AddressMessage> global =
+                there.stream().filter(address -> isGlobalIpv6(address.ip())).toList();
+        Set<Integer> withOwn = global.stream()
+                .filter(address -> !vips.contains(address.place()) && !address.isOurs())
+                .map(AddressMessage::interfaceIndex)
+                .collect(Collectors.toSet());
+        withoutOwnIpv6 = global.stream()
+                .map(AddressMessage::interfaceIndex)
+                .filter(index -> !withOwn.contains(index))
+                .collect(Collectors.toSet());
+        return global.stream()
+                .filter(address -> vips.contains(address.place()))
+                .filter(vip -> isPreferred(vip.place()) != (vip.preferredSeconds() > 0))
+                .map(vip -> message(vip.place(), lifetime))
+                .<RtnlChannel.Change>map(vip ->
+                        flags -> vip.write(new NetlinkWriter(Rtnetlink.RTM_NEWADDR, flags | Netlink.NLM_F_REPLACE)))
+                .toList();
+    }
+
+    private List<RtnlChannel.Change> replacement(AddressOnLink vip, Duration lifetime) {
+        AddressMessage anew = message(vip, lifetime);
+        AddressMessage spare = message(new AddressOnLink(vip.interfaceIndex(), vip.ip(), SPARE_PREFIX), lifetime);
         return List.of(
                 flags -> spare.write(new NetlinkWriter(Rtnetlink.RTM_NEWADDR, flags | Netlink.NLM_F_CREATE)),
                 flags -> anew.writeKey(new NetlinkWriter(Rtnetlink.RTM_DELADDR, flags)),

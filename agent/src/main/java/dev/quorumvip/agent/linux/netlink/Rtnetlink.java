@@ -25,7 +25,6 @@ final class Rtnetlink {
     // linux/rtnetlink.h: scopes, tables, types, flags and attributes of routes
     static final int RT_SCOPE_UNIVERSE = 0;
     static final int RT_SCOPE_LINK = 253;
-    static final int RT_SCOPE_HOST = 254;
     static final int RT_TABLE_UNSPEC = 0;
     static final int RT_TABLE_MAIN = 254;
     static final int RTN_UNICAST = 1;

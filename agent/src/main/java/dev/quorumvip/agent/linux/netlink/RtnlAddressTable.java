@@ -114,9 +114,9 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
 
             @Override
             public Map<AddressOnLink, IOException> run() {
-                // The kernel adds a missing address again, so the scopes in the request must be up to date.
-                if (request == null || !withoutOwn.equals(precedence.withoutOwn())) {
-                    withoutOwn = precedence.withoutOwn();
+                // The request says which addresses are deprecated.
+                if (request == null || !withoutOwn.equals(precedence.withoutOwnIpv6())) {
+                    withoutOwn = precedence.withoutOwnIpv6();
                     request = channel.prepare("extend", all, change, Set.of());
                 }
                 return request.get();
@@ -162,12 +162,13 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
 
     private Function<AddressOnLink, List<RtnlChannel.Change>> addition(int newaddrFlags, Duration validLifetime) {
         Duration lifetime = AddressTable.wholeSeconds(validLifetime);
-        return address -> List.of(flags -> AddressMessage.ours(address, precedence.scope(address), lifetime)
+        return address -> List.of(flags -> precedence
+                .message(address, lifetime)
                 .write(new NetlinkWriter(Rtnetlink.RTM_NEWADDR, newaddrFlags | flags)));
     }
 
     private static List<RtnlChannel.Change> removal(AddressOnLink address) {
-        return List.of(flags -> AddressMessage.ours(address, Rtnetlink.RT_SCOPE_UNIVERSE, Duration.ZERO)
+        return List.of(flags -> AddressMessage.ours(address, false, Duration.ZERO)
                 .writeKey(new NetlinkWriter(Rtnetlink.RTM_DELADDR, flags)));
     }
 

@@ -96,7 +96,8 @@ public interface AddressTable {
      * machine's own goes or comes; this sees to it again, without a moment in which an address is missing. What is not
      * there is left alone.
      *
-     * <p>An IPv6 address is never chosen as a source while there is another; which is the first, the kernel decides.
+     * <p>On an interface without an address of the machine's own, they are the source. Which IPv6 address is the first, the
+     * kernel decides.
      *
      * @param validLifetime what an address that had to be put anew gets
      * @return whether it added any address anew

@@ -120,8 +120,7 @@ class NetlinkMessageTest {
     }
 
     private static AddressMessage ours(String ip) {
-        return AddressMessage.ours(
-                AddressOnLink.single(3, InetAddress.ofLiteral(ip)), Rtnetlink.RT_SCOPE_UNIVERSE, Duration.ofSeconds(2));
+        return AddressMessage.ours(AddressOnLink.single(3, InetAddress.ofLiteral(ip)), false, Duration.ofSeconds(2));
     }
 
     @Test

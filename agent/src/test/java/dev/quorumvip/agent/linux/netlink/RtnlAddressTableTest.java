@@ -79,7 +79,7 @@ class RtnlAddressTableTest extends AddressTableContract {
         net.ipNear("route add default dev eth0");
         net.ipNear("address del 192.0.2.1/24 dev eth0");
         keepBehindOwn();
-        assertThat(sourceTowards("203.0.113.9")).as("while there is no other").doesNotContain("192.0.2.");
+        assertThat(sourceTowards("203.0.113.9")).as("while there is no other").contains("src 192.0.2.10 ");
         net.ipNear("address add 192.0.2.1/24 dev eth0");
         assertThat(table.keepBehindOwn(all(), LIFETIME)).isTrue();
         assertThat(ipv4()).containsExactly("192.0.2.1", "192.0.2.10", "192.0.2.11");
@@ -104,13 +104,23 @@ class RtnlAddressTableTest extends AddressTableContract {
     }
 
     @Test
-    void anExtensionAddsAMissingAddressWithTheCurrentScope() throws Exception {
-        bindBoth();
-        var extension = table.extension(all(), LIFETIME);
-        keepBehindOwn();
-        net.ipNear("address del 192.0.2.10/32 dev eth0");
+    void anIpv6VipIsTheSourceOnlyWhileItsInterfaceHasNoOtherAddress() throws Exception {
+        List<AddressOnLink> vips = List.of(AddressOnLink.single(interfaceIndex, InetAddress.ofLiteral("2001:db8::10")));
+        net.ipNear("address add fd00::1/128 dev lo");
+        net.ipNear("-6 route add default dev eth0");
+        assertThat(table.bindAll(vips, LIFETIME)).isEmpty();
+        var extension = table.extension(vips, LIFETIME);
         assertThat(extension.run()).isEmpty();
-        assertThat(net.ipNear("-4 address show dev eth0")).contains("192.0.2.10/32 scope host");
+
+        assertThat(table.keepBehindOwn(vips, LIFETIME)).isTrue();
+        assertThat(extension.run()).isEmpty();
+        assertThat(table.keepBehindOwn(vips, LIFETIME)).isFalse();
+        assertThat(sourceTowards("2001:db8::99")).contains("src 2001:db8::10 ");
+
+        net.ipNear("address add 2001:db8:1::1/64 dev eth0 nodad");
+        assertThat(table.keepBehindOwn(vips, LIFETIME)).isTrue();
+        assertThat(extension.run()).isEmpty();
+        assertThat(sourceTowards("2001:db8::99")).contains("src 2001:db8:1::1 ");
     }
 
     /** The kernel forgets all routes of an interface that loses its last address. */
@@ -119,8 +129,8 @@ class RtnlAddressTableTest extends AddressTableContract {
         bindBoth();
         net.ipNear("route add 203.0.113.0/24 dev eth0");
         net.ipNear("route add 198.51.100.0/24 dev eth0 src 192.0.2.10");
-        keepBehindOwn();
-        assertThat(net.ipNear("-4 address show dev eth0")).contains("192.0.2.10/32 scope host");
+        net.ipNear("address add 192.0.2.1/24 dev eth0");
+        assertThat(table.keepBehindOwn(all(), LIFETIME)).isTrue();
         assertThat(net.ipNear("route show")).contains("203.0.113.0/24", "198.51.100.0/24");
     }
 
