@@ -122,7 +122,7 @@ public final class ConflictBook {
 
     private boolean isOver(Vip vip, VipConflict conflict, long now) {
         return conflict.kind() == ConflictKind.BEFORE_CLAIM
-                ? vip.claimed()
+                ? vip.hasClaimed(conflict.address())
                 : hasEnded(vip, conflict) || now - leadingSince > FORGOTTEN.toNanos();
     }
 
@@ -142,12 +142,12 @@ public final class ConflictBook {
     }
 
     /**
-     * Whether a report counts: the address has to belong to the VIP, and reports from before the VIP was first bound do
+     * Whether a report counts: the address has to belong to the VIP, and reports from before it was first bound do
      * not count afterwards.
      */
     private static boolean counts(Vip vip, Claimant claimant) {
         return vip.definition().addresses().stream().anyMatch(a -> a.ip().equals(claimant.address()))
-                && !(claimant.kind() == ConflictKind.BEFORE_CLAIM && vip.claimed());
+                && !(claimant.kind() == ConflictKind.BEFORE_CLAIM && vip.hasClaimed(claimant.address()));
     }
 
     /** Whether another node says that the VIP's holder is the one that wrongly has it: it does not know of the last move. */

@@ -35,6 +35,18 @@ public record HeldVip(
         this(vip, vip.addresses().stream().map(VipAddress::ip).toList(), place, boundAtNanos, boundAtMillis);
     }
 
+    /** The same VIP after a change under its grant. */
+    public HeldVip as(AssignedVip changed, List<LiveLink> newPlaces) {
+        return new HeldVip(changed, changed.ips(), newPlaces, boundAtNanos, boundAtMillis);
+    }
+
+    /** Whether it has the name, the addresses and the choice of interface of this assignment. */
+    public boolean isAs(AssignedVip assigned) {
+        return vip.vip().equals(assigned.vip())
+                && vip.addresses().equals(assigned.addresses())
+                && vip.interfaceChoice().equals(assigned.interfaceChoice());
+    }
+
     /** The interface of its first address, as it is now. */
     public Link link() {
         return places.getFirst().now();

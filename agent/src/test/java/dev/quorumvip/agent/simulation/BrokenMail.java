@@ -131,7 +131,8 @@ final class BrokenMail {
                                     first == null ? a.addresses() : first,
                                     a.interfaceChoice(),
                                     a.revoked(),
-                                    a.probe());
+                                    a.probe(),
+                                    a.change().filter(change -> first == null || first.equals(a.addresses())));
                         })
                         .toList());
     }
@@ -145,7 +146,8 @@ final class BrokenMail {
                         a.addresses(),
                         a.interfaceChoice(),
                         a.revoked(),
-                        a.probe()))
+                        a.probe(),
+                        a.change()))
                 .toList();
         return with(known, assignments);
     }

@@ -9,6 +9,7 @@ import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.model.state.RefusalCause;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -72,6 +73,15 @@ final class BrokenRules implements BiFunction<ClusterState, Command, ClusterStat
                             .flatMap(Vip::assignment)
                             .filter(a -> !a.addresses().equals(definition.addresses()))
                             .isPresent() -> withoutHolder(after, vip).orElse(after);
+            case Command.SetVip(String vip, var definition)
+            when sabotage == Sabotage.AMENDED_WITHOUT_CONFIRMATION ->
+                after.vip(vip)
+                        .flatMap(Vip::assignment)
+                        .flatMap(a -> a.amendment()
+                                .flatMap(change -> accepted(
+                                        after,
+                                        new Command.ConfirmAmendment(vip, a.grant(), change.revision(), List.of()))))
+                        .orElse(after);
             case Command.Assign(String vip, var session, var reason, long at)
             when sabotage == Sabotage.MOVES_FOR_EVER ->
                 after.members().keySet().stream()
@@ -111,7 +121,8 @@ final class BrokenRules implements BiFunction<ClusterState, Command, ClusterStat
                 vip.transitions(),
                 vip.lastTransition(),
                 vip.claimed(),
-                vip.conflict());
+                vip.conflict(),
+                vip.added());
     }
 
     private static ClusterState with(ClusterState state, SortedMap<String, Vip> vips) {

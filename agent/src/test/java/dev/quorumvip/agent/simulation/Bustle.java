@@ -84,7 +84,14 @@ final class Bustle {
                 .newest()
                 .vip(from)
                 .map(vip -> vip.definition().addresses().getFirst());
-        VipAddress other = wishes.anyAddress();
+        // Of several addresses one stays, so that the VIP keeps its holder.
+        VipAddress other = raft.log
+                .newest()
+                .vip(from)
+                .map(vip -> vip.definition().addresses())
+                .filter(all -> all.size() > 1)
+                .map(List::getLast)
+                .orElseGet(wishes::anyAddress);
         if (from.equals(to) || address.isEmpty() || address.get().equals(other)) {
             return;
         }

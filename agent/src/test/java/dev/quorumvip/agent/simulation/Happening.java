@@ -84,6 +84,8 @@ enum Happening {
     ADDRESS_PASSED_ON,
     /** While it was held. */
     ADDRESSES_CHANGED,
+    /** Served, with a change that the holder has not confirmed yet. */
+    CHANGED_WHILE_HELD,
     SEVERAL_ADDRESSES_SERVED,
     MOVE_ASKED_FOR,
     MOVED,

@@ -68,7 +68,7 @@ final class RightPlaces {
         ClusterState now = log.newest();
         return now.vips().values().stream()
                 .flatMap(vip -> vip.assignment().stream())
-                .filter(a -> a.addresses().stream().anyMatch(each -> each.ip().equals(ip)))
+                .filter(a -> a.occupied().anyMatch(each -> each.ip().equals(ip)))
                 .flatMap(a -> now.member(a.session().node()).stream())
                 .anyMatch(member -> member.address().equals(machine));
     }
@@ -95,6 +95,9 @@ final class RightPlaces {
     private Optional<String> wrong(Vip vip, Assignment assignment) {
         if (assignment.revoked()) {
             return Optional.of("was asked back, and is not given back: " + assignment);
+        }
+        if (assignment.amendment().isPresent()) {
+            return Optional.of("was changed, and its holder has not confirmed that: " + assignment);
         }
         if (!assignment.addresses().equals(vip.definition().addresses())) {
             return Optional.of("is held with other addresses than it has: " + assignment);

@@ -31,6 +31,8 @@ enum Sabotage {
     MOVED_WITHOUT_RELEASE("a move assigns a VIP anew before its holder has released it"),
     DRAINED_WITHOUT_RELEASE("what a drained node holds counts as released at once"),
     REDEFINED_WITHOUT_RELEASE("a VIP whose addresses change counts as released at once"),
+    AMENDED_WITHOUT_CONFIRMATION(
+            "an address that is removed from a held VIP is free before the holder has confirmed that"),
     ADDRESS_FREED_TOO_SOON("the log gives a VIP an address that another's holder has still to let go of"),
     FORMER_ADDRESSES_ARE_BOUND("a holder binds the addresses that a VIP had when it was first told of it"),
     EXPIRY_WITHOUT_CLOSES("a leader expires a session that nobody has closed"),

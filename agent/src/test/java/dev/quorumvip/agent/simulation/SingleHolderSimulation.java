@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.QuorumLossPolicy;
+import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Vip;
@@ -169,6 +170,10 @@ final class SingleHolderSimulation {
                         .count();
                 samples++;
                 servedSamples += served == its.size() ? 1 : 0;
+                if (served > 0
+                        && vip.assignment().flatMap(Assignment::amendment).isPresent()) {
+                    chance.happened(Happening.CHANGED_WHILE_HELD);
+                }
                 if (served > 1) {
                     chance.happened(Happening.SEVERAL_ADDRESSES_SERVED);
                 }

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,10 +33,17 @@ import java.util.stream.Stream;
  * without a lease.
  */
 final class DefinitionRules implements HolderRules {
+    private final Map<String, String> formerNames = new HashMap<>();
     private Map<String, Defined> known = Map.of();
 
     void learn(SortedMap<String, Defined> now) {
         known = now;
+        formerNames.entrySet().removeIf(name -> now.containsKey(name.getKey()) || !now.containsKey(name.getValue()));
+    }
+
+    /** A held VIP has a new name. Until that has a definition here, the one of the former name applies. */
+    void renamed(String from, String to) {
+        formerNames.put(to, formerNames.getOrDefault(from, from));
     }
 
     @Override
@@ -53,12 +61,20 @@ final class DefinitionRules implements HolderRules {
         return of(vip).map(definition -> definition.gateways().ips()).orElse(List.of());
     }
 
-    /** The only ports that other machines are to reach, for each address that is limited. */
+    /**
+     * The only ports that other machines are to reach, for each address that is limited. A link-local address of several VIPs
+     * has the ports of all of them.
+     */
     static Map<InetAddress, Set<Port>> openPorts(Collection<VipDefinition> all) {
         Map<InetAddress, Set<Port>> open = new HashMap<>();
         all.stream()
                 .filter(vip -> !vip.ports().isEmpty())
-                .forEach(vip -> vip.addresses().forEach(address -> open.put(address.ip(), vip.ports())));
+                .forEach(vip -> vip.addresses()
+                        .forEach(address -> open.computeIfAbsent(address.ip(), ip -> new TreeSet<>())
+                                .addAll(vip.ports())));
+        all.stream()
+                .filter(vip -> vip.ports().isEmpty())
+                .forEach(vip -> vip.addresses().forEach(address -> open.remove(address.ip())));
         return open;
     }
 
@@ -97,6 +113,7 @@ final class DefinitionRules implements HolderRules {
 
     /** The VIP's definition; empty if this node does not know it yet. */
     Optional<VipDefinition> of(String vip) {
-        return Optional.ofNullable(known.get(vip)).map(Defined::definition);
+        return Optional.ofNullable(known.get(known.containsKey(vip) ? vip : formerNames.getOrDefault(vip, vip)))
+                .map(Defined::definition);
     }
 }

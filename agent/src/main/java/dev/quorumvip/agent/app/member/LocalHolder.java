@@ -30,6 +30,7 @@ import dev.quorumvip.agent.serving.holder.HolderListener;
 import dev.quorumvip.agent.serving.layer2.Layer2Advertiser;
 import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -69,6 +70,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
     private final SegmentMonitor segment;
     private final DefinitionRules rules = new DefinitionRules();
     private final TakeoverReport takeovers;
+    private final AmendmentConfirmer amendments;
     private final HeldGauges heldGauges;
     private final LateRounds lateRounds;
     private final Alarm deadline;
@@ -103,6 +105,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
         this.heldGauges = new HeldGauges(parts.metrics());
         this.releases = new ReleaseProposer(parts.loop(), parts.consensus(), messenger::tellOfReleases);
         this.takeovers = new TakeoverReport(parts.loop(), parts.consensus(), messenger::tellLeader);
+        this.amendments = new AmendmentConfirmer(parts.loop(), parts.consensus(), keeper::held);
         this.lateRounds = new LateRounds(parts.fence().plan().bindWindow());
         this.deadline = new Alarm(parts.loop(), this::watchDeadline);
         // As a signal: a timer that is always due again would keep renewals waiting.
@@ -240,6 +243,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
         List<AssignedVip> wanted = session.wanted();
         takeovers.learned(wanted);
         boolean roundTooOld = keeper.keep(advertiser.advertisable(wanted), session.lease());
+        amendments.confirm(session.wanted());
         if (lateRounds.lasting()) {
             giveBackUnbound(wanted);
         } else if (roundTooOld) {
@@ -312,6 +316,16 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
                 .addKeyValue("reason", reason)
                 .log("this node cannot hold the VIP: releasing it");
         giveBack(vip, reason);
+    }
+
+    @Override
+    public void cannotAdd(AssignedVip vip, List<InetAddress> ips) {
+        segment.notBound(vip.grant(), ips);
+    }
+
+    @Override
+    public void renamed(String from, String to) {
+        rules.renamed(from, to);
     }
 
     @Override

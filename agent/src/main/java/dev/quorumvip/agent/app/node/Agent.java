@@ -514,7 +514,7 @@ public final class Agent implements AutoCloseable {
     /** Passes on what other machines say by ARP or neighbour discovery about addresses that concern this node. */
     private final class SegmentEar implements FrameListener {
         @Override
-        public void onFrame(byte[] frame) {
+        public void onFrame(int interfaceIndex, byte[] frame) {
             AgentLoop owner = loop;
             Optional<ClusterMember> member = member();
             if (owner == null || member.isEmpty()) {
@@ -524,7 +524,7 @@ public final class Agent implements AutoCloseable {
             try {
                 NeighbourMessage message = NeighbourMessage.read(frame);
                 if (in.segment().listensFor(message.address())) {
-                    owner.offer(() -> in.segment().heard(message));
+                    owner.offer(() -> in.segment().heard(interfaceIndex, message));
                 }
             } catch (PacketFormatException e) {
                 // Other programs may send packets that this agent cannot read.

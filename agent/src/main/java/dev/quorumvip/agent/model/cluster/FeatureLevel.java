@@ -16,7 +16,7 @@ package dev.quorumvip.agent.model.cluster;
  *   <li>2: release 0.2.0. The level itself is in the log ({@code raise-level}); virtual IPs have a {@code gateway}, {@code ports} and
  *       {@code egress}, and their health checks a {@code weight}; members can change their names;
  *       renewals count as Raft's heartbeats, and need not list their sender's VIPs.
- *   <li>3: release 0.3.0.
+ *   <li>3: release 0.3.0. Held virtual IPs change under their grant, and may share a link-local address.
  * </ul>
  *
  * @param value 1 or more

@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 /**
  * Reads the fields of messages from bytes of unknown origin. It is the counterpart of {@link FieldWriter} and accepts
@@ -274,13 +275,35 @@ final class FieldReader {
     }
 
     AssignedVip assignedVip() throws PacketFormatException {
+        String vip = name("VIP name");
+        GrantNumber grant = grant();
+        List<VipAddress> addresses = list("addresses", this::vipAddress);
+        InterfaceChoice choice = InterfaceChoice.of(name("interface choice"));
+        int flags = u8("revoked");
+        if (flags > (FieldWriter.REVOKED | FieldWriter.AMENDED)) {
+            throw new PacketFormatException("revoked flag is " + flags, lastField);
+        }
         return new AssignedVip(
-                name("VIP name"),
-                grant(),
-                list("addresses", this::vipAddress),
-                InterfaceChoice.of(name("interface choice")),
-                flag("revoked"),
-                optional("probe", () -> code(WireCodes.CONFLICT_POLICY)));
+                vip,
+                grant,
+                addresses,
+                choice,
+                (flags & FieldWriter.REVOKED) != 0,
+                optional("probe", () -> code(WireCodes.CONFLICT_POLICY)),
+                (flags & FieldWriter.AMENDED) == 0 ? Optional.empty() : Optional.of(change(addresses)));
+    }
+
+    private Message.Amended change(List<VipAddress> addresses) throws PacketFormatException {
+        DefinitionNumber revision = new DefinitionNumber(i64("revision"));
+        long mask = i64("added addresses");
+        List<InetAddress> added = IntStream.range(0, Math.min(addresses.size(), Long.SIZE))
+                .filter(i -> (mask >>> i & 1) != 0)
+                .mapToObj(i -> addresses.get(i).ip())
+                .toList();
+        if (added.size() != Long.bitCount(mask) || added.size() == addresses.size()) {
+            throw new PacketFormatException("the added addresses are not a part of the addresses", lastField);
+        }
+        return new Message.Amended(revision, added, code(WireCodes.CONFLICT_POLICY));
     }
 
     Stray stray() throws PacketFormatException {

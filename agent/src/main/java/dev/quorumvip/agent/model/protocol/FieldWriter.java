@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -37,6 +38,11 @@ import java.util.function.Consumer;
  * java.nio.BufferOverflowException} past the end of the buffer.
  */
 final class FieldWriter {
+    /** The flags of an assignment. */
+    static final int REVOKED = 1;
+
+    static final int AMENDED = 2;
+
     private static final long MAC_MASK = 0xffff_ffff_ffffL;
 
     private final ByteBuffer out;
@@ -218,8 +224,22 @@ final class FieldWriter {
                 .i64(assigned.grant().value())
                 .list(assigned.addresses(), this::vipAddress, "addresses")
                 .name(assigned.interfaceChoice().text(), "interface choice")
-                .flag(assigned.revoked())
-                .optional(assigned.probe(), policy -> code(WireCodes.CONFLICT_POLICY, policy));
+                .u8((assigned.revoked() ? REVOKED : 0) | (assigned.change().isPresent() ? AMENDED : 0), "flags")
+                .optional(assigned.probe(), policy -> code(WireCodes.CONFLICT_POLICY, policy))
+                .change(assigned);
+    }
+
+    /** The added addresses are a bit mask, in which the lowest bit stands for the first address. */
+    private FieldWriter change(AssignedVip assigned) {
+        assigned.change().ifPresent(change -> {
+            List<InetAddress> ips = assigned.ips();
+            i64(change.revision().value())
+                    .i64(change.added().stream()
+                            .mapToLong(ip -> 1L << ips.indexOf(ip))
+                            .sum())
+                    .code(WireCodes.CONFLICT_POLICY, change.policy());
+        });
+        return this;
     }
 
     FieldWriter stray(Stray stray) {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * A message that one agent sends to another in a datagram.
@@ -141,6 +142,7 @@ public sealed interface Message {
      * @param revoked whether the holder has to remove the addresses and release the grant
      * @param probe set if no node has had the addresses yet. They have to be probed first, and this says what to do if
      *     another machine has them
+     * @param change set while the holder has not confirmed a change of the VIP under this grant; from feature level 3
      */
     record AssignedVip(
             String vip,
@@ -148,12 +150,45 @@ public sealed interface Message {
             List<VipAddress> addresses,
             InterfaceChoice interfaceChoice,
             boolean revoked,
-            Optional<ConflictPolicy> probe) {
+            Optional<ConflictPolicy> probe,
+            Optional<Amended> change) {
         public AssignedVip {
             if (addresses.isEmpty()) {
                 throw new IllegalArgumentException("a virtual IP has at least one address");
             }
             addresses = List.copyOf(addresses);
+        }
+
+        /** An assignment without an unconfirmed change. */
+        public AssignedVip(
+                String vip,
+                GrantNumber grant,
+                List<VipAddress> addresses,
+                InterfaceChoice interfaceChoice,
+                boolean revoked,
+                Optional<ConflictPolicy> probe) {
+            this(vip, grant, addresses, interfaceChoice, revoked, probe, Optional.empty());
+        }
+
+        /** Orders what the voters report about one grant. */
+        public long revision() {
+            return change.map(c -> c.revision().value()).orElse(0L);
+        }
+
+        public List<InetAddress> ips() {
+            return addresses.stream().map(VipAddress::ip).toList();
+        }
+
+        /** The addresses that have to be probed while the others are served. */
+        public List<InetAddress> added() {
+            return change.map(Amended::added).orElse(List.of());
+        }
+
+        /** The part of this assignment with these addresses, of which there has to be one. */
+        public AssignedVip only(Predicate<InetAddress> which) {
+            List<VipAddress> some =
+                    addresses.stream().filter(a -> which.test(a.ip())).toList();
+            return new AssignedVip(vip, grant, some, interfaceChoice, revoked, probe);
         }
 
         /** That assignment of that VIP, as the log has it. */
@@ -164,7 +199,26 @@ public sealed interface Message {
                     assignment.addresses(),
                     assignment.interfaceChoice(),
                     assignment.revoked(),
-                    Optional.of(vip.definition().conflictPolicy()).filter(policy -> assignment.probeFirst()));
+                    Optional.of(vip.definition().conflictPolicy()).filter(policy -> assignment.probeFirst()),
+                    assignment
+                            .amendment()
+                            .filter(amendment -> !assignment.revoked())
+                            .map(amendment -> new Amended(
+                                    amendment.revision(),
+                                    vip.added().orElse(List.of()),
+                                    vip.definition().conflictPolicy())));
+        }
+    }
+
+    /**
+     * A change of a VIP under its grant.
+     *
+     * @param added those of its addresses that no node has bound yet, in their order; not all
+     * @param policy what to do if another machine has one of them
+     */
+    record Amended(DefinitionNumber revision, List<InetAddress> added, ConflictPolicy policy) {
+        public Amended {
+            added = List.copyOf(added);
         }
     }
 

@@ -1,19 +1,24 @@
 package dev.quorumvip.agent.model.state;
 
+import dev.quorumvip.agent.model.cluster.DefinitionNumber;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.json.LeftOutWhenEmpty;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The right of one session to hold one VIP.
  *
- * @param addresses the VIP's addresses. If its definition gets other ones, the VIP is released and assigned again
+ * @param addresses the VIP's addresses
  * @param interfaceChoice how the holder chooses their interface
  * @param probeFirst whether the holder has to probe the addresses first, because no node has had them yet
  * @param revokedBecause why the holder was asked to release, if it was
+ * @param amendment a change of the VIP that the holder has not completed yet
  */
 public record Assignment(
         SessionId session,
@@ -21,9 +26,48 @@ public record Assignment(
         List<VipAddress> addresses,
         InterfaceChoice interfaceChoice,
         boolean probeFirst,
-        Optional<TransitionReason> revokedBecause) {
+        Optional<TransitionReason> revokedBecause,
+        @LeftOutWhenEmpty Optional<Amendment> amendment) {
+
+    /**
+     * A change of name, addresses or interface under the same grant.
+     *
+     * @param revision the definition that caused it
+     * @param removed former addresses that the holder may still have. No other VIP can get them
+     */
+    public record Amendment(DefinitionNumber revision, List<VipAddress> removed) {
+        public Amendment {
+            removed = List.copyOf(removed);
+        }
+    }
+
     public Assignment {
         addresses = List.copyOf(addresses);
+    }
+
+    /** All addresses that the holder may have on an interface. */
+    public Stream<VipAddress> occupied() {
+        return Stream.concat(addresses.stream(), amendment.stream().flatMap(change -> change.removed().stream()));
+    }
+
+    /** The same grant for a new definition. */
+    Assignment amended(DefinitionNumber revision, VipDefinition next) {
+        List<VipAddress> removed = occupied()
+                .filter(old ->
+                        next.addresses().stream().noneMatch(now -> now.ip().equals(old.ip())))
+                .toList();
+        return new Assignment(
+                session,
+                grant,
+                next.addresses(),
+                next.interfaceChoice(),
+                probeFirst,
+                revokedBecause,
+                Optional.of(new Amendment(revision, removed)));
+    }
+
+    Assignment withAmendment(Optional<Amendment> now) {
+        return new Assignment(session, grant, addresses, interfaceChoice, probeFirst, revokedBecause, now);
     }
 
     /** Whether the holder was asked to release. */
@@ -35,6 +79,7 @@ public record Assignment(
     Assignment withRevoked(TransitionReason because) {
         return revoked()
                 ? this
-                : new Assignment(session, grant, addresses, interfaceChoice, probeFirst, Optional.of(because));
+                : new Assignment(
+                        session, grant, addresses, interfaceChoice, probeFirst, Optional.of(because), amendment);
     }
 }

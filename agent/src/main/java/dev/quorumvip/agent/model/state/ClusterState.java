@@ -133,6 +133,7 @@ public record ClusterState(
             case Command.KeepEven c -> VipRules.keepEven(this, c);
             case Command.Revoke c -> VipRules.revoke(this, c);
             case Command.Release c -> VipRules.release(this, c);
+            case Command.ConfirmAmendment c -> VipRules.confirm(this, c);
             case Command.RecordTiming c -> VipRules.recordTiming(this, c);
             case Command.RecordClaim c -> VipRules.recordClaim(this, c);
             case Command.ReportConflict c -> VipRules.reportConflict(this, c);

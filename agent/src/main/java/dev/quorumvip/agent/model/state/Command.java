@@ -10,6 +10,7 @@ import dev.quorumvip.agent.model.cluster.ReconfigurationEpoch;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -137,6 +138,24 @@ public sealed interface Command {
 
     /** The holder has removed the addresses and will never bind them under this grant again. */
     record Release(String vip, GrantNumber grant, SessionId session, TransitionReason reason) implements Command {}
+
+    /**
+     * The holder has removed the addresses that the VIP lost up to this amendment, and does not bind them again unless a later
+     * one adds them.
+     *
+     * @param unbound the added addresses that it has not bound yet
+     */
+    record ConfirmAmendment(String vip, GrantNumber grant, DefinitionNumber revision, List<InetAddress> unbound)
+            implements Command {
+        public ConfirmAmendment {
+            unbound = List.copyOf(unbound);
+        }
+
+        @Override
+        public FeatureLevel neededLevel() {
+            return FeatureLevel.THIRD;
+        }
+    }
 
     /** Records how long the move with this grant took, for display. It also records that the addresses were bound. */
     record RecordTiming(String vip, GrantNumber grant, TransitionTiming timing) implements Command {}

@@ -4,7 +4,10 @@ import dev.quorumvip.agent.model.cluster.DefinitionNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.json.LeftOutWhenEmpty;
+import dev.quorumvip.agent.model.state.Assignment.Amendment;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -20,8 +23,11 @@ import java.util.stream.Stream;
  * @param lastHolder the node to which it was last assigned
  * @param unassignedBecause why the last assignment ended, while there is none
  * @param transitions the number of its assignments so far
- * @param claimed whether any node has bound its present addresses yet. The first one to do so has to probe them before
+ * @param claimed whether any node has bound its addresses yet, apart from {@code added}. The first one to do so has to
+ *     probe them before
  * @param conflict another machine that has one of its addresses, if one is known
+ * @param added addresses that it got while it was in service, and that no node has bound yet. Its holder serves the others
+ *     while it probes these. Never an empty list, and never all addresses
  */
 public record Vip(
         String name,
@@ -35,7 +41,8 @@ public record Vip(
         long transitions,
         Optional<Transition> lastTransition,
         boolean claimed,
-        Optional<VipConflict> conflict) {
+        Optional<VipConflict> conflict,
+        @LeftOutWhenEmpty Optional<List<InetAddress>> added) {
     static Vip defined(String name, DefinitionNumber number, VipDefinition definition) {
         return new Vip(
                 name,
@@ -49,6 +56,7 @@ public record Vip(
                 0,
                 Optional.empty(),
                 false,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -60,21 +68,81 @@ public record Vip(
     /** The addresses in its definition, and those that its holder may still have on an interface. */
     Set<InetAddress> occupied() {
         Stream<VipAddress> defined = deleted ? Stream.empty() : definition.addresses().stream();
-        return ips(Stream.concat(defined, assignment.stream().flatMap(a -> a.addresses().stream())));
+        return ips(Stream.concat(defined, assignment.stream().flatMap(Assignment::occupied)));
     }
 
-    Vip withDefinition(DefinitionNumber newNumber, VipDefinition next) {
-        Optional<Assignment> kept =
-                deleted || !next.bindsAs(definition) ? revoked(TransitionReason.VIP_CHANGED) : assignment;
-        boolean sameAddresses = !deleted && ips(definition).containsAll(ips(next));
+    /** Whether the address is one of {@link #added}. */
+    public boolean isAdded(InetAddress ip) {
+        return added.filter(ips -> ips.contains(ip)).isPresent();
+    }
+
+    /** Whether any node has bound this one of its addresses. */
+    public boolean hasClaimed(InetAddress ip) {
+        return claimed && !isAdded(ip);
+    }
+
+    /**
+     * The same VIP with a new definition.
+     *
+     * @param amendable whether all members can change a VIP under its grant. Otherwise it is revoked if it binds differently
+     */
+    Vip withDefinition(DefinitionNumber newNumber, VipDefinition next, boolean amendable) {
+        return redefined(name, newNumber, next, amendable);
+    }
+
+    /** The same VIP under another name. It keeps its holder if an address stays. Needs feature level 3. */
+    Vip renamed(String newName, DefinitionNumber newNumber, VipDefinition next) {
+        return redefined(newName, newNumber, next, true);
+    }
+
+    private Vip redefined(String newName, DefinitionNumber newNumber, VipDefinition next, boolean amendable) {
+        List<InetAddress> wanted = next.addresses().stream().map(VipAddress::ip).toList();
+        Set<InetAddress> present = ips(definition);
+        List<InetAddress> news = wanted.stream()
+                .filter(ip -> !present.contains(ip) || isAdded(ip))
+                .toList();
+        boolean continues = amendable && !deleted && (claimed || stands()) && news.size() < wanted.size();
+        Optional<Assignment> kept;
+        if (!deleted && next.bindsAs(definition) && newName.equals(name) && added.isEmpty()) {
+            kept = assignment;
+        } else if (continues && stands() && !movesLinkLocal(next)) {
+            kept = assignment.map(a -> a.amended(newNumber, next));
+        } else {
+            kept = revoked(TransitionReason.VIP_CHANGED);
+        }
         return with(copy -> {
+            copy.name = newName;
             copy.number = newNumber;
             copy.definition = next;
             copy.deleted = false;
             copy.assignment = kept;
-            copy.claimed = claimed && sameAddresses;
-            copy.conflict = conflict.filter(c -> ips(next).contains(c.address()));
+            copy.claimed = claimed && (continues || (!deleted && news.isEmpty()));
+            copy.added = Optional.of(news).filter(ips -> continues && !ips.isEmpty());
+            copy.conflict = conflict.filter(c -> wanted.contains(c.address()));
         });
+    }
+
+    /** A link-local address stays occupied on its former interface, which only a revoked assignment records. */
+    private boolean movesLinkLocal(VipDefinition next) {
+        return !next.interfaceChoice().equals(definition.interfaceChoice())
+                && occupied().stream().anyMatch(InetAddress::isLinkLocalAddress);
+    }
+
+    /** Records that the holder has none of the removed addresses, and has bound the added ones but for {@code unbound}. */
+    Vip withConfirmed(DefinitionNumber revision, List<InetAddress> unbound) {
+        List<InetAddress> left =
+                added.orElse(List.of()).stream().filter(unbound::contains).toList();
+        Optional<Amendment> open =
+                Optional.of(new Amendment(revision, List.of())).filter(a -> !left.isEmpty());
+        return with(copy -> {
+                    copy.added = Optional.of(left).filter(ips -> !ips.isEmpty());
+                    copy.assignment = assignment.map(a -> a.withAmendment(open));
+                })
+                .withoutPastConflict();
+    }
+
+    private Vip withoutPastConflict() {
+        return withConflict(conflict.filter(c -> c.kind() != ConflictKind.BEFORE_CLAIM || !hasClaimed(c.address())));
     }
 
     Vip withDeleted() {
@@ -121,12 +189,7 @@ public record Vip(
 
     /** Records that the holder has bound it, unless the VIP was revoked in the meantime. */
     Vip withClaim() {
-        return !stands()
-                ? this
-                : with(copy -> {
-                    copy.claimed = true;
-                    copy.conflict = conflict.filter(c -> c.kind() != ConflictKind.BEFORE_CLAIM);
-                });
+        return stands() ? with(copy -> copy.claimed = true).withoutPastConflict() : this;
     }
 
     Vip withConflict(Optional<VipConflict> now) {
@@ -169,6 +232,7 @@ public record Vip(
         private Optional<Transition> lastTransition;
         private boolean claimed;
         private Optional<VipConflict> conflict;
+        private Optional<List<InetAddress>> added;
 
         Copy(Vip from) {
             this.name = from.name;
@@ -183,6 +247,7 @@ public record Vip(
             this.lastTransition = from.lastTransition;
             this.claimed = from.claimed;
             this.conflict = from.conflict;
+            this.added = from.added;
         }
 
         Vip done() {
@@ -198,7 +263,8 @@ public record Vip(
                     transitions,
                     lastTransition,
                     claimed,
-                    conflict);
+                    conflict,
+                    added);
         }
     }
 }

@@ -1,11 +1,17 @@
 package dev.quorumvip.agent.model.state;
 
 import dev.quorumvip.agent.model.cluster.DefinitionNumber;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.Owner;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.ClusterState.Applied;
+import java.net.InetAddress;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for VIPs and their assignments. Each is assigned to one session at most, until that assignment has ended.
@@ -48,13 +54,27 @@ final class VipRules {
         }
         DefinitionNumber number = state.nextDefinition();
         return ClusterState.accept(state.withDefinitionOf(
-                known == null ? Vip.defined(name, number, definition) : known.withDefinition(number, definition)));
+                known == null
+                        ? Vip.defined(name, number, definition)
+                        : known.withDefinition(number, definition, state.level().covers(FeatureLevel.THIRD))));
     }
 
     private static boolean isTaken(ClusterState state, String name, VipDefinition definition) {
         return definition.addresses().stream()
-                .flatMap(address -> state.table().occupant(address.ip()).stream())
-                .anyMatch(occupant -> !occupant.equals(name));
+                .map(VipAddress::ip)
+                .anyMatch(ip -> state.table().occupants(ip).stream()
+                        .filter(occupant -> !occupant.equals(name))
+                        .flatMap(occupant -> state.vip(occupant).stream())
+                        .anyMatch(other -> !mayShare(state, ip, definition, other)));
+    }
+
+    /** The holder of {@code other} may still have the address on the interface of a former definition. */
+    private static boolean mayShare(ClusterState state, InetAddress ip, VipDefinition definition, Vip other) {
+        return state.level().covers(FeatureLevel.THIRD)
+                && Stream.concat(
+                                Stream.of(other.definition().interfaceChoice()),
+                                other.assignment().map(Assignment::interfaceChoice).stream())
+                        .allMatch(choice -> SharedAddresses.allowed(ip, definition.interfaceChoice(), choice));
     }
 
     /** The VIP of that name, unless it was deleted and only waits for its holder to release it. */
@@ -114,7 +134,8 @@ final class VipRules {
                 vip.definition().addresses(),
                 vip.definition().interfaceChoice(),
                 !vip.claimed(),
-                Optional.empty());
+                Optional.empty(),
+                vip.added().map(ips -> new Assignment.Amendment(vip.number(), List.of())));
         Transition transition =
                 new Transition(vip.lastHolder(), c.session().node(), c.reason(), c.atEpochMillis(), Optional.empty());
         return ClusterState.accept(state.withAssigned(vip.withAssignment(assignment, transition), grant));
@@ -160,9 +181,8 @@ final class VipRules {
     }
 
     static Applied release(ClusterState state, Command.Release c) {
-        Vip vip = state.vips().get(c.vip());
+        Vip vip = granted(state, c.vip(), c.grant());
         if (vip == null
-                || !assignedUnder(vip, c.grant())
                 || vip.assignment().filter(a -> a.session().equals(c.session())).isEmpty()) {
             return state.refuse(RefusalCause.NOT_ASSIGNED);
         }
@@ -171,6 +191,31 @@ final class VipRules {
                 vip.assignment().flatMap(Assignment::revokedBecause).orElse(c.reason());
         return ClusterState.accept(
                 vip.deleted() ? state.withoutVip(vip.name()) : state.withVip(vip.withoutAssignment(reason)));
+    }
+
+    /** A confirmation of an older amendment says nothing about the addresses that were removed since. */
+    static Applied confirm(ClusterState state, Command.ConfirmAmendment c) {
+        Vip vip = granted(state, c.vip(), c.grant());
+        if (vip == null) {
+            return state.refuse(RefusalCause.NOT_ASSIGNED);
+        }
+        boolean current = vip.assignment()
+                .flatMap(Assignment::amendment)
+                .filter(amendment -> amendment.revision().equals(c.revision()))
+                .isPresent();
+        return current
+                ? ClusterState.accept(state.withVip(vip.withConfirmed(c.revision(), c.unbound())))
+                : state.acceptUnchanged();
+    }
+
+    /** The VIP that is assigned under a grant. It may have been renamed since its holder learned the name. */
+    private static @Nullable Vip granted(ClusterState state, String name, GrantNumber grant) {
+        return state.vip(name)
+                .filter(vip -> assignedUnder(vip, grant))
+                .or(() -> state.vips().values().stream()
+                        .filter(vip -> assignedUnder(vip, grant))
+                        .findAny())
+                .orElse(null);
     }
 
     /** Records the timing of the current assignment. Only the first report counts, because the holder repeats it. */

@@ -6,12 +6,13 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.HashPMap;
 import org.pcollections.HashTreePMap;
+import org.pcollections.HashTreePSet;
+import org.pcollections.PSet;
 import org.pcollections.TreePMap;
 
 /**
@@ -23,12 +24,12 @@ final class VipTable extends AbstractMap<String, Vip> implements SortedMap<Strin
     private static final VipTable EMPTY = new VipTable(TreePMap.empty(), HashTreePMap.empty());
 
     private final TreePMap<String, Vip> byName;
-    private final HashPMap<InetAddress, String> byAddress;
+    private final HashPMap<InetAddress, PSet<String>> byAddress;
 
     /** Made when it is first needed. Two threads may each make one. */
     private volatile @Nullable List<Vip> inOrder;
 
-    private VipTable(TreePMap<String, Vip> byName, HashPMap<InetAddress, String> byAddress) {
+    private VipTable(TreePMap<String, Vip> byName, HashPMap<InetAddress, PSet<String>> byAddress) {
         this.byName = byName;
         this.byAddress = byAddress;
     }
@@ -53,23 +54,31 @@ final class VipTable extends AbstractMap<String, Vip> implements SortedMap<Strin
         return new VipTable(byName.minus(name), occupied(name, Set.of()));
     }
 
-    /** The VIP that has {@code ip}: by its definition, or because its holder may still have it on an interface. */
-    Optional<String> occupant(InetAddress ip) {
-        return Optional.ofNullable(byAddress.get(ip));
+    /**
+     * The VIPs that have {@code ip}: by their definition, or because their holder may still have it on an interface. Only a
+     * link-local address can have several.
+     */
+    Set<String> occupants(InetAddress ip) {
+        return namesIn(byAddress, ip);
     }
 
-    private HashPMap<InetAddress, String> occupied(String name, Set<InetAddress> is) {
-        HashPMap<InetAddress, String> next = byAddress;
+    private static PSet<String> namesIn(HashPMap<InetAddress, PSet<String>> index, InetAddress ip) {
+        return index.getOrDefault(ip, HashTreePSet.empty());
+    }
+
+    private HashPMap<InetAddress, PSet<String>> occupied(String name, Set<InetAddress> is) {
+        HashPMap<InetAddress, PSet<String>> next = byAddress;
         Vip before = byName.get(name);
         Set<InetAddress> was = before == null ? Set.of() : before.occupied();
         if (was.equals(is)) {
             return byAddress;
         }
         for (InetAddress ip : was) {
-            next = next.minus(ip);
+            PSet<String> others = namesIn(next, ip).minus(name);
+            next = others.isEmpty() ? next.minus(ip) : next.plus(ip, others);
         }
         for (InetAddress ip : is) {
-            next = next.plus(ip, name);
+            next = next.plus(ip, namesIn(next, ip).plus(name));
         }
         return next;
     }

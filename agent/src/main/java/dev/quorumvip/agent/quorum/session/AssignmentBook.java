@@ -25,7 +25,7 @@ public final class AssignmentBook {
 
     private @Nullable List<AssignedVip> revoked;
 
-    /** Adds new assignments and revocations. Returns whether there were any. Skips the list that it read last. */
+    /** Adds new assignments, changes and revocations. Returns whether there were any. Skips the list that it read last. */
     boolean learn(List<AssignedVip> known) {
         if (known == lastLearned) {
             return false;
@@ -37,8 +37,8 @@ public final class AssignmentBook {
                 continue;
             }
             AssignedVip before = assigned.get(vip.grant());
-            // A revocation is final. A voter that lags behind may still report the VIP without it.
-            if (before == null || (vip.revoked() && !before.revoked())) {
+            // A revocation is final. A voter that lags behind may still report the VIP without it, or before a change.
+            if (before == null || (!before.revoked() && (vip.revoked() || vip.revision() > before.revision()))) {
                 assigned.put(vip.grant(), vip);
                 changed = true;
             }

@@ -20,7 +20,7 @@ final class AssignmentPages {
     /** How often new assignments are sent. The node also learns them from the leader and from its own replica. */
     private static final int REPEATS = 3;
 
-    /** After that every eighth answer has a page of those that are revoked, or that the node may not know of. */
+    /** After that every eighth answer has a page of those that are revoked or changed, or that the node may not know of. */
     private static final int PAGE_EVERY = 8;
 
     private @Nullable Knowledge last;
@@ -60,7 +60,7 @@ final class AssignmentPages {
             return whole.with(List.of());
         }
         unconfirmed = unconfirmed.stream()
-                .filter(vip -> vip.revoked() || !learned.contains(vip.grant()))
+                .filter(vip -> vip.revoked() || vip.change().isPresent() || !learned.contains(vip.grant()))
                 .toList();
         return unconfirmed.isEmpty()
                 ? whole.with(List.of())

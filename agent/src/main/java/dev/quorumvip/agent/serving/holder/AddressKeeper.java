@@ -42,6 +42,7 @@ import org.slf4j.LoggerFactory;
  *       that are due.
  *   <li>After the deadline, a revocation or the loss of the interface, it closes the gates and removes the addresses.
  *       After the deadline, {@link QuorumLossRetention} may let some stay.
+ *   <li>After a change of a held VIP, it removes and adds single addresses, and does not touch the others.
  *   <li>If another program removes the address of a VIP that is held, it binds it again.
  * </ul>
  *
@@ -192,6 +193,12 @@ public final class AddressKeeper {
         }
         if (!isInLineWith(wanted)) {
             binder.letGo(holdings.notAmong(wanted), "no longer assigned");
+            for (AssignedVip vip : changed(wanted)) {
+                Binding binding = holdings.of(vip.grant());
+                if (binding != null) {
+                    places.narrow(binding, vip);
+                }
+            }
         }
         if (!keeping.underLease(lease)) {
             return true;
@@ -201,8 +208,12 @@ public final class AddressKeeper {
         tooOld |= !places.settle(lease);
         if (!isInLineWith(wanted)) {
             tooOld |= !places.bind(missing(wanted), lease);
+            for (AssignedVip vip : changed(wanted)) {
+                Binding binding = holdings.of(vip.grant());
+                tooOld |= binding != null && !places.widen(binding, vip, lease);
+            }
             // All VIPs that are held here are wanted, so the two are the same if their numbers are.
-            inLine = holdings.size() == wanted.size() ? wanted : List.of();
+            inLine = holdings.size() == wanted.size() && changed(wanted).isEmpty() ? wanted : List.of();
         }
         if (!binder.extendLifetimes(lease) && !lease.validAt(clock.nanos())) {
             keeping.withoutLease(wanted, lease);
@@ -266,6 +277,13 @@ public final class AddressKeeper {
 
     private boolean isInLineWith(List<AssignedVip> wanted) {
         return holdings.size() == wanted.size() && wanted.equals(inLine);
+    }
+
+    /** The assignments that are held, but in a former shape. */
+    private List<AssignedVip> changed(List<AssignedVip> wanted) {
+        return wanted.stream()
+                .filter(vip -> held(vip.grant()).filter(held -> !held.isAs(vip)).isPresent())
+                .toList();
     }
 
     private List<AssignedVip> missing(List<AssignedVip> wanted) {

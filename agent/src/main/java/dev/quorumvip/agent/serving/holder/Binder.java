@@ -8,6 +8,7 @@ import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.fence.FencePlan;
+import dev.quorumvip.api.IpText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -25,7 +26,7 @@ import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Binds and removes many VIPs at a time, with one transaction for all gates and few netlink messages for all addresses.
- * Either all addresses of a VIP are bound, or none.
+ * Either all addresses of a VIP are bound, or none; only those that are added to a held VIP are bound one by one.
  *
  * <p>The clock is read before and directly after each call that adds or extends addresses. If the deadline has passed
  * in between, because the process was suspended, they are removed again (docs/PROTOCOL.md, "With the address lifetime
@@ -98,6 +99,92 @@ record Binder(
             listener.boundChanged(holdings.list());
         }
         return inTime;
+    }
+
+    /**
+     * Changes a held VIP to {@code next}, which has no new address, and removes those that it lacks. The others are not
+     * touched.
+     */
+    void narrow(Binding before, HeldVip next) {
+        Binding after = new Binding(next);
+        holdings.replace(before, after);
+        String formerName = before.what().vip().vip();
+        if (!formerName.equals(next.vip().vip())) {
+            listener.renamed(formerName, next.vip().vip());
+        }
+        remove(before, without(before, after));
+        changed(after);
+    }
+
+    /**
+     * Binds the addresses that {@code next} has in addition to a held VIP. If one of them fails, the VIP stays as it was.
+     *
+     * @return false if the newest confirmed round is too old, or is by now
+     */
+    boolean widen(Binding before, HeldVip next, SessionLease lease) {
+        if (!mayBind(lease) || !gates.haveBegun(lease)) {
+            return false;
+        }
+        Binding after = new Binding(next);
+        List<AddressOnLink> added = without(after, before);
+        Map<AddressOnLink, IOException> refused = new HashMap<>();
+        try {
+            if (!gates.open(ips(added), lease)) {
+                remove(before, added);
+                letGoUnlessStaying(holdings.all(), NO_GATES);
+                return false;
+            }
+            refused.putAll(addresses.bindAll(added, plan.lifetime()));
+        } catch (IOException e) {
+            added.forEach(address -> refused.put(address, e));
+        }
+        boolean inTime = mayTouch(lease);
+        if (inTime && refused.isEmpty()) {
+            holdings.replace(before, after);
+            changed(after);
+            return true;
+        }
+        remove(before, added);
+        refused.forEach((address, why) -> {
+            listener.refusedByKernel(why);
+            LOG.atError()
+                    .addKeyValue("vip", next.vip().vip())
+                    .addKeyValue("address", IpText.of(address.ip()))
+                    .addKeyValue("reason", why.getMessage())
+                    .log("cannot bind an added address: serving the VIP without it");
+        });
+        if (!refused.isEmpty()) {
+            listener.cannotAdd(next.vip(), ips(refused.keySet()));
+        }
+        return inTime;
+    }
+
+    private void changed(Binding now) {
+        tellAll(now.what());
+        log(List.of(now), "VIP changed in place", null);
+        listener.boundChanged(holdings.list());
+    }
+
+    /** Closes the gates of single addresses that are not among the holdings, and removes them. */
+    private void remove(Binding of, List<AddressOnLink> some) {
+        if (some.isEmpty()) {
+            return;
+        }
+        shutGates(ips(some), List.of(of));
+        takeOff(some).values().stream()
+                .findAny()
+                .ifPresentOrElse(
+                        stays -> listener.unbindFailed(of.what(), stays), () -> removeGates(ips(some), List.of(of)));
+    }
+
+    private static List<AddressOnLink> without(Binding one, Binding other) {
+        return one.addresses().stream()
+                .filter(address -> !other.addresses().contains(address))
+                .toList();
+    }
+
+    private static List<InetAddress> ips(Collection<AddressOnLink> some) {
+        return some.stream().map(AddressOnLink::ip).toList();
     }
 
     private void tellAll(HeldVip held) {
@@ -277,13 +364,7 @@ record Binder(
             advertiser.withdraw(h.what());
             holdings.remove(h);
         });
-        List<InetAddress> ips = Binding.ips(some);
-        try {
-            gates.shut(ips);
-        } catch (IOException e) {
-            // The gates close by themselves with the lease. The addresses are removed now.
-            LOG.atWarn().addKeyValue("vip", names(some)).setCause(e).log("cannot close the kernel fence");
-        }
+        shutGates(Binding.ips(some), some);
         Map<AddressOnLink, IOException> left = takeOff(Binding.addresses(some));
         List<Binding> off = new ArrayList<>();
         for (Binding holding : some) {
@@ -295,8 +376,19 @@ record Binder(
             }
         }
         log(off, "VIP taken off", why);
-        removeGates(off);
+        if (!off.isEmpty()) {
+            removeGates(Binding.ips(off), off);
+        }
         listener.boundChanged(holdings.list());
+    }
+
+    private void shutGates(List<InetAddress> ips, List<Binding> of) {
+        try {
+            gates.shut(holdings.unused(ips));
+        } catch (IOException e) {
+            // The gates close by themselves with the lease. The addresses are removed now.
+            LOG.atWarn().addKeyValue("vip", names(of)).setCause(e).log("cannot close the kernel fence");
+        }
     }
 
     /**
@@ -324,12 +416,9 @@ record Binder(
         return left;
     }
 
-    private void removeGates(List<Binding> off) {
-        if (off.isEmpty()) {
-            return;
-        }
+    private void removeGates(List<InetAddress> ips, List<Binding> off) {
         try {
-            gates.remove(Binding.ips(off));
+            gates.remove(holdings.unused(ips));
         } catch (IOException e) {
             // A closed gate for an address that does not exist does no harm, and is used again when the VIP returns.
             LOG.atWarn().addKeyValue("vip", names(off)).setCause(e).log("cannot remove the kernel fence");

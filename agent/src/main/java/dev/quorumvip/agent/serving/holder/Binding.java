@@ -34,6 +34,6 @@ final class Binding {
     }
 
     static List<InetAddress> ips(Collection<Binding> all) {
-        return all.stream().flatMap(h -> h.what.ips().stream()).toList();
+        return all.stream().flatMap(h -> h.what.ips().stream()).distinct().toList();
     }
 }

@@ -4,6 +4,7 @@ import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -98,6 +100,30 @@ final class BindingTable {
         holding.addresses().forEach(address -> byAddress.put(address, holding));
         batchOf.put(holding, addToBatch(holding));
         list = null;
+    }
+
+    /** Replaces a binding by one with the same grant. The lifetimes of its addresses stay due at the same time. */
+    void replace(Binding before, Binding after) {
+        byGrant.put(after.what().vip().grant(), after);
+        before.addresses().forEach(address -> byAddress.remove(address, before));
+        after.addresses().forEach(address -> byAddress.put(address, after));
+        LifetimeBatch batch = Objects.requireNonNull(batchOf.remove(before));
+        batch.replace(before, after);
+        batchOf.put(after, batch);
+        if (kept.remove(before)) {
+            kept.add(after);
+        }
+        list = null;
+    }
+
+    /** Those of the addresses that no VIP has here. A link-local one may be held on several interfaces, with a single gate. */
+    List<InetAddress> unused(List<InetAddress> ips) {
+        return ips.stream()
+                .filter(ip -> !ip.isLinkLocalAddress()
+                        || byAddress.keySet().stream()
+                                .noneMatch(held -> held.ip().equals(ip)))
+                .distinct()
+                .toList();
     }
 
     void remove(Binding holding) {

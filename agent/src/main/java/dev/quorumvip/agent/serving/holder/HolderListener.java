@@ -4,7 +4,9 @@ import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.serving.HeldVip;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.Collection;
+import java.util.List;
 
 /** Is told what {@link AddressKeeper} has done. */
 public interface HolderListener {
@@ -25,6 +27,12 @@ public interface HolderListener {
 
     /** This node cannot hold a VIP that it was assigned. It is on no interface, and the grant should be given back. */
     void cannotHold(AssignedVip vip, TransitionReason reason);
+
+    /** Addresses that were added to a held VIP could not be bound. Its other addresses are still served. */
+    default void cannotAdd(AssignedVip vip, List<InetAddress> ips) {}
+
+    /** A VIP that stays bound has a new name. */
+    default void renamed(String from, String to) {}
 
     /** An address could not be removed. Only the end of its lifetime can now prevent that two nodes have it. */
     void unbindFailed(HeldVip held, Exception cause);

@@ -55,13 +55,14 @@ final class InterfaceChooser {
 
     /**
      * The interfaces on which VIPs can be bound now, one for each address. VIPs whose interface does not exist, is
-     * down, is not connected or cannot be read are missing. The kernel is asked only once for each interface.
+     * down, is not connected or cannot be read are missing. The kernel is asked only once for each interface. Of several
+     * possible interfaces, a VIP that is held gets the present one.
      */
-    Map<GrantNumber, List<Link>> choose(Collection<AssignedVip> vips) {
+    Map<GrantNumber, List<Link>> choose(Collection<AssignedVip> vips, BindingTable holdings) {
         Look look = new Look();
         Map<GrantNumber, List<Link>> places = new HashMap<>();
         for (AssignedVip vip : vips) {
-            List<Link> found = look.at(vip.interfaceChoice(), vip.addresses(), List.of());
+            List<Link> found = look.at(vip.interfaceChoice(), vip.addresses(), present(vip, holdings.of(vip.grant())));
             if (!found.isEmpty()) {
                 places.put(vip.grant(), found);
             }
@@ -118,6 +119,17 @@ final class InterfaceChooser {
     /** Whether the node's default interface is there, up and connected. */
     boolean defaultUsable() {
         return new Look().ofNode(NOWHERE).isPresent();
+    }
+
+    /** Where each address of a changed VIP is now. Added ones count as being with the first. */
+    private static List<Link> present(AssignedVip vip, @Nullable Binding binding) {
+        if (binding == null) {
+            return List.of();
+        }
+        HeldVip held = binding.what();
+        return vip.ips().stream()
+                .map(ip -> held.ips().contains(ip) ? held.linkOf(ip) : held.link())
+                .toList();
     }
 
     private static boolean usable(Link link) {

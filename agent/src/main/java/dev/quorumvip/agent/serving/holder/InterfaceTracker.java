@@ -2,20 +2,21 @@ package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
-import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
 import dev.quorumvip.agent.serving.HeldVip;
+import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LiveLink;
-import java.net.InetAddress;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * one, the VIP moves there; if there is none any more, it is given back.
  */
 final class InterfaceTracker {
+    private static final String REDEFINED = "its definition has changed";
+
     private final InterfaceChooser chooser;
     private final BindingTable holdings;
     private final Binder binder;
@@ -54,7 +57,7 @@ final class InterfaceTracker {
      */
     Map<GrantNumber, List<LiveLink>> of(Collection<AssignedVip> vips) {
         Map<GrantNumber, List<LiveLink>> places = new HashMap<>();
-        chooser.choose(vips)
+        chooser.choose(vips, holdings)
                 .forEach((grant, links) ->
                         places.put(grant, links.stream().map(this::live).toList()));
         return places;
@@ -73,17 +76,77 @@ final class InterfaceTracker {
         }
         Map<GrantNumber, List<LiveLink>> places = of(vips);
         List<HeldVip> held = new ArrayList<>();
+        Set<AddressOnLink> taken = new HashSet<>();
         for (AssignedVip vip : vips) {
             List<LiveLink> place = places.get(vip.grant());
             if (place == null) {
                 listener.cannotHold(vip, TransitionReason.INTERFACE_LOST);
+                continue;
+            }
+            HeldVip next = new HeldVip(vip, vip.ips(), place, clock.nanos(), wallClock.millis());
+            if (isOccupied(next) || !next.addresses().stream().allMatch(taken::add)) {
+                listener.cannotHold(vip, TransitionReason.BIND_FAILED);
             } else {
-                List<InetAddress> ips =
-                        vip.addresses().stream().map(VipAddress::ip).toList();
-                held.add(new HeldVip(vip, ips, place, clock.nanos(), wallClock.millis()));
+                held.add(next);
             }
         }
         return held.isEmpty() || binder.bind(held, lease);
+    }
+
+    /** Two VIPs with one link-local address name different interfaces, but both may be ports of the same bridge. */
+    private boolean isOccupied(HeldVip vip) {
+        return vip.addresses().stream()
+                .map(holdings::at)
+                .anyMatch(other -> other != null
+                        && !other.what().vip().grant().equals(vip.vip().grant()));
+    }
+
+    /**
+     * Removes from a held VIP what its changed assignment does not have, and takes over the rest of the change. If no address
+     * can stay on its interface, the VIP is removed, and has to be bound again.
+     */
+    void narrow(Binding before, AssignedVip next) {
+        HeldVip was = before.what();
+        if (next.ips().stream().noneMatch(was.ips()::contains)) {
+            binder.letGo(List.of(before), REDEFINED);
+            return;
+        }
+        AssignedVip staying = next.only(was.ips()::contains);
+        if (was.isAs(staying)) {
+            return;
+        }
+        List<LiveLink> here = staying.ips().stream()
+                .map(ip -> was.places().get(was.ips().indexOf(ip)))
+                .toList();
+        if (!staying.interfaceChoice().equals(was.vip().interfaceChoice())) {
+            List<LiveLink> there = of(List.of(staying)).get(staying.grant());
+            if (!here.equals(there)) {
+                binder.letGo(List.of(before), REDEFINED);
+                if (there == null) {
+                    listener.cannotHold(next, TransitionReason.VIP_CHANGED);
+                }
+                return;
+            }
+        }
+        binder.narrow(before, was.as(staying, here));
+    }
+
+    /**
+     * Binds the addresses that a held VIP lacks of its changed assignment.
+     *
+     * @return false if the newest confirmed round is too old
+     */
+    boolean widen(Binding before, AssignedVip next, SessionLease lease) {
+        HeldVip was = before.what();
+        List<LiveLink> places = of(List.of(next)).get(next.grant());
+        HeldVip wider = places == null ? null : was.as(next, places);
+        if (wider == null || isOccupied(wider) || !wider.addresses().containsAll(before.addresses())) {
+            listener.cannotAdd(
+                    next,
+                    next.ips().stream().filter(ip -> !was.ips().contains(ip)).toList());
+            return true;
+        }
+        return binder.widen(before, wider, lease);
     }
 
     /**

@@ -36,6 +36,11 @@ final class LifetimeBatch {
         extension = null;
     }
 
+    void replace(Binding before, Binding after) {
+        members.set(members.indexOf(before), after);
+        extension = null;
+    }
+
     boolean isEmpty() {
         return members.isEmpty();
     }

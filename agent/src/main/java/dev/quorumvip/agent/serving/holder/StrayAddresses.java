@@ -44,8 +44,10 @@ public final class StrayAddresses {
 
     /** Finds them. It asks the kernel for all addresses, and for interfaces only if there is a VIP's address. */
     public List<StrayAddress> of(Collection<Sought> vips) throws IOException {
-        Map<InetAddress, Sought> byIp = new HashMap<>();
-        vips.forEach(vip -> vip.addresses().forEach(address -> byIp.put(address.ip(), vip)));
+        Map<InetAddress, List<Sought>> byIp = new HashMap<>();
+        vips.forEach(vip -> vip.addresses()
+                .forEach(address -> byIp.computeIfAbsent(address.ip(), ip -> new ArrayList<>())
+                        .add(vip)));
         List<BoundAddress> there = addresses.list().stream()
                 .filter(address -> byIp.containsKey(address.ip()))
                 .filter(address -> address.answers() && holdings.at(address.place()) == null)
@@ -57,15 +59,20 @@ public final class StrayAddresses {
         links.list().forEach(link -> byIndex.put(link.index(), link));
         List<StrayAddress> strays = new ArrayList<>();
         for (BoundAddress address : there) {
-            Sought vip = byIp.get(address.ip());
             Link link = byIndex.get(address.interfaceIndex());
-            if (vip != null && link != null) {
+            if (link == null) {
+                continue;
+            }
+            for (Sought vip : byIp.getOrDefault(address.ip(), List.of())) {
                 List<Link> chosen = interfaces.chosenFor(vip.interfaceChoice(), vip.addresses());
                 int which =
                         vip.addresses().stream().map(VipAddress::ip).toList().indexOf(address.ip());
                 boolean answered = !chosen.isEmpty() && chosen.get(which).index() == link.index();
-                strays.add(new StrayAddress(
-                        vip.vip(), new VipAddress(address.ip(), address.prefixLength()), link, answered));
+                // On another link, a link-local address is another address.
+                if (answered || !address.ip().isLinkLocalAddress()) {
+                    strays.add(new StrayAddress(
+                            vip.vip(), new VipAddress(address.ip(), address.prefixLength()), link, answered));
+                }
             }
         }
         return List.copyOf(strays);

@@ -102,7 +102,7 @@ class SegmentMonitorTest {
             NeighbourClaim another = new NeighbourClaim(WEB.ip(), new MacAddress(9), NeighbourClaim.Kind.ANSWER);
             for (int i = 0; i < 300; i++) {
                 bench.loop.advance(Duration.ofMillis(100));
-                bench.loop.run(() -> bench.cluster().segment().heard(another));
+                bench.loop.run(() -> bench.cluster().segment().heard(MemberBench.ETH0, another));
             }
             assertThat(bench.outbox.take(Message.Conflict.class).isEmpty()).isEqualTo(behind);
         }

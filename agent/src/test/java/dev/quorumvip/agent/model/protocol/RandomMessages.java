@@ -191,14 +191,23 @@ public final class RandomMessages {
     }
 
     private AssignedVip assignedVip() {
+        List<VipAddress> addresses = Stream.concat(Stream.of(vipAddress()), some(3, this::vipAddress))
+                .toList();
+        List<InetAddress> added = addresses.stream()
+                .map(VipAddress::ip)
+                .distinct()
+                .skip(1)
+                .filter(ip -> random.nextBoolean())
+                .toList();
         return new AssignedVip(
                 text(12),
                 new GrantNumber(positive()),
-                Stream.concat(Stream.of(vipAddress()), some(3, this::vipAddress))
-                        .toList(),
+                addresses,
                 InterfaceChoice.of(List.of("", "eth0", "e?h*", "/subnet").get(random.nextInt(4))),
                 random.nextBoolean(),
-                maybe(() -> one(ConflictPolicy.values())));
+                maybe(() -> one(ConflictPolicy.values())),
+                maybe(() ->
+                        new Message.Amended(new DefinitionNumber(positive()), added, one(ConflictPolicy.values()))));
     }
 
     private Claimant claimant() {

@@ -98,7 +98,13 @@ class LogCodecTest {
 
     /** Those that came later. */
     static List<Command> laterCommands() {
-        return List.of(new Command.RaiseLevel(new FeatureLevel(2)));
+        return List.of(
+                new Command.RaiseLevel(new FeatureLevel(2)),
+                new Command.ConfirmAmendment(
+                        "web",
+                        new GrantNumber(7),
+                        new DefinitionNumber(3),
+                        List.of(InetAddress.ofLiteral("192.0.2.6"))));
     }
 
     /** A state in which each field of the first release has something in it. */
@@ -148,7 +154,9 @@ class LogCodecTest {
     @Test
     void namesOfLaterCommandsStay() {
         assertThat(new String(LogCodec.encodeEntry(laterCommands()), UTF_8))
-                .isEqualTo("{\"v\":1,\"commands\":[{\"type\":\"raise-level\",\"level\":2}]}");
+                .isEqualTo(
+                        "{\"v\":1,\"commands\":[{\"type\":\"raise-level\",\"level\":2},"
+                                + "{\"type\":\"confirm-amendment\",\"vip\":\"web\",\"grant\":7,\"revision\":3,\"unbound\":[\"192.0.2.6\"]}]}");
     }
 
     @Test

@@ -50,6 +50,7 @@ class VipRulesTest {
                         List.of(VipAddress.parse("192.0.2.1/24")),
                         new InterfaceChoice.NodeDefault(),
                         true,
+                        Optional.empty(),
                         Optional.empty()));
         assertThat(script.state.isHolder(node(1))).isTrue();
         assertThat(script.state.isHolder(node(2))).isFalse();

@@ -50,12 +50,12 @@ class VipTableTest {
     @Test
     void knowsWhoseAnAddressIs() {
         VipTable table = NONE.with(vip("web", "192.0.2.1/24", "2001:db8::1/64"));
-        assertThat(table.occupant(ip("192.0.2.1"))).contains("web");
-        assertThat(table.occupant(ip("2001:db8::1"))).contains("web");
-        assertThat(table.occupant(ip("192.0.2.2"))).isEmpty();
-        assertThat(table.with(vip("web", "192.0.2.2/24")).occupant(ip("192.0.2.1")))
+        assertThat(table.occupants(ip("192.0.2.1"))).contains("web");
+        assertThat(table.occupants(ip("2001:db8::1"))).contains("web");
+        assertThat(table.occupants(ip("192.0.2.2"))).isEmpty();
+        assertThat(table.with(vip("web", "192.0.2.2/24")).occupants(ip("192.0.2.1")))
                 .isEmpty();
-        assertThat(table.without("web").occupant(ip("192.0.2.1"))).isEmpty();
+        assertThat(table.without("web").occupants(ip("192.0.2.1"))).isEmpty();
     }
 
     @Test
@@ -67,20 +67,21 @@ class VipTableTest {
                 held.definition().addresses(),
                 held.definition().interfaceChoice(),
                 false,
+                Optional.empty(),
                 Optional.empty());
         held = held.withAssignment(
                 assignment,
                 new Transition(
                         Optional.empty(), new NodeId(1), TransitionReason.FIRST_ASSIGNMENT, 0, Optional.empty()));
-        Vip moved = held.withDefinition(new DefinitionNumber(2), definition("192.0.2.9/24"));
+        Vip moved = held.withDefinition(new DefinitionNumber(2), definition("192.0.2.9/24"), false);
         VipTable elsewhere = NONE.with(held).with(moved);
-        assertThat(elsewhere.occupant(ip("192.0.2.1"))).contains("web");
-        assertThat(elsewhere.occupant(ip("192.0.2.9"))).contains("web");
+        assertThat(elsewhere.occupants(ip("192.0.2.1"))).contains("web");
+        assertThat(elsewhere.occupants(ip("192.0.2.9"))).contains("web");
         VipTable deleted = NONE.with(held.withDeleted());
-        assertThat(deleted.occupant(ip("192.0.2.1"))).contains("web");
+        assertThat(deleted.occupants(ip("192.0.2.1"))).contains("web");
         VipTable released = elsewhere.with(moved.withoutAssignment(TransitionReason.VIP_CHANGED));
-        assertThat(released.occupant(ip("192.0.2.1"))).isEmpty();
-        assertThat(released.occupant(ip("192.0.2.9"))).contains("web");
+        assertThat(released.occupants(ip("192.0.2.1"))).isEmpty();
+        assertThat(released.occupants(ip("192.0.2.9"))).contains("web");
     }
 
     private static Vip vip(String name, String... addresses) {

@@ -58,7 +58,10 @@ public final class Announcer implements Advertiser, AutoCloseable {
     private final Set<Integer> failing = new HashSet<>();
 
     private final Map<GrantNumber, Course> courses = new TreeMap<>();
-    private final Map<InetAddress, Course> byAddress = new HashMap<>();
+
+    /** Only a link-local address can have several, on different interfaces. */
+    private final Map<InetAddress, List<Course>> byAddress = new HashMap<>();
+
     private final AnnouncementPace pace = new AnnouncementPace(TOGETHER, PAUSE);
     private long nextLook;
     /** Null while the listener gets all frames. */
@@ -115,7 +118,10 @@ public final class Announcer implements Advertiser, AutoCloseable {
         Course course = new Course(held, schedule, clock.nanos(), firstSent);
         withdraw(held);
         courses.put(held.vip().grant(), course);
-        held.ips().forEach(ip -> byAddress.put(ip, course));
+        held.ips()
+                .forEach(ip -> byAddress
+                        .computeIfAbsent(ip, first -> new ArrayList<>())
+                        .add(course));
         sendOrLeaveToTick(course);
     }
 
@@ -140,7 +146,12 @@ public final class Announcer implements Advertiser, AutoCloseable {
     public void withdraw(HeldVip held) {
         Course course = courses.remove(held.vip().grant());
         if (course != null) {
-            course.held.ips().forEach(ip -> byAddress.remove(ip, course));
+            course.held
+                    .ips()
+                    .forEach(ip -> byAddress.computeIfPresent(ip, (same, all) -> {
+                        all.remove(course);
+                        return all.isEmpty() ? null : all;
+                    }));
         }
     }
 
@@ -151,10 +162,11 @@ public final class Announcer implements Advertiser, AutoCloseable {
 
     /** Starts a new burst for {@code ip} because another machine claims it. Does nothing during a burst. */
     public void insist(InetAddress ip) {
-        Course course = byAddress.get(ip);
-        if (course != null && course.sent >= course.schedules.get().burstCount()) {
-            course.beginAgain();
-            sendOrLeaveToTick(course);
+        for (Course course : byAddress.getOrDefault(ip, List.of())) {
+            if (course.sent >= course.schedules.get().burstCount()) {
+                course.beginAgain();
+                sendOrLeaveToTick(course);
+            }
         }
     }
 
@@ -163,8 +175,7 @@ public final class Announcer implements Advertiser, AutoCloseable {
      * (RFC 5227 §2.4 (c)). The caller decides how often.
      */
     public void defend(InetAddress ip) {
-        Course course = byAddress.get(ip);
-        if (course != null) {
+        for (Course course : byAddress.getOrDefault(ip, List.of())) {
             send(course.held, List.of(ip));
         }
     }
@@ -329,13 +340,26 @@ public final class Announcer implements Advertiser, AutoCloseable {
     private FramePort port(Link link) throws FramePortException {
         Open known = open.get(link.index());
         if (known == null) {
-            known = new Open(link.name(), ports.open(link.name(), listener));
+            known = new Open(link.name(), ports.open(link.name(), new OnInterface(link.index(), listener)));
             open.put(link.index(), known);
             if (interest != null) {
                 known.port.listenFor(interest);
             }
         }
         return known.port;
+    }
+
+    /** Adds the interface to the frames of a port. */
+    private record OnInterface(int index, FrameListener listener) implements FrameListener {
+        @Override
+        public void onFrame(byte[] frame) {
+            listener.onFrame(index, frame);
+        }
+
+        @Override
+        public void onFailure(FramePortException failure) {
+            listener.onFailure(failure);
+        }
     }
 
     private static final class Course {

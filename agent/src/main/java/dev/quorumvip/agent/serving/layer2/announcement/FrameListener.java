@@ -9,6 +9,11 @@ public interface FrameListener {
      */
     default void onFrame(byte[] frame) {}
 
+    /** The same, from an {@link Announcer}, which knows the interface. */
+    default void onFrame(int interfaceIndex, byte[] frame) {
+        onFrame(frame);
+    }
+
     /** The port has failed and receives nothing more. The listener should close it. Not called after a close. */
     default void onFailure(FramePortException failure) {}
 }

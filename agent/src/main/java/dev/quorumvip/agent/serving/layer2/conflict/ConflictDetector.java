@@ -2,7 +2,6 @@ package dev.quorumvip.agent.serving.layer2.conflict;
 
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.MacAddress;
-import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition.ConflictPolicy;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Claimant;
@@ -23,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +31,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -45,6 +46,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  *       joined would count as a stranger.
  *   <li>If another machine answers, or this one already has an address, the leader is told. Then the VIP's
  *       {@code conflictPolicy} decides whether it is given back or bound.
+ *   <li>Addresses that are added to a VIP in service are left to {@link AddedAddresses}.
  *   <li>If another machine claims an address that this node holds, the VIP is announced again. If that machine is not
  *       in the cluster, the leader is told.
  * </ul>
@@ -104,24 +106,31 @@ final class ConflictDetector {
     private final Map<GrantNumber, Attempt> attempts = new TreeMap<>();
     private final Map<GrantNumber, Optional<NeighbourClaim>> done = new HashMap<>();
     private final Map<GrantNumber, Long> notInLogSince = new HashMap<>();
-    private final HoldWatch watch = new HoldWatch();
+    private final Map<Zone, HoldWatch> watches = new HashMap<>();
+    private final AddedAddresses added;
     private final Alarm begin;
     private final Alarm tick;
     private final Alarm tellAgain;
     private KnownMacs known = new KnownMacs(Set.of(), Set.of());
     private boolean knowsMembers;
-    private Map<InetAddress, String> vipOf = Map.of();
+    private Map<Zone, Map<InetAddress, String>> vipOf = Map.of();
+    private Set<InetAddress> held = Set.of();
     private List<AssignedVip> wanted = List.of();
     private List<AssignedVip> bindable = List.of();
     private Set<InetAddress> askedFor = Set.of();
 
     /** A VIP that is being probed before it is bound for the first time. */
-    private record Attempt(AssignedVip vip, List<LiveLink> links, ClaimProbe probe) {}
+    private record Attempt(AssignedVip vip, List<LiveLink> links, ClaimProbe probe) {
+        LiveLink linkOf(InetAddress ip) {
+            return links.get(vip.ips().indexOf(ip));
+        }
+    }
 
     ConflictDetector(AgentLoop loop, RandomGenerator random, Surroundings surroundings) {
         this.loop = loop;
         this.random = random;
         this.surroundings = surroundings;
+        this.added = new AddedAddresses(random, surroundings, this::met);
         this.begin = new Alarm(loop, this::goOn);
         this.tick = new Alarm(loop, this::tick);
         this.tellAgain = new Alarm(loop, this::tellAgain);
@@ -140,6 +149,8 @@ final class ConflictDetector {
     List<AssignedVip> bindable(List<AssignedVip> now) {
         if (now != wanted) {
             wanted = now;
+            added.want(now, loop.now());
+            added.nextTickNanos().ifPresent(this::tickAt);
             begin();
         }
         return bindable;
@@ -166,28 +177,60 @@ final class ConflictDetector {
         notInLogSince.clear();
         attempts.clear();
         done.clear();
+        added.want(wanted, loop.now());
+        sift();
+    }
+
+    /** Added addresses could not be bound. They are left out, and tried again later. */
+    void notBound(GrantNumber grant, List<InetAddress> ips) {
+        added.notBound(grant, ips, loop.now());
+        added.nextTickNanos().ifPresent(this::tickAt);
         sift();
     }
 
     /** From now on, this node holds exactly these VIPs. */
-    void holds(Collection<HeldVip> held) {
-        Map<InetAddress, String> now = new HashMap<>();
-        held.forEach(h -> h.ips().forEach(ip -> now.put(ip, h.vip().vip())));
-        act(watch.holds(now.keySet()));
+    void holds(Collection<HeldVip> vips) {
+        Map<Zone, Map<InetAddress, String>> now = new HashMap<>();
+        Set<InetAddress> ips = new HashSet<>();
+        for (HeldVip each : vips) {
+            ips.addAll(each.ips());
+            each.ips()
+                    .forEach(ip -> now.computeIfAbsent(zoneOf(each, ip), zone -> new HashMap<>())
+                            .put(ip, each.vip().vip()));
+        }
+        now.keySet().forEach(zone -> watches.computeIfAbsent(zone, first -> new HoldWatch()));
+        watches.forEach((zone, watch) ->
+                act(zone, watch.holds(now.getOrDefault(zone, Map.of()).keySet())));
+        watches.keySet().retainAll(now.keySet());
         vipOf = now;
-        for (HeldVip each : held) {
-            done.getOrDefault(each.vip().grant(), Optional.empty()).ifPresent(claim -> {
-                // The VIP was bound in spite of the conflict, as its definition says. From now on the conflict is
-                // treated like one that begins later.
-                done.put(each.vip().grant(), Optional.empty());
-                act(watch.heard(claim, known, loop.now()));
-            });
+        held = ips;
+        for (HeldVip each : vips) {
+            // A conflict in spite of which an address was bound is from now on treated like one that begins later.
+            GrantNumber grant = each.vip().grant();
+            done.getOrDefault(grant, Optional.empty())
+                    .filter(claim -> each.ips().contains(claim.address()))
+                    .ifPresent(claim -> {
+                        done.put(grant, Optional.empty());
+                        defend(zoneOf(each, claim.address()), claim);
+                    });
+            each.ips().forEach(ip -> added.takeConflict(grant, ip).ifPresent(claim -> defend(zoneOf(each, ip), claim)));
+        }
+    }
+
+    private static Zone zoneOf(HeldVip vip, InetAddress ip) {
+        return Zone.of(ip, vip.linkOf(ip).index());
+    }
+
+    private void defend(Zone zone, NeighbourClaim claim) {
+        HoldWatch watch = watches.get(zone);
+        if (watch != null) {
+            act(zone, watch.heard(claim, known, loop.now()));
         }
     }
 
     /** The held addresses, whose ARP and neighbour discovery frames this class needs. A set that was returned never changes. */
     Set<InetAddress> held() {
-        return vipOf.keySet();
+        return held;
     }
 
     /** The same for the addresses that are being probed before a first claim. */
@@ -196,15 +239,19 @@ final class ConflictDetector {
     }
 
     /** Another machine has sent an ARP or neighbour discovery message. */
-    void heard(NeighbourMessage message) {
+    void heard(int interfaceIndex, NeighbourMessage message) {
         if (!knowsMembers) {
             return;
         }
         if (message instanceof NeighbourClaim claim) {
-            act(watch.heard(claim, known, loop.now()));
+            defend(Zone.of(claim.address(), interfaceIndex), claim);
         }
-        if (!attempts.isEmpty()) {
-            attempts.values().forEach(attempt -> attempt.probe.heard(message, known));
+        if (askedFor.contains(message.address())) {
+            attempts.values().stream()
+                    .filter(attempt -> attempt.vip.ips().contains(message.address())
+                            && Zone.concerns(message, interfaceIndex, attempt.linkOf(message.address())))
+                    .forEach(attempt -> attempt.probe.heard(message, known));
+            added.heard(interfaceIndex, message, known);
             conclude();
         }
     }
@@ -218,6 +265,9 @@ final class ConflictDetector {
                 .filter(vip -> vip.probe().isPresent())
                 .filter(vip -> !done.containsKey(vip.grant()) && !attempts.containsKey(vip.grant()))
                 .filter(this::mayBegin)
+                .map(vip -> vip.added().isEmpty()
+                        ? vip
+                        : vip.only(ip -> !vip.added().contains(ip)))
                 .toList();
         if (!notInLogSince.isEmpty()) {
             begin.within(LOG_FOLLOWS);
@@ -234,7 +284,8 @@ final class ConflictDetector {
                     // The VIP cannot be bound now. The next step finds and reports that, too.
                     done.put(vip.grant(), Optional.empty());
                 } else {
-                    ClaimProbe probe = probeOf(vip, together, here.getOrDefault(vip.vip(), List.of()));
+                    ClaimProbe probe =
+                            probeOf(vip.ips(), together, here.getOrDefault(vip.vip(), List.of()), loop.now());
                     attempts.put(vip.grant(), new Attempt(vip, places, probe));
                 }
             }
@@ -259,9 +310,8 @@ final class ConflictDetector {
      *     VIP's, it is no conflict that other members have them too and answer: kube-proxy (mode ipvs) and direct
      *     server return put them on every node
      */
-    private ClaimProbe probeOf(AssignedVip vip, long seed, List<StrayAddress> here) {
-        List<InetAddress> ips = vip.addresses().stream().map(VipAddress::ip).toList();
-        ClaimProbe probe = new ClaimProbe(ips, here.isEmpty(), new SplittableRandom(seed), loop.now());
+    static ClaimProbe probeOf(List<InetAddress> ips, long seed, List<StrayAddress> here, long now) {
+        ClaimProbe probe = new ClaimProbe(ips, here.isEmpty(), new SplittableRandom(seed), now);
         here.stream()
                 .filter(StrayAddress::answered)
                 .findFirst()
@@ -271,15 +321,16 @@ final class ConflictDetector {
     }
 
     private void sift() {
-        askedFor = attempts.values().stream()
-                .flatMap(attempt -> attempt.vip.addresses().stream())
-                .map(VipAddress::ip)
+        askedFor = Stream.concat(
+                        attempts.values().stream().flatMap(attempt -> attempt.vip.ips().stream()), added.askedFor())
                 .collect(Collectors.toUnmodifiableSet());
-        bindable = attempts.isEmpty() && notInLogSince.isEmpty()
-                ? wanted
-                : wanted.stream()
-                        .filter(vip -> !attempts.containsKey(vip.grant()) && !notInLogSince.containsKey(vip.grant()))
-                        .toList();
+        bindable = added.bindable(
+                attempts.isEmpty() && notInLogSince.isEmpty()
+                        ? wanted
+                        : wanted.stream()
+                                .filter(vip ->
+                                        !attempts.containsKey(vip.grant()) && !notInLogSince.containsKey(vip.grant()))
+                                .toList());
     }
 
     private void tick() {
@@ -291,13 +342,18 @@ final class ConflictDetector {
                 surroundings.ask(link, NeighbourPacket.probe(link.mac(), due.get(i)));
             }
         }
+        added.tick(now);
         conclude();
-        act(watch.tick(now));
+        watches.forEach((zone, watch) -> act(zone, watch.tick(now)));
         attempts.values().stream()
                 .flatMapToLong(a -> a.probe.nextTickNanos().stream())
                 .min()
                 .ifPresent(this::tickAt);
-        watch.nextTickNanos().ifPresent(this::tickAt);
+        tickForWatches();
+    }
+
+    private void tickForWatches() {
+        watches.values().forEach(watch -> watch.nextTickNanos().ifPresent(this::tickAt));
     }
 
     private void tickAt(long nanos) {
@@ -305,10 +361,12 @@ final class ConflictDetector {
     }
 
     private void conclude() {
+        boolean moreAdded = added.conclude(loop.now());
+        added.nextTickNanos().ifPresent(this::tickAt);
         List<Attempt> ended = attempts.values().stream()
                 .filter(attempt -> attempt.probe.result().isPresent())
                 .toList();
-        if (ended.isEmpty()) {
+        if (ended.isEmpty() && !moreAdded) {
             return;
         }
         List<AssignedVip> refused = new ArrayList<>();
@@ -320,7 +378,7 @@ final class ConflictDetector {
                     Optional.of(new NeighbourClaim(ip, mac, NeighbourClaim.Kind.ANSWER));
             };
             done.put(attempt.vip.grant(), stranger);
-            stranger.ifPresent(claim -> met(attempt.vip, claim));
+            stranger.ifPresent(claim -> met(new AddedAddresses.Found(attempt.vip, claim, false)));
             if (stranger.isPresent() && attempt.vip.probe().equals(Optional.of(ConflictPolicy.REFUSE))) {
                 refused.add(attempt.vip);
             }
@@ -330,8 +388,22 @@ final class ConflictDetector {
         surroundings.cleared();
     }
 
-    private void met(AssignedVip vip, NeighbourClaim claim) {
+    private void met(AddedAddresses.Found found) {
+        NeighbourClaim claim = found.claim();
         KnownMacs.Whose whose = known.whose(claim.mac());
+        if (!found.repeated()) {
+            warn(found.vip(), claim, whose);
+            surroundings.noticed(ConflictKind.BEFORE_CLAIM);
+        }
+        // StrayWatch tells the leader of this node's own addresses, for as long as they are there.
+        if (whose != KnownMacs.Whose.OWN) {
+            surroundings.tellLeader(
+                    found.vip().vip(),
+                    Optional.of(new Claimant(claim.address(), claim.mac().bits(), ConflictKind.BEFORE_CLAIM)));
+        }
+    }
+
+    private static void warn(AssignedVip vip, NeighbourClaim claim, KnownMacs.Whose whose) {
         LOG.atWarn()
                 .addKeyValue("vip", vip.vip())
                 .addKeyValue("address", IpText.of(claim.address()))
@@ -342,15 +414,9 @@ final class ConflictDetector {
                             case MEMBER -> "another member has the VIP's address already, and not by assignment";
                             case STRANGER -> "a machine that is no member has the VIP's address already";
                         });
-        surroundings.noticed(ConflictKind.BEFORE_CLAIM);
-        if (whose == KnownMacs.Whose.OWN) {
-            return; // the leader is told of those by StrayWatch, for as long as they are there
-        }
-        surroundings.tellLeader(
-                vip.vip(), Optional.of(new Claimant(claim.address(), claim.mac().bits(), ConflictKind.BEFORE_CLAIM)));
     }
 
-    private void act(List<HoldEffect> effects) {
+    private void act(Zone zone, List<HoldEffect> effects) {
         for (HoldEffect effect : effects) {
             switch (effect) {
                 case HoldEffect.AnnounceAnew(InetAddress ip) -> surroundings.announceAnew(ip);
@@ -361,9 +427,9 @@ final class ConflictDetector {
                             LOG.atWarn(),
                             conflict,
                             "a machine that is no member claims an address that this node holds: defending it");
-                    tell(conflict);
+                    tell(zone, conflict);
                     tellAgain.within(SegmentMonitor.TELL_AGAIN);
-                    watch.nextTickNanos().ifPresent(this::tickAt);
+                    tickForWatches();
                 }
                 case HoldEffect.ConflictGoesOn(AddressConflict conflict) ->
                     log(
@@ -372,7 +438,7 @@ final class ConflictDetector {
                             "a machine that is no member still claims an address that this node holds");
                 case HoldEffect.ConflictOver(AddressConflict conflict) -> {
                     log(LOG.atInfo(), conflict, "address conflict is over");
-                    tell(conflict, Optional.empty());
+                    tell(zone, conflict, Optional.empty());
                 }
             }
         }
@@ -386,21 +452,21 @@ final class ConflictDetector {
     }
 
     private void tellAgain() {
-        List<AddressConflict> conflicts = watch.conflicts();
-        if (!conflicts.isEmpty()) {
-            conflicts.forEach(this::tell);
+        watches.forEach((zone, watch) -> watch.conflicts().forEach(conflict -> {
+            tell(zone, conflict);
             tellAgain.within(SegmentMonitor.TELL_AGAIN);
-        }
+        }));
     }
 
-    private void tell(AddressConflict conflict) {
+    private void tell(Zone zone, AddressConflict conflict) {
         tell(
+                zone,
                 conflict,
                 Optional.of(new Claimant(conflict.address(), conflict.mac().bits(), ConflictKind.WHILE_HELD)));
     }
 
-    private void tell(AddressConflict conflict, Optional<Claimant> claimant) {
-        String vip = vipOf.get(conflict.address());
+    private void tell(Zone zone, AddressConflict conflict, Optional<Claimant> claimant) {
+        String vip = vipOf.getOrDefault(zone, Map.of()).get(conflict.address());
         if (vip != null) {
             surroundings.tellLeader(vip, claimant);
         }

@@ -10,12 +10,16 @@ import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.Neighbou
 import dev.quorumvip.api.IpText;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,11 +41,12 @@ final class ObserverMonitor {
 
     private final AgentLoop loop;
     private final SegmentMonitor segment;
-    private final ArpObserver witness;
+    private final Map<Zone, ArpObserver> observers = new HashMap<>();
     private final Alarm tick;
     private final Alarm review;
     private final Map<String, Raised> alarms = new HashMap<>();
-    private Map<InetAddress, LiveLink> links = Map.of();
+    private Map<Zone, Map<InetAddress, Target>> links = Map.of();
+    private Set<InetAddress> asked = Set.of();
     private KnownMacs known = new KnownMacs(Set.of(), Set.of());
 
     private record Raised(Claimant claimant, long toldNanos) {}
@@ -49,7 +54,6 @@ final class ObserverMonitor {
     ObserverMonitor(AgentLoop loop, SegmentMonitor segment) {
         this.loop = loop;
         this.segment = segment;
-        this.witness = new ArpObserver(loop.now());
         this.tick = new Alarm(loop, this::tick);
         this.review = new Alarm(loop, this::review);
     }
@@ -61,10 +65,17 @@ final class ObserverMonitor {
 
     /** From now on, other nodes hold exactly these addresses. */
     void watch(List<Target> targets) {
-        Map<InetAddress, LiveLink> now = new HashMap<>();
-        targets.forEach(target -> now.put(target.watched.address(), target.link));
+        Map<Zone, Map<InetAddress, Target>> now = new HashMap<>();
+        for (Target target : targets) {
+            InetAddress ip = target.watched.address();
+            now.computeIfAbsent(Zone.of(ip, target.link.now().index()), zone -> new LinkedHashMap<>())
+                    .put(ip, target);
+        }
         links = now;
-        witness.watch(targets.stream().map(Target::watched).toList());
+        observers.keySet().retainAll(now.keySet());
+        now.forEach((zone, there) -> observers
+                .computeIfAbsent(zone, first -> new ArpObserver(loop.now()))
+                .watch(there.values().stream().map(Target::watched).toList()));
         next();
         if (!now.isEmpty() || !alarms.isEmpty()) {
             review.within(REVIEW);
@@ -76,28 +87,43 @@ final class ObserverMonitor {
      * was returned never changes.
      */
     Set<InetAddress> addresses() {
-        return witness.asked();
+        return asked;
     }
 
     /** A claim was heard on the segment. */
-    void heard(NeighbourClaim claim) {
-        witness.heard(claim);
+    void heard(int interfaceIndex, NeighbourClaim claim) {
+        ArpObserver observer = observers.get(Zone.of(claim.address(), interfaceIndex));
+        if (observer != null) {
+            observer.heard(claim);
+        }
     }
 
     /** The last sighting of an address of {@code vip}; empty if it was not asked for yet. */
     Optional<Sighting> sighting(String vip, InetAddress address) {
-        return witness.sighting(address).filter(seen -> seen.vip().equals(vip));
+        return observers.values().stream()
+                .flatMap(observer -> observer.sighting(address).stream())
+                .filter(seen -> seen.vip().equals(vip))
+                .findAny();
     }
 
     private void tick() {
-        List<InetAddress> due = witness.tick(loop.now());
-        segment.listen();
-        due.forEach(ip -> Optional.ofNullable(links.get(ip)).ifPresent(link -> segment.askWho(link.now(), ip)));
+        List<Target> due = new ArrayList<>();
+        observers.forEach((zone, observer) -> observer.tick(loop.now()).stream()
+                .map(links.getOrDefault(zone, Map.of())::get)
+                .filter(Objects::nonNull)
+                .forEach(due::add));
         next();
+        segment.listen();
+        due.forEach(target -> segment.askWho(target.link.now(), target.watched.address()));
     }
 
     private void next() {
-        witness.nextTickNanos().ifPresent(at -> tick.within(Duration.ofNanos(Math.max(0, at - loop.now()))));
+        asked = observers.values().stream()
+                .flatMap(observer -> observer.asked().stream())
+                .collect(Collectors.toUnmodifiableSet());
+        observers.values().stream()
+                .flatMapToLong(observer -> observer.nextTickNanos().stream())
+                .forEach(at -> tick.within(Duration.ofNanos(Math.max(0, at - loop.now()))));
     }
 
     private void review() {
@@ -111,9 +137,9 @@ final class ObserverMonitor {
 
     private void judge() {
         Map<String, Claimant> now = new HashMap<>();
-        for (Sighting seen : witness.doubtful()) {
-            intruder(seen).ifPresent(claimant -> now.putIfAbsent(seen.vip(), claimant));
-        }
+        observers.values().stream()
+                .flatMap(observer -> observer.doubtful().stream())
+                .forEach(seen -> intruder(seen).ifPresent(claimant -> now.putIfAbsent(seen.vip(), claimant)));
         now.forEach(this::alarm);
         for (String vip : Set.copyOf(alarms.keySet())) {
             if (!now.containsKey(vip)) {

@@ -257,6 +257,11 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
         listen();
     }
 
+    /** Addresses that were added to a held VIP could not be bound. */
+    public void notBound(GrantNumber grant, List<InetAddress> ips) {
+        conflicts.notBound(grant, ips);
+    }
+
     /** The session has ended. */
     public void clear() {
         conflicts.clear();
@@ -269,10 +274,10 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
     }
 
     /** Another machine has sent an ARP or neighbour discovery message. */
-    public void heard(NeighbourMessage message) {
-        conflicts.heard(message);
+    public void heard(int interfaceIndex, NeighbourMessage message) {
+        conflicts.heard(interfaceIndex, message);
         if (message instanceof NeighbourClaim claim) {
-            witness.heard(claim);
+            witness.heard(interfaceIndex, claim);
         }
     }
 
@@ -409,7 +414,10 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
                 Set<MacAddress> holder = holderOf(vip.name());
                 for (int i = 0; i < places.size(); i++) {
                     InetAddress ip = assignment.addresses().get(i).ip();
-                    targets.add(new ObserverMonitor.Target(new ObservedAddress(vip.name(), ip, holder), places.get(i)));
+                    if (!vip.isAdded(ip)) {
+                        targets.add(
+                                new ObserverMonitor.Target(new ObservedAddress(vip.name(), ip, holder), places.get(i)));
+                    }
                 }
             });
         }

@@ -87,7 +87,7 @@ class ConflictDetectorTest {
         around.inLog = true;
         bench.run(() -> detector.knows(new KnownMacs(Set.of(OWN), Set.of(MEMBER, STRANGER))));
         bench.run(detector::logMoved);
-        bench.run(() -> detector.heard(new NeighbourProbe(IP, STRANGER)));
+        bench.run(() -> detector.heard(1, new NeighbourProbe(IP, STRANGER)));
         bench.advance(PROBED);
         assertThat(around.asked).hasSize(3);
         assertThat(around.refused).isEmpty();
@@ -175,7 +175,7 @@ class ConflictDetectorTest {
     void takesNobodyForAStrangerBeforeItKnowsTheMembers() {
         ConflictDetector young = new ConflictDetector(bench.loop, () -> 0, around);
         bench.run(() -> young.bindable(List.of(REFUSING)));
-        bench.run(() -> young.heard(claim(STRANGER)));
+        bench.run(() -> young.heard(1, claim(STRANGER)));
         bench.advance(PROBED);
         assertThat(around.refused).isEmpty();
     }
@@ -256,7 +256,7 @@ class ConflictDetectorTest {
     }
 
     private void hear(MacAddress mac) {
-        bench.run(() -> detector.heard(claim(mac)));
+        bench.run(() -> detector.heard(1, claim(mac)));
     }
 
     private static NeighbourClaim claim(MacAddress mac) {
