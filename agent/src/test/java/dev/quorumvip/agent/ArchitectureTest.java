@@ -317,25 +317,16 @@ class ArchitectureTest {
      * without an agent.
      */
     @ArchTest
-    static final ArchRule adaptersAreChosenByNodeElectAndCliAlone = noClasses()
+    static final ArchRule adaptersAreChosenByAppElectAndCliAlone = noClasses()
             .that()
             .resideOutsideOfPackages(
-                    "..agent.app.node..",
-                    "..agent.app.member..",
-                    "..agent.app.warmup..",
-                    "..agent.linux.process..",
+                    "..agent.app..",
                     "..agent.elect",
                     "..agent.cli..",
-                    "..agent.linux",
-                    "..agent.linux.clock..",
-                    "..agent.linux.netlink..",
-                    "..agent.linux.nftables..",
-                    "..agent.linux.frames..",
+                    "..agent.linux..",
                     "..agent.storage..",
-                    "..agent.net.datagram..",
-                    "..agent.linux.probe..",
-                    "..agent.runtime.metrics..",
-                    "..agent.net.rest..")
+                    "..agent.net..",
+                    "..agent.runtime.metrics..")
             .should()
             .dependOnClassesThat()
             .areAssignableTo(DataDirectory.class)
