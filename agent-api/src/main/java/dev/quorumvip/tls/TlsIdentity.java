@@ -132,9 +132,13 @@ public final class TlsIdentity implements AutoCloseable {
 
     /** What TLS is done with: this identity, and that trust. */
     public SSLContext context(X509ExtendedTrustManager trust) {
+        return context(keyManager(), trust);
+    }
+
+    static SSLContext context(KeyManager keys, TrustManager trust) {
         try {
             SSLContext context = SSLContext.getInstance(PROTOCOL);
-            context.init(new KeyManager[] {keyManager()}, new TrustManager[] {trust}, null);
+            context.init(new KeyManager[] {keys}, new TrustManager[] {trust}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the JDK has no " + PROTOCOL, e);

@@ -26,12 +26,19 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.Timestamp;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends the leader's log to a follower: one request after the other, each with all entries that there are. A follower that is
  * too far behind gets a snapshot first. What was not answered is sent again.
  */
 final class EntrySender extends LogAppenderBase {
+    private static final Logger log = LoggerFactory.getLogger(EntrySender.class);
+
+    private static final Duration WARN_EACH = Duration.ofMinutes(1);
+
     /** When there are entries that cannot be sent yet, because a snapshot or a heartbeat is due. */
     private static final long SOON_MILLIS = 1;
 
@@ -59,6 +66,9 @@ final class EntrySender extends LogAppenderBase {
 
     /** Whether the agent's loop wakes this sender for its next heartbeat. */
     private volatile boolean rests;
+
+    /** When it was last logged that the follower takes no entries; null while it does. */
+    private @Nullable Timestamp warned;
 
     private int commitsToTell;
     private long commitSent = RaftLog.INVALID_LOG_INDEX;
@@ -123,9 +133,22 @@ final class EntrySender extends LogAppenderBase {
                 // The follower could not be reached, or has refused.
                 commitsToTell = COMMITS_AFTER_RETURN;
                 boolean mayRestart = getFollower().getLastRpcResponseTime().elapsedTimeMs() < RESTART.toMillis();
+                if (!mayRestart && isRunning()) {
+                    warn(e);
+                }
                 rpc.awaitReturn(getFollowerId(), mayRestart ? PAUSE_DURING_RESTART : PAUSE);
             }
             getLeaderState().checkHealth(getFollower());
+        }
+    }
+
+    private void warn(IOException failure) {
+        if (warned == null || warned.elapsedTimeMs() >= WARN_EACH.toMillis()) {
+            warned = Timestamp.currentTime();
+            log.atWarn()
+                    .addKeyValue("address", getFollower().getPeer().getAddress())
+                    .addKeyValue("reason", failure.getMessage())
+                    .log("cannot replicate the Raft log to a follower");
         }
     }
 
@@ -167,6 +190,10 @@ final class EntrySender extends LogAppenderBase {
         FollowerInfo follower = getFollower();
         follower.updateLastRpcSendTime(request.getEntriesCount() == 0);
         AppendEntriesReplyProto reply = rpc.appendEntries(request);
+        if (warned != null) {
+            warned = null;
+            log.atInfo().addKeyValue("address", follower.getPeer().getAddress()).log("the follower answers again");
+        }
         commitSent = committed;
         follower.updateLastRpcResponseTime();
         follower.updateLastRespondedAppendEntriesSendTime(sent);

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.raft;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.raft.workaround.RatisPatches;
 import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
@@ -21,8 +22,6 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.impl.IdleRatis;
-import org.apache.ratis.server.impl.RatisDisk;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.ExitUtils;
@@ -62,12 +61,14 @@ record LocalPeer(RaftServer server, RaftServer.Division division) implements Aut
                     .setStateMachine(machine)
                     .build();
             RaftServer.Division division = server.getDivision(groupId);
-            IdleRatis.beforeStart(server, division);
-            RatisDisk.writeFilesBy(division, writes::replace);
+            RatisPatches.writeFilesBy(division, writes::replace);
             server.start();
-            RatisDisk.beforeLogWrites(division, writes::awaitRoom);
-            IdleRatis.afterStart(division);
+            RatisPatches.beforeLogWrites(division, writes::awaitRoom);
+            RatisPatches.keepApplySignals(division);
             return new LocalPeer(server, division);
+        } catch (ConsensusFailure e) {
+            closeQuietly(server, e);
+            throw e;
         } catch (IOException | RuntimeException e) {
             closeQuietly(server, e);
             throw StartFailure.of(e, storage);

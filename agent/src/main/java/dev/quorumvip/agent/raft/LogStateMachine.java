@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.LogCodec;
 import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.model.state.UnknownEntryException;
+import dev.quorumvip.agent.raft.workaround.LogGaps;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
@@ -101,7 +102,7 @@ final class LogStateMachine extends BaseStateMachine {
         snapshots.init(storage);
         getLifeCycle().startAndTransition(this::load, IOException.class);
         startedAfter = applied.index();
-        LogGaps.close(storage, startedAfter, snapshots.mayBeInstalled());
+        LogGaps.close(storage, startedAfter, snapshots.mayBeInstalled(), RatisSettings.BATCH_MAX);
     }
 
     /** Ratis calls this when it has all of a leader's snapshot, just before it deletes the older snapshots and the log. */

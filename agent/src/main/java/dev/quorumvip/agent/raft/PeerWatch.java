@@ -92,6 +92,9 @@ final class PeerWatch implements AutoCloseable {
             failIfLogStands(now);
             stepDownIfStalled(now);
             silent.look(now);
+            if (local.isInGroup()) {
+                local.rpc().keepConnected(local.peers());
+            }
             snapshots.look(now);
         } catch (RuntimeException e) {
             // An exception would end the regular checks. The next check finds the same problems.

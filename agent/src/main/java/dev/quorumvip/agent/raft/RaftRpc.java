@@ -1,28 +1,28 @@
 package dev.quorumvip.agent.raft;
 
-import static dev.quorumvip.agent.raft.RaftService.APPEND_ENTRIES;
-import static dev.quorumvip.agent.raft.RaftService.ASK_LEADER;
-import static dev.quorumvip.agent.raft.RaftService.INSTALL_SNAPSHOT;
-import static dev.quorumvip.agent.raft.RaftService.REQUEST_VOTE;
-import static dev.quorumvip.agent.raft.RaftService.START_ELECTION;
+import static dev.quorumvip.agent.raft.transport.PeerMethod.APPEND_ENTRIES;
+import static dev.quorumvip.agent.raft.transport.PeerMethod.ASK_LEADER;
+import static dev.quorumvip.agent.raft.transport.PeerMethod.INSTALL_SNAPSHOT;
+import static dev.quorumvip.agent.raft.transport.PeerMethod.REQUEST_VOTE;
+import static dev.quorumvip.agent.raft.transport.PeerMethod.START_ELECTION;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.raft.grpc.GrpcClient;
-import dev.quorumvip.agent.raft.grpc.GrpcMethod;
-import dev.quorumvip.agent.raft.grpc.GrpcServer;
-import dev.quorumvip.agent.raft.grpc.SocketSource;
-import dev.quorumvip.tls.TlsIdentity;
-import dev.quorumvip.tls.TlsRole;
+import dev.quorumvip.agent.raft.transport.PeerClient;
+import dev.quorumvip.agent.raft.transport.PeerClient.SocketSource;
+import dev.quorumvip.agent.raft.transport.PeerMethod;
+import dev.quorumvip.agent.raft.transport.PeerServer;
+import dev.quorumvip.agent.raft.transport.PortSecurity;
+import dev.quorumvip.agent.raft.workaround.DurableVote;
+import dev.quorumvip.agent.raft.workaround.PeerReplies;
+import dev.quorumvip.agent.raft.workaround.VoteRequest;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.SSLContext;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -36,7 +36,6 @@ import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
@@ -60,39 +59,31 @@ final class RaftRpc implements RaftServerRpc {
     private final RpcType type;
     private final RaftServer raft;
     private final InetSocketAddress address;
-    private final Optional<SSLContext> tls;
+    private final PortSecurity security;
     private final SocketSource sockets;
     private final DurableVote ownVote;
     private final RaftService service;
-    private final GrpcServer server;
+    private final PeerServer server;
     private final HeartbeatPace pace = new HeartbeatPace();
     private final Map<RaftPeerId, Link> links = new ConcurrentHashMap<>();
 
     /** The way to another peer. */
-    private record Link(GrpcClient client, Semaphore reconnected) {
+    private record Link(PeerClient client, Semaphore reconnected) {
         void reconnect() {
             client.reconnect();
             reconnected.release();
         }
     }
 
-    RaftRpc(
-            RpcType type,
-            RaftServer raft,
-            RaftGroupId group,
-            ClusterAddress address,
-            Optional<TlsIdentity> identity,
-            SocketSource sockets)
-            throws IOException {
+    RaftRpc(RpcType type, RaftServer raft, RatisConfig config) {
         this.type = type;
         this.raft = raft;
-        this.address = address.toSocketAddress();
-        // Both sides have to prove with their certificates that they are agents.
-        this.tls = identity.map(i -> i.context(i.trusting(TlsRole.AGENT)));
-        this.sockets = sockets;
-        this.ownVote = new DurableVote(raft, group);
+        this.address = config.address().toSocketAddress();
+        this.security = config.security();
+        this.sockets = config.sockets();
+        this.ownVote = new DurableVote(raft, LocalPeer.groupOf(config));
         this.service = new RaftService(raft, ownVote, this::ask);
-        this.server = new GrpcServer(this.address, tls, service.answers());
+        this.server = new PeerServer(this.address, security, service.answers());
     }
 
     HeartbeatPace pace() {
@@ -126,12 +117,12 @@ final class RaftRpc implements RaftServerRpc {
     private Link link(RaftPeer peer) {
         return links.computeIfAbsent(peer.getId(), id -> {
             ClusterAddress to = ClusterAddress.parse(peer.getAddress());
-            return new Link(new GrpcClient(to.toSocketAddress(), tls, sockets), new Semaphore(0));
+            return new Link(new PeerClient(to.toSocketAddress(), security, sockets), new Semaphore(0));
         });
     }
 
     /** @param to has the peer's id */
-    private byte[] call(RaftRpcRequestProto to, GrpcMethod method, MessageLite request, Duration limit)
+    private byte[] call(RaftRpcRequestProto to, PeerMethod method, MessageLite request, Duration limit)
             throws IOException {
         RaftPeerId id = RaftPeerId.valueOf(to.getReplyId());
         Link link = links.get(id);
@@ -170,7 +161,7 @@ final class RaftRpc implements RaftServerRpc {
 
     /** Sends a request for the leader to a peer. */
     RaftClientReply ask(RaftPeer peer, RaftClientRequest request) throws IOException {
-        return ClientProtoUtils.toRaftClientReply(RaftClientReplyProto.parseFrom(link(peer)
+        return PeerReplies.read(RaftClientReplyProto.parseFrom(link(peer)
                 .client
                 .call(
                         ASK_LEADER,
@@ -188,6 +179,13 @@ final class RaftRpc implements RaftServerRpc {
         if (link != null && link.reconnected.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS)) {
             link.reconnected.drainPermits();
         }
+    }
+
+    /** Connects to these peers before there is a call for them. */
+    void keepConnected(Collection<RaftPeer> peers) {
+        peers.stream()
+                .filter(peer -> !peer.getId().equals(raft.getId()))
+                .forEach(peer -> link(peer).client.keepConnected());
     }
 
     /** Makes a new connection to a peer. What was asked on the old one fails, and is asked again. */

@@ -1,14 +1,14 @@
 package dev.quorumvip.agent.raft;
 
-import dev.quorumvip.agent.raft.grpc.GrpcMethod;
-import dev.quorumvip.agent.raft.grpc.GrpcServer.Answer;
+import dev.quorumvip.agent.raft.transport.PeerMethod;
+import dev.quorumvip.agent.raft.transport.PeerServer.Answer;
+import dev.quorumvip.agent.raft.workaround.DurableVote;
+import dev.quorumvip.agent.raft.workaround.OneRequestAtATime;
+import dev.quorumvip.agent.raft.workaround.SnapshotReceiver;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -22,30 +22,13 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Answers other Raft peers. The methods are those of Ratis' {@code Grpc.proto}, which the first release uses.
- *
- * <p>Ratis gets one request at a time: the next one waits until this one is answered. Ratis 3.3.0 checks entries under its
- * lock, but appends them after it has released the lock. If requests overlap, a committed entry can get lost. A follower
- * may vote for a candidate that lacks an entry, and then acknowledge that entry. Or it acknowledges entries that were sent
- * again while it still writes them.
- */
+/** Answers other Raft peers. */
 final class RaftService {
-    private static final String PEERS = "/ratis.grpc.RaftServerProtocolService/";
-    static final GrpcMethod REQUEST_VOTE = new GrpcMethod(PEERS + "requestVote", false);
-    static final GrpcMethod START_ELECTION = new GrpcMethod(PEERS + "startLeaderElection", false);
-    static final GrpcMethod APPEND_ENTRIES = new GrpcMethod(PEERS + "appendEntries", true);
-    static final GrpcMethod INSTALL_SNAPSHOT = new GrpcMethod(PEERS + "installSnapshot", true);
-    static final GrpcMethod ASK_LEADER = new GrpcMethod("/ratis.grpc.RaftClientProtocolService/unordered", true);
-
-    /** For earlier requests. Each is a write of some kilobytes, perhaps by code that runs for the first time. */
-    private static final Duration WAIT = Duration.ofSeconds(3);
-
     private final RaftServer raft;
     private final SnapshotReceiver snapshots;
     private final DurableVote ownVote;
     private final Sender others;
-    private final Semaphore turn = new Semaphore(1, true);
+    private final OneRequestAtATime turn = new OneRequestAtATime();
     private volatile boolean closing;
 
     /** Sends a request to another peer. */
@@ -61,33 +44,21 @@ final class RaftService {
         this.snapshots = new SnapshotReceiver(raft);
     }
 
-    /** By the paths of the methods. */
-    Map<String, Answer> answers() {
+    Map<PeerMethod, Answer> answers() {
         return Map.of(
-                REQUEST_VOTE.path(), inTurn(this::vote),
-                START_ELECTION.path(), inTurn(this::startElection),
-                APPEND_ENTRIES.path(), inTurn(this::append),
-                INSTALL_SNAPSHOT.path(), inTurn(this::install),
-                ASK_LEADER.path(), this::submit);
+                PeerMethod.REQUEST_VOTE, inTurn(this::vote),
+                PeerMethod.START_ELECTION, inTurn(this::startElection),
+                PeerMethod.APPEND_ENTRIES, inTurn(this::append),
+                PeerMethod.INSTALL_SNAPSHOT, inTurn(this::install),
+                PeerMethod.ASK_LEADER, this::submit);
     }
 
     private Answer inTurn(Answer answer) {
-        return request -> {
-            if (!awaitTurn()) {
-                throw new IOException("this peer is still busy with an earlier request; its disk may be slow");
-            }
-            try {
-                byte[] reply = answer.to(request);
-                ownVote.sync();
-                return reply;
-            } finally {
-                turn.release();
-            }
-        };
-    }
-
-    private boolean awaitTurn() throws InterruptedException {
-        return turn.tryAcquire(WAIT.toMillis(), TimeUnit.MILLISECONDS);
+        return request -> turn.run(() -> {
+            byte[] reply = answer.to(request);
+            ownVote.sync();
+            return reply;
+        });
     }
 
     private byte[] vote(byte[] request) throws IOException {
@@ -136,17 +107,11 @@ final class RaftService {
 
     /**
      * Waits for a snapshot that is being installed, and refuses others. Ratis writes the snapshot first and its
-     * configuration later, and the first release does not start with only one of them.
+     * configuration later, and 0.1.0 does not start with only one of them.
      */
     void finishInstallation() {
         closing = true;
-        try {
-            if (awaitTurn()) {
-                turn.release();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        turn.awaitEarlier();
     }
 
     private static <T> T get(CompletableFuture<T> answer) throws IOException, InterruptedException {

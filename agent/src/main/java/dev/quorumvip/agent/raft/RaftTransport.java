@@ -1,13 +1,6 @@
 package dev.quorumvip.agent.raft;
 
-import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.raft.grpc.SocketSource;
-import dev.quorumvip.tls.TlsIdentity;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.Optional;
 import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -17,12 +10,9 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
-/** Has Ratis use {@link RaftRpc}. */
+/** Makes Ratis use {@link RaftRpc}. */
 public final class RaftTransport implements RpcType {
-    private static final String GROUP = "quorumvip.group";
-    private static final String ADDRESS = "quorumvip.address";
-    private static final String IDENTITY = "quorumvip.identity";
-    private static final String SOCKETS = "quorumvip.sockets";
+    private static final String CONFIG = "quorumvip.config";
 
     /** Called by Ratis, which knows this class by its name. */
     public RaftTransport() {}
@@ -30,10 +20,7 @@ public final class RaftTransport implements RpcType {
     /** What a peer needs to know of this node. */
     static Parameters parameters(RatisConfig config) {
         Parameters parameters = new Parameters();
-        parameters.put(GROUP, LocalPeer.groupOf(config), RaftGroupId.class);
-        parameters.put(ADDRESS, config.address(), ClusterAddress.class);
-        config.tls().ifPresent(identity -> parameters.put(IDENTITY, identity, TlsIdentity.class));
-        parameters.put(SOCKETS, config.sockets(), SocketSource.class);
+        parameters.put(CONFIG, config, RatisConfig.class);
         return parameters;
     }
 
@@ -44,21 +31,10 @@ public final class RaftTransport implements RpcType {
 
     @Override
     public RpcFactory newFactory(Parameters parameters) {
-        return new Factory(
-                this,
-                parameters.get(GROUP, RaftGroupId.class),
-                parameters.get(ADDRESS, ClusterAddress.class),
-                Optional.ofNullable(parameters.get(IDENTITY, TlsIdentity.class)),
-                parameters.get(SOCKETS, SocketSource.class));
+        return new Factory(this, parameters.get(CONFIG, RatisConfig.class));
     }
 
-    private record Factory(
-            RpcType type,
-            RaftGroupId group,
-            ClusterAddress address,
-            Optional<TlsIdentity> identity,
-            SocketSource sockets)
-            implements ServerFactory {
+    private record Factory(RpcType type, RatisConfig config) implements ServerFactory {
         @Override
         public RpcType getRpcType() {
             return type;
@@ -71,11 +47,7 @@ public final class RaftTransport implements RpcType {
 
         @Override
         public RaftServerRpc newRaftServerRpc(RaftServer server) {
-            try {
-                return new RaftRpc(type, server, group, address, identity, sockets);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            return new RaftRpc(type, server, config);
         }
     }
 }

@@ -2,14 +2,13 @@ package dev.quorumvip.agent.raft;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
-import dev.quorumvip.agent.raft.grpc.SocketSource;
+import dev.quorumvip.agent.raft.transport.PeerClient.SocketSource;
+import dev.quorumvip.agent.raft.transport.PortSecurity;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
-import dev.quorumvip.tls.TlsIdentity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -25,7 +24,7 @@ import java.util.UUID;
  * @param start how the log begins if there is none yet
  * @param voters where the voters are, as far as known; {@link Consensus#useVoters} replaces them
  * @param timing how long things may take
- * @param tls who this peer is, and whose CA vouches for the others; empty for Raft in clear
+ * @param security which connections this peer makes and accepts
  * @param sockets for the connections to other peers
  */
 public record RatisConfig(
@@ -37,7 +36,7 @@ public record RatisConfig(
         Start start,
         SortedMap<NodeId, RaftMember> voters,
         Timing timing,
-        Optional<TlsIdentity> tls,
+        PortSecurity security,
         SocketSource sockets) {
 
     public RatisConfig {

@@ -57,6 +57,8 @@ final class RatisSettings {
         log(p);
         RaftServerConfigKeys.setStagingTimeout(p, time(config.timing().membership()));
         RaftServerConfigKeys.setStagingCatchupGap(p, 10);
+        // By default Ratis closes the peer after the process was suspended for a minute.
+        RaftServerConfigKeys.setCloseThreshold(p, time(Duration.ofDays(365)));
         return p;
     }
 

@@ -3,16 +3,16 @@ package dev.quorumvip.agent.raft;
 import static dev.quorumvip.agent.raft.LeaderRequests.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.raft.grpc.GrpcMethod;
-import dev.quorumvip.agent.raft.grpc.GrpcServer;
-import dev.quorumvip.agent.raft.grpc.GrpcServer.Answer;
+import dev.quorumvip.agent.raft.transport.PeerMethod;
+import dev.quorumvip.agent.raft.transport.PeerServer;
+import dev.quorumvip.agent.raft.transport.PeerServer.Answer;
+import dev.quorumvip.agent.raft.transport.PortSecurity;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -46,10 +46,10 @@ class DurableVoteTest {
     @Test
     void aVoteIsOnDiskBeforeItIsGranted() throws Exception {
         LeaderRequests leader = new LeaderRequests(peer);
-        answer(RaftService.APPEND_ENTRIES, leader.founding());
+        answer(PeerMethod.APPEND_ENTRIES, leader.founding());
 
         List<Path> synced = Fsyncs.during(directory, () -> {
-            byte[] reply = answer(RaftService.REQUEST_VOTE, leader.vote(2, at(1, 1)));
+            byte[] reply = answer(PeerMethod.REQUEST_VOTE, leader.vote(2, at(1, 1)));
             return assertThat(RequestVoteReplyProto.parseFrom(reply)
                             .getServerReply()
                             .getSuccess())
@@ -62,11 +62,11 @@ class DurableVoteTest {
     @Test
     void aLeadersTermIsOnDiskBeforeItIsAnsweredAndIsWrittenOnce() throws Exception {
         LeaderRequests leader = new LeaderRequests(peer);
-        answer(RaftService.APPEND_ENTRIES, leader.founding());
+        answer(PeerMethod.APPEND_ENTRIES, leader.founding());
 
         List<Path> synced = Fsyncs.during(directory, () -> {
-            answer(RaftService.APPEND_ENTRIES, leader.append(2, at(1, 1)));
-            return answer(RaftService.APPEND_ENTRIES, leader.append(2, at(1, 1)));
+            answer(PeerMethod.APPEND_ENTRIES, leader.append(2, at(1, 1)));
+            return answer(PeerMethod.APPEND_ENTRIES, leader.append(2, at(1, 1)));
         });
 
         assertThat(synced).containsSubsequence(newVote(), current()).containsOnlyOnce(current());
@@ -76,12 +76,12 @@ class DurableVoteTest {
     @Test
     void aCandidatesOwnVoteIsOnDiskBeforeItLeads() throws Exception {
         RaftMember other = TestPeer.member(1);
-        Map<String, Answer> answers = Map.of(RaftService.REQUEST_VOTE.path(), DurableVoteTest::grant);
-        try (GrpcServer voter = new GrpcServer(other.address().toSocketAddress(), Optional.empty(), answers)) {
+        Map<PeerMethod, Answer> answers = Map.of(PeerMethod.REQUEST_VOTE, DurableVoteTest::grant);
+        try (PeerServer voter = new PeerServer(other.address().toSocketAddress(), PortSecurity.none(), answers)) {
             voter.start();
 
             List<Path> synced = Fsyncs.during(directory, () -> {
-                answer(RaftService.APPEND_ENTRIES, new LeaderRequests(peer, other).founding());
+                answer(PeerMethod.APPEND_ENTRIES, new LeaderRequests(peer, other).founding());
                 TestPeer.eventually("it leads", peer.consensus.localPeer().info()::isLeader);
                 return peer;
             });
@@ -102,8 +102,8 @@ class DurableVoteTest {
                 .toByteArray();
     }
 
-    private byte[] answer(GrpcMethod method, MessageLite request) throws Exception {
-        Answer answer = peer.consensus.localPeer().rpc().service().answers().get(method.path());
+    private byte[] answer(PeerMethod method, MessageLite request) throws Exception {
+        Answer answer = peer.consensus.localPeer().rpc().service().answers().get(method);
         return Objects.requireNonNull(answer).to(request.toByteArray());
     }
 

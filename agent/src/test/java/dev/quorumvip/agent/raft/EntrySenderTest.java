@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.raft.RatisConfig.Start;
 import dev.quorumvip.agent.raft.RatisConfig.Timing;
-import dev.quorumvip.agent.raft.grpc.GrpcServer;
-import dev.quorumvip.agent.raft.grpc.GrpcServer.Answer;
+import dev.quorumvip.agent.raft.transport.PeerMethod;
+import dev.quorumvip.agent.raft.transport.PeerServer;
+import dev.quorumvip.agent.raft.transport.PeerServer.Answer;
+import dev.quorumvip.agent.raft.transport.PortSecurity;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -95,10 +97,10 @@ class EntrySenderTest {
                             .setSuccess(true))
                     .build()
                     .toByteArray();
-            try (GrpcServer follower = new GrpcServer(
+            try (PeerServer follower = new PeerServer(
                     two.member.address().toSocketAddress(),
-                    Optional.empty(),
-                    Map.of(RaftService.APPEND_ENTRIES.path(), refuse, RaftService.REQUEST_VOTE.path(), grant))) {
+                    PortSecurity.none(),
+                    Map.of(PeerMethod.APPEND_ENTRIES, refuse, PeerMethod.REQUEST_VOTE, grant))) {
                 follower.start();
 
                 var unused = one.consensus.propose(List.of(LeaderRequests.CHANGES_NOTHING));

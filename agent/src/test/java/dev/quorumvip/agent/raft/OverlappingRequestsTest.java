@@ -5,15 +5,15 @@ import static dev.quorumvip.agent.raft.LeaderRequests.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
-import dev.quorumvip.agent.raft.grpc.CallFailedException;
-import dev.quorumvip.agent.raft.grpc.GrpcClient;
+import dev.quorumvip.agent.raft.transport.PeerClient;
+import dev.quorumvip.agent.raft.transport.PeerMethod;
+import dev.quorumvip.agent.raft.transport.PortSecurity;
 import java.io.IOException;
-import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -48,7 +48,7 @@ class OverlappingRequestsTest {
     private final ExecutorService callers = Executors.newCachedThreadPool();
     private TestPeer follower;
     private LeaderRequests leader;
-    private GrpcClient client;
+    private PeerClient client;
 
     OverlappingRequestsTest(@TempDir Path directory) {
         this.directory = directory;
@@ -61,7 +61,7 @@ class OverlappingRequestsTest {
                 (peer, other, arguments) -> RaftPeers.id(FOLLOWER, 1).equals(peer) && diskWorks.join());
         follower = TestPeer.joiner(FOLLOWER.value(), directory);
         leader = new LeaderRequests(follower);
-        client = new GrpcClient(follower.member.address().toSocketAddress(), Optional.empty(), Socket::new);
+        client = new PeerClient(follower.member.address().toSocketAddress(), PortSecurity.none(), SocketChannel::open);
     }
 
     @AfterEach
@@ -128,18 +128,18 @@ class OverlappingRequestsTest {
 
     private boolean acknowledges(AppendEntriesRequestProto request) throws IOException {
         try {
-            byte[] reply = client.call(RaftService.APPEND_ENTRIES, request.toByteArray(), LIMIT);
+            byte[] reply = client.call(PeerMethod.APPEND_ENTRIES, request.toByteArray(), LIMIT);
             return AppendEntriesReplyProto.parseFrom(reply).getResult() == AppendResult.SUCCESS;
-        } catch (CallFailedException refused) {
+        } catch (PeerClient.RefusedException refused) {
             return false;
         }
     }
 
     private boolean grants(RequestVoteRequestProto request) throws IOException {
         try {
-            byte[] reply = client.call(RaftService.REQUEST_VOTE, request.toByteArray(), LIMIT);
+            byte[] reply = client.call(PeerMethod.REQUEST_VOTE, request.toByteArray(), LIMIT);
             return RequestVoteReplyProto.parseFrom(reply).getServerReply().getSuccess();
-        } catch (CallFailedException refused) {
+        } catch (PeerClient.RefusedException refused) {
             return false;
         }
     }

@@ -26,7 +26,6 @@ import dev.quorumvip.agent.runtime.log.NoQuorumException;
 import dev.quorumvip.agent.runtime.log.RaftChangeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -257,15 +256,6 @@ class RatisConsensusTest {
     }
 
     @Test
-    void noThreadWatchesForPauses() throws Exception {
-        newFounder();
-        assertThat(Thread.getAllStackTraces().keySet())
-                .extracting(Thread::getName)
-                .anyMatch(name -> name.contains("StateMachineUpdater"))
-                .noneMatch(name -> name.startsWith("JvmPauseMonitor"));
-    }
-
-    @Test
     void entriesAreAppliedAfterASignalThatIsNotLost() throws Exception {
         newFounder();
         eventually(
@@ -273,12 +263,6 @@ class RatisConsensusTest {
                 () -> Thread.getAllStackTraces().values().stream()
                         .flatMap(Arrays::stream)
                         .anyMatch(frame -> frame.getClassName().endsWith("$KeptSignal")));
-    }
-
-    @Test
-    void ratisRegistersNoMBean() throws Exception {
-        newFounder();
-        assertThat(ManagementFactory.getPlatformMBeanServer().getDomains()).doesNotContain("Ratis");
     }
 
     @Test

@@ -13,20 +13,20 @@ import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Outcome;
+import dev.quorumvip.agent.raft.transport.PortSecurity;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import dev.quorumvip.agent.runtime.log.LeaderRefusedException;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
 import java.io.IOException;
 import java.net.ServerSocket;
-import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -349,8 +349,8 @@ class RatisStorageTest {
                 RatisConfig.Start.JOIN,
                 new TreeMap<>(),
                 TestPeer.TIMING,
-                Optional.empty(),
-                Socket::new);
+                PortSecurity.none(),
+                SocketChannel::open);
         RaftGroupId group = LocalPeer.groupOf(config);
         try (RaftServer server = RaftServer.newBuilder()
                 .setServerId(RaftPeers.id(peer.id, 1))
@@ -398,8 +398,8 @@ class RatisStorageTest {
                         RatisConfig.Start.JOIN,
                         TestPeer.members(one),
                         TestPeer.TIMING,
-                        Optional.empty(),
-                        Socket::new),
+                        PortSecurity.none(),
+                        SocketChannel::open),
                 one.consensus.localPeer());
         try (calls) {
             assertThatThrownBy(() -> calls.call(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.raft.RatisConfig.Start;
+import dev.quorumvip.agent.raft.transport.PortSecurity;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
 import dev.quorumvip.agent.runtime.log.RaftChangeException;
@@ -144,7 +145,11 @@ class RatisTlsTest {
 
     private TestPeer founder(TestIdentity identity) throws Exception {
         return closing(TestPeer.secured(
-                TestPeer.TIMING, 1, directory.resolve("1"), closing(identity).identity(), Start.FOUND));
+                TestPeer.TIMING,
+                1,
+                directory.resolve("1"),
+                PortSecurity.of(closing(identity).identity()),
+                Start.FOUND));
     }
 
     private TestPeer joiner(long id, TestIdentity identity, TestPeer voter) throws Exception {
@@ -162,7 +167,7 @@ class RatisTlsTest {
                 timing,
                 id,
                 directory.resolve(String.valueOf(id)),
-                closing(identity).identity(),
+                PortSecurity.of(closing(identity).identity()),
                 Start.JOIN,
                 voter));
     }

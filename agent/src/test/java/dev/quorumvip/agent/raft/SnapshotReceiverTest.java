@@ -6,16 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
-import dev.quorumvip.agent.raft.grpc.GrpcClient;
-import dev.quorumvip.agent.raft.grpc.GrpcMethod;
-import dev.quorumvip.agent.raft.grpc.GrpcServer.Answer;
-import java.net.Socket;
+import dev.quorumvip.agent.raft.transport.PeerClient;
+import dev.quorumvip.agent.raft.transport.PeerMethod;
+import dev.quorumvip.agent.raft.transport.PeerServer.Answer;
+import dev.quorumvip.agent.raft.transport.PortSecurity;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -150,7 +150,7 @@ class SnapshotReceiverTest {
     @Test
     void aSnapshotIsInstalledBeforeThePeerCloses() throws Exception {
         RaftService service = follower.consensus.localPeer().rpc().service();
-        Answer install = Objects.requireNonNull(service.answers().get(RaftService.INSTALL_SNAPSHOT.path()));
+        Answer install = Objects.requireNonNull(service.answers().get(PeerMethod.INSTALL_SNAPSHOT));
         InstallSnapshotRequestProto snapshot = leader.snapshot(1, at(1, 5), leader.group(1, 0));
         byte[] request = snapshot.toByteArray();
         FutureTask<byte[]> reply = new FutureTask<>(() -> install.to(request));
@@ -186,18 +186,18 @@ class SnapshotReceiverTest {
     }
 
     private void append(AppendEntriesRequestProto request) throws Exception {
-        byte[] reply = call(RaftService.APPEND_ENTRIES, request.toByteArray());
+        byte[] reply = call(PeerMethod.APPEND_ENTRIES, request.toByteArray());
         assertThat(AppendEntriesReplyProto.parseFrom(reply).getResult()).isEqualTo(AppendResult.SUCCESS);
     }
 
     private InstallSnapshotResult install(InstallSnapshotRequestProto request) throws Exception {
-        return InstallSnapshotReplyProto.parseFrom(call(RaftService.INSTALL_SNAPSHOT, request.toByteArray()))
+        return InstallSnapshotReplyProto.parseFrom(call(PeerMethod.INSTALL_SNAPSHOT, request.toByteArray()))
                 .getResult();
     }
 
-    private byte[] call(GrpcMethod method, byte[] request) throws Exception {
-        try (GrpcClient client =
-                new GrpcClient(follower.member.address().toSocketAddress(), Optional.empty(), Socket::new)) {
+    private byte[] call(PeerMethod method, byte[] request) throws Exception {
+        try (PeerClient client =
+                new PeerClient(follower.member.address().toSocketAddress(), PortSecurity.none(), SocketChannel::open)) {
             return client.call(method, request, Duration.ofSeconds(60));
         }
     }

@@ -7,15 +7,15 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Outcome;
+import dev.quorumvip.agent.raft.transport.PortSecurity;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import dev.quorumvip.agent.testkit.Ports;
-import dev.quorumvip.tls.TlsIdentity;
 import java.net.InetAddress;
-import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,7 +78,7 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
             RatisConfig.Start start,
             SortedMap<NodeId, RaftMember> voters,
             RatisConfig.Timing timing,
-            Optional<TlsIdentity> tls) {
+            PortSecurity security) {
         this.id = new NodeId(id);
         this.member = member;
         this.timing = timing;
@@ -91,8 +91,8 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
                 start,
                 voters,
                 timing,
-                tls,
-                Socket::new);
+                security,
+                SocketChannel::open);
         this.consensus = new RatisConsensus(
                 config,
                 this,
@@ -121,7 +121,7 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
     static TestPeer started(
             long id, Path directory, RaftMember member, RatisConfig.Start start, SortedMap<NodeId, RaftMember> voters)
             throws Exception {
-        return started(new TestPeer(id, directory, member, start, voters, TIMING, Optional.empty()));
+        return started(new TestPeer(id, directory, member, start, voters, TIMING, PortSecurity.none()));
     }
 
     private static TestPeer started(TestPeer peer) throws Exception {
@@ -133,7 +133,7 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
     static TestPeer timed(
             RatisConfig.Timing timing, long id, Path directory, RatisConfig.Start start, TestPeer... voters)
             throws Exception {
-        return started(new TestPeer(id, directory, member(1), start, members(voters), timing, Optional.empty()));
+        return started(new TestPeer(id, directory, member(1), start, members(voters), timing, PortSecurity.none()));
     }
 
     /** One whose connections are secured. */
@@ -141,11 +141,11 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
             RatisConfig.Timing timing,
             long id,
             Path directory,
-            TlsIdentity tls,
+            PortSecurity security,
             RatisConfig.Start start,
             TestPeer... voters)
             throws Exception {
-        return started(new TestPeer(id, directory, member(1), start, members(voters), timing, Optional.of(tls)));
+        return started(new TestPeer(id, directory, member(1), start, members(voters), timing, security));
     }
 
     /** The same node again, on the same port and directory, as after a restart. */
@@ -161,7 +161,7 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
                 RatisConfig.Start.JOIN,
                 new TreeMap<>(),
                 timing,
-                Optional.empty()));
+                PortSecurity.none()));
     }
 
     static RaftMember member(long incarnation) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.raft.workaround.VoteRequest;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import java.io.IOException;
 import java.net.InetAddress;

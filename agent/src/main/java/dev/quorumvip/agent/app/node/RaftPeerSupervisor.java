@@ -14,6 +14,7 @@ import dev.quorumvip.agent.quorum.founding.FirstEntries;
 import dev.quorumvip.agent.raft.RatisConfig;
 import dev.quorumvip.agent.raft.RatisConsensus;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
+import dev.quorumvip.agent.raft.transport.PortSecurity;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.SharedAnswers;
@@ -119,7 +120,7 @@ final class RaftPeerSupervisor {
                 foundedHere(membership) ? RatisConfig.Start.FOUND : RatisConfig.Start.JOIN,
                 voters,
                 RatisConfig.Timing.forLease(config.timing().leaseDuration()),
-                tls,
+                tls.map(PortSecurity::of).orElseGet(PortSecurity::none),
                 SmallSegments::socket);
         starter.start(
                 () -> new RatisConsensus(

@@ -3,8 +3,8 @@ package dev.quorumvip.agent.linux.netlink;
 import dev.quorumvip.agent.linux.Libc;
 import java.io.File;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,15 +31,15 @@ public final class SmallSegments {
     private SmallSegments() {}
 
     /** A socket that is not connected yet. If a sandbox forbids the limit, it is a normal one. */
-    public static Socket socket() throws IOException {
-        Socket socket = new Socket();
+    public static SocketChannel socket() throws IOException {
+        SocketChannel socket = SocketChannel.open();
         try {
             socket.bind(null);
         } catch (IOException e) {
             socket.close();
             throw e;
         }
-        if (!limit(socket.getLocalPort())) {
+        if (!limit(socket.socket().getLocalPort())) {
             LOG.debug("cannot limit the size of a connection's packets");
         }
         return socket;

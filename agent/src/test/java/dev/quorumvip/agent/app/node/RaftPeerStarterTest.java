@@ -9,6 +9,7 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.raft.RatisConfig;
 import dev.quorumvip.agent.raft.RatisConsensus;
+import dev.quorumvip.agent.raft.transport.PortSecurity;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
@@ -17,13 +18,12 @@ import dev.quorumvip.agent.testkit.Sample;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -180,8 +180,8 @@ class RaftPeerStarterTest {
                 how,
                 new TreeMap<>(),
                 new RatisConfig.Timing(usual.electionMin(), usual.electionMax(), NEVER, NEVER, usual.transfer()),
-                Optional.empty(),
-                Socket::new);
+                PortSecurity.none(),
+                SocketChannel::open);
         RatisConsensus peer = new RatisConsensus(config, new Failures(), question -> answer());
         peers.add(peer);
         starter.start(() -> peer, started -> used.add(incarnation));

@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.raft;
+package dev.quorumvip.agent.raft.workaround;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
+import org.apache.ratis.util.IOUtils;
 
 /**
  * Waits for a peer's vote only as long as this peer is a candidate.
@@ -14,16 +15,15 @@ import java.util.function.BooleanSupplier;
  * <p>A candidate that gives way to another one answers it only when its own election has ended. Ratis 3.3.0 ends that when
  * all peers have answered or its time-out has passed. So a silent peer would delay the new leader by that time-out.
  */
-final class VoteRequest {
+public final class VoteRequest {
     /** Ratis does not tell when a candidate becomes a follower. */
     private static final Duration LOOK_EACH = Duration.ofMillis(5);
 
     private VoteRequest() {}
 
-    static <T> T whileCandidate(BooleanSupplier isCandidate, Callable<T> request) throws IOException {
+    public static <T> T whileCandidate(BooleanSupplier isCandidate, Callable<T> request) throws IOException {
         FutureTask<T> vote = new FutureTask<>(request);
-        // Not a virtual thread: an interrupt would close its socket, and a slow TLS handshake would never end.
-        Thread asking = Thread.ofPlatform().daemon().name("raft-vote").start(vote);
+        Thread asking = Thread.ofVirtual().name("raft-vote").start(vote);
         try {
             while (!asking.join(LOOK_EACH)) {
                 if (!isCandidate.getAsBoolean()) {
@@ -32,7 +32,7 @@ final class VoteRequest {
             }
             return vote.get();
         } catch (ExecutionException e) {
-            throw Causes.io(e);
+            throw IOUtils.toIOException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the election has ended");

@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.raft;
+package dev.quorumvip.agent.raft.workaround;
 
 import dev.quorumvip.agent.storage.WholeFile;
 import java.io.IOException;
@@ -23,14 +23,14 @@ import org.apache.ratis.util.ProtoUtils;
  *
  * <p>No other request of a peer may run meanwhile.
  */
-final class SnapshotReceiver {
+public final class SnapshotReceiver {
     private final RaftServer raft;
 
-    SnapshotReceiver(RaftServer raft) {
+    public SnapshotReceiver(RaftServer raft) {
         this.raft = raft;
     }
 
-    InstallSnapshotReplyProto install(InstallSnapshotRequestProto piece) throws IOException {
+    public InstallSnapshotReplyProto install(InstallSnapshotRequestProto piece) throws IOException {
         RaftServer.Division peer = raft.getDivision(
                 ProtoUtils.toRaftGroupId(piece.getServerRequest().getRaftGroupId()));
         if (!followsSender(piece)) {

@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.raft;
+package dev.quorumvip.agent.raft.workaround;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,12 +8,13 @@ import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.util.SizeInBytes;
 
 /**
  * Deletes log segments that a snapshot has replaced, and that a crash left before a gap. Ratis 3.3.0 installs a snapshot
  * before it deletes the old log, and it deletes newer segments first. With a gap it does not start, or takes no more entries.
  */
-final class LogGaps {
+public final class LogGaps {
     /** Segments are named {@code log_100-199}, and the newest {@code log_inprogress_200}. */
     private static final Pattern BETWEEN_PARTS = Pattern.compile("[_-]");
 
@@ -24,8 +25,10 @@ final class LogGaps {
      *
      * @param snapshot the index of the last entry in the newest snapshot
      * @param mayBeInstalled whether that snapshot may be a leader's; the log always reaches up to one of this peer's own
+     * @param entryMax the largest entry that the log may have
      */
-    static void close(RaftStorage storage, long snapshot, boolean mayBeInstalled) throws IOException {
+    public static void close(RaftStorage storage, long snapshot, boolean mayBeInstalled, SizeInBytes entryMax)
+            throws IOException {
         List<LogSegmentPath> segments = LogSegmentPath.getLogSegmentPaths(storage);
         int keptFrom = segments.size();
         long firstKept = snapshot + 1;
@@ -35,7 +38,7 @@ final class LogGaps {
             boolean open = name.get(1).equals("inprogress");
             long first = Long.parseLong(name.get(open ? 2 : 1));
             boolean beforeGap = open
-                    ? mayBeInstalled && first + entriesOf(segment) < firstKept
+                    ? mayBeInstalled && first + entriesOf(segment, entryMax) < firstKept
                     : firstKept <= snapshot + 1 && Long.parseLong(name.get(2)) + 1 < firstKept;
             if (beforeGap) {
                 break;
@@ -48,13 +51,8 @@ final class LogGaps {
         }
     }
 
-    private static int entriesOf(LogSegmentPath segment) throws IOException {
+    private static int entriesOf(LogSegmentPath segment, SizeInBytes entryMax) throws IOException {
         return LogSegment.readSegmentFile(
-                segment.getPath().toFile(),
-                segment.getStartEnd(),
-                RatisSettings.BATCH_MAX,
-                CorruptionPolicy.EXCEPTION,
-                null,
-                null);
+                segment.getPath().toFile(), segment.getStartEnd(), entryMax, CorruptionPolicy.EXCEPTION, null, null);
     }
 }

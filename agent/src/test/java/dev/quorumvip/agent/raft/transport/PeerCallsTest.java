@@ -1,65 +1,74 @@
-package dev.quorumvip.agent.raft.grpc;
+package dev.quorumvip.agent.raft.transport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorumvip.agent.testkit.Ports;
+import dev.quorumvip.tls.SecretIdentity;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.BlockingClientCall;
+import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class GrpcTest {
+class PeerCallsTest {
     private static final Duration LONG = Duration.ofSeconds(30);
-    private static final GrpcMethod ECHO = new GrpcMethod("/test/echo", false);
-    private static final GrpcMethod ECHO_EACH = new GrpcMethod("/test/echo", true);
-    private static final GrpcMethod FAIL = new GrpcMethod("/test/fail", false);
-    private static final GrpcMethod WAIT = new GrpcMethod("/test/wait", false);
-    private static final GrpcMethod UNKNOWN = new GrpcMethod("/test/unknown", false);
+    private static final PeerMethod ECHO = PeerMethod.REQUEST_VOTE;
+    private static final PeerMethod ECHO_EACH = PeerMethod.ASK_LEADER;
+    private static final PeerMethod FAIL = PeerMethod.START_ELECTION;
+    private static final PeerMethod WAIT = PeerMethod.APPEND_ENTRIES;
+    private static final PeerMethod UNKNOWN = PeerMethod.INSTALL_SNAPSHOT;
 
     private final InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
     private final CountDownLatch waiting = new CountDownLatch(1);
     private final CountDownLatch released = new CountDownLatch(1);
-    private GrpcServer server;
-    private GrpcClient client;
+    private PeerServer server;
+    private PeerClient client;
 
     @BeforeEach
     void start() throws IOException {
         server = newServer();
-        client = new GrpcClient(address, Optional.empty(), Socket::new);
+        client = new PeerClient(address, PortSecurity.none(), SocketChannel::open);
     }
 
-    private GrpcServer newServer() throws IOException {
-        GrpcServer made = new GrpcServer(
+    private PeerServer newServer() throws IOException {
+        PeerServer made = new PeerServer(
                 address,
-                Optional.empty(),
+                PortSecurity.none(),
                 Map.of(
-                        ECHO.path(),
+                        ECHO,
                         request -> request,
-                        FAIL.path(),
+                        ECHO_EACH,
+                        request -> request,
+                        FAIL,
                         request -> {
                             throw new IOException("it is wrong, 100 %\n");
                         },
-                        WAIT.path(),
+                        WAIT,
                         request -> {
                             waiting.countDown();
                             released.await();
@@ -84,24 +93,24 @@ class GrpcTest {
 
     @Test
     void answersCalls() throws Exception {
-        for (int length : new int[] {0, 1, 1 << 14, 100_000, Http2Connection.MESSAGE_MAX}) {
+        for (int length : new int[] {0, 1, 1 << 14, 100_000, Netty.MESSAGE_BYTES_MAX}) {
             assertThat(client.call(ECHO, bytes(length), LONG)).isEqualTo(bytes(length));
             assertThat(client.call(ECHO_EACH, bytes(length), LONG)).isEqualTo(bytes(length));
         }
     }
 
-    /** Together they are more than may be on its way. */
+    /** Together they are more than the streams of a connection. */
     @Test
     void answersManyCallsAtTheSameTime() throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<byte[]>> answers = new ArrayList<>();
             for (int i = 0; i < 200; i++) {
-                byte[] request = bytes(100_000 + i);
+                byte[] request = bytes(10_000 + i);
                 answers.add(
                         threads.submit(() -> client.call(hasEvenLength(request) ? ECHO : ECHO_EACH, request, LONG)));
             }
             for (int i = 0; i < 200; i++) {
-                assertThat(answers.get(i).get()).isEqualTo(bytes(100_000 + i));
+                assertThat(answers.get(i).get()).isEqualTo(bytes(10_000 + i));
             }
         }
     }
@@ -113,12 +122,11 @@ class GrpcTest {
     @Test
     void tellsWhyACallWasRefused() throws Exception {
         assertThatThrownBy(() -> client.call(FAIL, bytes(1), LONG))
-                .isInstanceOf(CallFailedException.class)
-                .hasMessageContaining("/test/fail")
-                .hasMessageContaining("it is wrong, 100 ??");
+                .isInstanceOf(PeerClient.RefusedException.class)
+                .hasMessageContaining("it is wrong, 100 %");
         assertThatThrownBy(() -> client.call(UNKNOWN, bytes(1), LONG))
-                .isInstanceOf(CallFailedException.class)
-                .hasMessageContaining("do not answer");
+                .isInstanceOf(PeerClient.RefusedException.class)
+                .hasMessageContaining("not found");
         assertThat(client.call(ECHO, bytes(1), LONG)).isEqualTo(bytes(1));
     }
 
@@ -129,19 +137,18 @@ class GrpcTest {
         server.close();
 
         assertThatThrownBy(() -> client.call(ECHO, bytes(1), LONG)).isInstanceOf(IOException.class);
-        assertThatThrownBy(() -> client.call(ECHO, bytes(1), LONG)).hasMessageContaining("cannot connect to");
+        assertThatThrownBy(() -> client.call(ECHO, bytes(1), LONG)).hasMessageContaining("Connection refused");
         server = newServer();
         assertThat(client.call(ECHO, bytes(1), LONG)).isEqualTo(bytes(1));
     }
 
     @Test
-    void namesTheServerIfNoSocketCanBeOpened() {
-        SocketSource none = () -> {
+    void tellsWhyNoSocketCanBeOpened() {
+        PeerClient.SocketSource none = () -> {
             throw new IOException("Too many open files");
         };
-        try (GrpcClient without = new GrpcClient(address, Optional.empty(), none)) {
-            assertThatThrownBy(() -> without.call(ECHO, bytes(1), LONG))
-                    .hasMessageContaining("cannot connect to " + address + ": Too many open files");
+        try (PeerClient without = new PeerClient(address, PortSecurity.none(), none)) {
+            assertThatThrownBy(() -> without.call(ECHO, bytes(1), LONG)).hasMessageContaining("Too many open files");
         }
     }
 
@@ -187,13 +194,73 @@ class GrpcTest {
     @Test
     void makesANewConnectionWhenNothingComesOnTheOldOne() throws Exception {
         server.close();
-        try (ServerSocket silent = new ServerSocket(address.getPort(), 50, address.getAddress())) {
-            for (int i = 0; i < 2; i++) {
+        try (ServerSocket silent = new ServerSocket(address.getPort(), 50, address.getAddress());
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            Future<byte[]> first = threads.submit(() -> client.call(ECHO, bytes(1), LONG));
+            try (Socket old = silent.accept()) {
+                old.getOutputStream().write(HexFormat.of().parseHex("000000040000000000")); // SETTINGS
+                while (!first.isDone()) {
+                    assertThatThrownBy(() -> client.call(ECHO, bytes(1), Duration.ofMillis(100)))
+                            .isInstanceOf(IOException.class);
+                }
+                assertThatThrownBy(first::get).hasMessageNotContaining("no answer in time");
+
                 assertThatThrownBy(() -> client.call(ECHO, bytes(1), Duration.ofMillis(100)))
                         .hasMessageContaining("no answer in time");
                 silent.accept().close();
             }
         }
+    }
+
+    /** A leader that steps down interrupts its senders and waits for them, also for one in a handshake. */
+    @Test
+    void anInterruptEndsACallThatWaitsForAHandshake() throws Exception {
+        server.close();
+        try (ServerSocket stopped = new ServerSocket(address.getPort(), 50, address.getAddress());
+                PeerClient secured =
+                        new PeerClient(address, PortSecurity.of(new SecretIdentity(bytes(32))), SocketChannel::open)) {
+            FutureTask<byte[]> call = new FutureTask<>(() -> secured.call(ECHO, bytes(1), LONG));
+            Thread sender = Thread.ofPlatform().start(call);
+            try (Socket hanging = stopped.accept()) {
+                assertThat(hanging.getInputStream().read())
+                        .as("a TLS handshake")
+                        .isEqualTo(22);
+
+                sender.interrupt();
+
+                assertThatThrownBy(call::get).hasCauseInstanceOf(InterruptedIOException.class);
+            }
+        }
+    }
+
+    /** As 0.1.0 does it: several requests in one call, sent without waiting for the answers. */
+    @Test
+    void answersAStreamOfRequestsInOrder() throws Exception {
+        ManagedChannel channel =
+                NettyChannelBuilder.forAddress(address).usePlaintext().build();
+        try {
+            BlockingClientCall<byte[], byte[]> call =
+                    ClientCalls.blockingBidiStreamingCall(channel, ECHO_EACH.descriptor(), CallOptions.DEFAULT);
+            List<Integer> lengths = List.of(0, 200_000, 3, 200_000, 5);
+            for (int length : lengths) {
+                call.write(bytes(length));
+            }
+            call.halfClose();
+
+            for (int length : lengths) {
+                assertThat(call.read()).isEqualTo(bytes(length));
+            }
+            assertThat(call.read()).isNull();
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    @Test
+    void refusesAMessageThatIsTooLarge() throws Exception {
+        assertThatThrownBy(() -> client.call(ECHO, bytes(Netty.MESSAGE_BYTES_MAX + 1), LONG))
+                .isInstanceOf(IOException.class);
+        assertThat(client.call(ECHO, bytes(1), LONG)).isEqualTo(bytes(1));
     }
 
     @Test
@@ -217,8 +284,7 @@ class GrpcTest {
     void endsConnectionsOnWhichNothingIsSaid() throws Exception {
         try (Socket silent = new Socket(address.getAddress(), address.getPort())) {
             silent.setSoTimeout(20_000);
-            // Its settings, and then the end.
-            assertThat(silent.getInputStream().readAllBytes()).hasSizeLessThan(100);
+            assertThat(silent.getInputStream().readAllBytes()).isEmpty();
         }
     }
 
@@ -241,7 +307,7 @@ class GrpcTest {
                     return peer;
                 });
                 for (int i = 0; i < 20; i++) {
-                    calls.add(threads.submit(() -> client.call(ECHO, bytes(1 << 20), Duration.ofSeconds(6))));
+                    calls.add(threads.submit(() -> client.call(ECHO, bytes(1 << 20), Duration.ofSeconds(2))));
                 }
                 for (Future<byte[]> call : calls) {
                     assertThatThrownBy(call::get).hasCauseInstanceOf(IOException.class);
@@ -253,7 +319,7 @@ class GrpcTest {
 
     @Test
     void endsConnectionsThatSayWhatItDoesNotUnderstand() throws Exception {
-        String preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
+        String preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0";
         for (String words : List.of(
                 "GET / HTTP/1.1\r\nHost: agent\r\n\r\n",
                 // A frame of 16 MiB.
@@ -264,8 +330,8 @@ class GrpcTest {
                 preface + "\0\0\u0001\u0001\u0004\0\0\0\u0001\u00be")) {
             try (Socket socket = new Socket(address.getAddress(), address.getPort())) {
                 socket.getOutputStream().write(words.getBytes(StandardCharsets.ISO_8859_1));
-                // Its settings, and then the end.
-                assertThat(socket.getInputStream().readAllBytes()).hasSizeLessThan(100);
+                // Its settings, GOAWAY with a reason, and then the end.
+                assertThat(socket.getInputStream().readAllBytes()).hasSizeLessThan(1_000);
             } catch (java.net.SocketException e) {
                 assertThat(e).hasMessageContaining("reset");
             }

@@ -1,0 +1,264 @@
+package dev.quorumvip.agent.raft.transport;
+
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
+import org.apache.ratis.thirdparty.io.netty.buffer.UnpooledByteBufAllocator;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelDuplexHandler;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelPromise;
+import org.apache.ratis.thirdparty.io.netty.channel.PendingWriteQueue;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Admits the connections of one server before gRPC sees them. It adds what gRPC has no setting for: limits over all
+ * connections together, and TLS beside plaintext on one port. Use it only on Netty's thread.
+ */
+final class InboundConnections extends ChannelInboundHandlerAdapter {
+    private static final Logger LOG = LoggerFactory.getLogger(InboundConnections.class);
+
+    private static final int CONNECTIONS_MAX = 256;
+
+    /** A member needs one. This keeps a single machine from taking all. */
+    static final int EACH_ADDRESS_MAX = 32;
+
+    private static final int HANDSHAKES_MAX = 64;
+
+    /** For the buffers and calls of all connections: a sixth of the agent's heap. */
+    private static final long MEMORY_BYTES_MAX = 8 << 20;
+
+    /** What gRPC and Netty hold for an open call, generously. */
+    private static final int CALL_BYTES = 8 << 10;
+
+    /** RFC 8446 §5.1: the first byte of a handshake record. HTTP/2 begins with 'P'. */
+    private static final byte TLS_HANDSHAKE = 22;
+
+    private static final Duration LOG_EACH = Duration.ofMinutes(1);
+
+    private final PortSecurity security;
+    private final Map<SocketAddress, Connection> open = new HashMap<>();
+    private long nextLogNanos = System.nanoTime();
+    private long unlogged;
+
+    InboundConnections(PortSecurity security) {
+        this.security = security;
+    }
+
+    /** Null if it has ended. */
+    @Nullable
+    Connection from(@Nullable SocketAddress peer) {
+        return open.get(peer);
+    }
+
+    void closeAll() {
+        List.copyOf(open.values()).forEach(Connection::abort);
+    }
+
+    /** A listening socket reads new channels. */
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object accepted) {
+        Channel channel = (Channel) accepted;
+        if (channel.remoteAddress() instanceof InetSocketAddress peer && admits(peer)) {
+            Connection connection = new Connection(channel, peer);
+            open.put(peer, connection);
+            var unused = channel.closeFuture().addListener(closed -> connection.forget());
+            channel.pipeline().addLast(connection);
+            context.fireChannelRead(channel);
+        } else {
+            channel.unsafe().closeForcibly();
+        }
+    }
+
+    private boolean admits(InetSocketAddress peer) {
+        if (open.size() >= CONNECTIONS_MAX) {
+            log(peer, "more than " + CONNECTIONS_MAX + " connections");
+        } else if (count(other -> other.peer.getAddress().equals(peer.getAddress())) >= EACH_ADDRESS_MAX) {
+            log(peer, "more than " + EACH_ADDRESS_MAX + " connections from one address");
+        } else if (count(other -> !other.handshake.isDone()) >= HANDSHAKES_MAX) {
+            log(peer, "more than " + HANDSHAKES_MAX + " unfinished handshakes");
+        } else {
+            return true;
+        }
+        return false;
+    }
+
+    private long count(Predicate<Connection> which) {
+        return open.values().stream().filter(which).count();
+    }
+
+    /** Ends the connection that holds most, so that a member's small calls survive another client's large ones. */
+    private void limitMemory() {
+        if (open.values().stream().mapToLong(Connection::memory).sum() > MEMORY_BYTES_MAX) {
+            Collections.max(open.values(), Comparator.comparingLong(Connection::memory))
+                    .refuse("too many unfinished calls and messages");
+        }
+    }
+
+    private void log(InetSocketAddress peer, String reason) {
+        long now = System.nanoTime();
+        if (now - nextLogNanos < 0) {
+            unlogged++;
+            return;
+        }
+        LOG.atWarn()
+                .addKeyValue("address", peer.getAddress().getHostAddress())
+                .addKeyValue("reason", reason)
+                .addKeyValue("more", unlogged)
+                .log("refused a client of the cluster port");
+        nextLogNanos = now + LOG_EACH.toNanos();
+        unlogged = 0;
+    }
+
+    /** One connection. It sits in front of gRPC, and behind TLS once the first byte has shown that there is TLS. */
+    final class Connection extends ChannelDuplexHandler {
+        private final Channel channel;
+        private final InetSocketAddress peer;
+
+        /** Its own, to measure what it holds. */
+        private final UnpooledByteBufAllocator buffers = Netty.allocator();
+
+        private final Future<?> handshake;
+
+        /** gRPC sends its settings at once. They wait here for the client's first byte. */
+        private @Nullable PendingWriteQueue held;
+
+        private boolean plaintext;
+        private boolean aborted;
+        private int calls;
+
+        private Connection(Channel channel, InetSocketAddress peer) {
+            this.channel = channel;
+            this.peer = peer;
+            this.handshake = refuseAfter(Netty.HANDSHAKE, "no complete handshake");
+        }
+
+        /** The client has sent its HTTP/2 settings. */
+        void established() {
+            handshake.cancel(false);
+            security.problems().resolved(peer.getAddress());
+        }
+
+        void callsChanged(int by) {
+            calls += by;
+        }
+
+        /** Ends the connection unless the result is cancelled in time. */
+        Future<?> refuseAfter(Duration limit, String reason) {
+            return Netty.LOOP.schedule(
+                    () -> refuse(reason + " in " + limit.toSeconds() + " s"), limit.toMillis(), TimeUnit.MILLISECONDS);
+        }
+
+        void logRefusal(String reason) {
+            log(peer, reason);
+        }
+
+        private void refuse(String reason) {
+            if (!aborted) {
+                logRefusal(reason);
+                abort();
+            }
+        }
+
+        private void abort() {
+            aborted = true;
+            forget();
+            Netty.abort(channel);
+        }
+
+        private void forget() {
+            handshake.cancel(false);
+            open.remove(peer, this);
+        }
+
+        private long memory() {
+            return buffers.metric().usedHeapMemory() + buffers.metric().usedDirectMemory() + (long) calls * CALL_BYTES;
+        }
+
+        @Override
+        public void handlerAdded(ChannelHandlerContext context) {
+            channel.config().setAllocator(buffers);
+            held = new PendingWriteQueue(context);
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            ByteBuf bytes = (ByteBuf) message;
+            PendingWriteQueue settings = held;
+            if (settings != null && bytes.isReadable() && !aborted) {
+                choose(context, bytes.getByte(bytes.readerIndex()) == TLS_HANDSHAKE);
+                held = null;
+                var unused = settings.removeAndWriteAll();
+                context.flush();
+                // From the start, where there may be TLS now.
+                context.pipeline().fireChannelRead(bytes);
+                return;
+            }
+            if (plaintext && !security.acceptsPlaintext()) {
+                refusePlaintext();
+            }
+            if (aborted) {
+                bytes.release();
+            } else {
+                context.fireChannelRead(bytes);
+            }
+        }
+
+        private void choose(ChannelHandlerContext context, boolean tls) {
+            plaintext = !tls;
+            Optional<SslHandler> handler = tls ? security.tls(false) : Optional.empty();
+            if (handler.isPresent()) {
+                context.pipeline().addFirst(handler.get());
+            } else if (tls) {
+                refuse(security.mismatch(peer.getAddress(), "it speaks TLS, and this agent does not"));
+            }
+        }
+
+        private void refusePlaintext() {
+            refuse(security.mismatch(peer.getAddress(), "it does not speak TLS"));
+        }
+
+        @Override
+        public void channelReadComplete(ChannelHandlerContext context) {
+            context.fireChannelReadComplete();
+            limitMemory();
+        }
+
+        @Override
+        public void write(ChannelHandlerContext context, Object bytes, ChannelPromise written) {
+            if (held == null) {
+                var unused = context.write(bytes, written);
+            } else {
+                held.add(bytes, written);
+            }
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+            security.rejection(peer.getAddress(), failure).ifPresent(this::logRefusal);
+            context.fireExceptionCaught(failure);
+        }
+
+        @Override
+        public void handlerRemoved(ChannelHandlerContext context) {
+            if (held != null) {
+                held.removeAndFailAll(new ClosedChannelException());
+            }
+        }
+    }
+}

@@ -1,0 +1,247 @@
+package dev.quorumvip.agent.raft.transport;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.thirdparty.io.grpc.Attributes;
+import org.apache.ratis.thirdparty.io.grpc.DecompressorRegistry;
+import org.apache.ratis.thirdparty.io.grpc.Grpc;
+import org.apache.ratis.thirdparty.io.grpc.HandlerRegistry;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.Server;
+import org.apache.ratis.thirdparty.io.grpc.ServerCall;
+import org.apache.ratis.thirdparty.io.grpc.ServerMethodDefinition;
+import org.apache.ratis.thirdparty.io.grpc.ServerStreamTracer;
+import org.apache.ratis.thirdparty.io.grpc.ServerTransportFilter;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
+import org.jspecify.annotations.Nullable;
+
+/** Answers calls. Each request runs on a virtual thread; everything else runs on Netty's thread. */
+public final class PeerServer implements AutoCloseable {
+    /** For each connection. */
+    static final int STREAMS_MAX = 64;
+
+    private static final int HEADER_BYTES_MAX = 2_048;
+
+    /** Of all requests that are being answered. */
+    private static final int REQUEST_BYTES_MAX = 4 << 20;
+
+    /** What a request costs beside its message: a thread and its stack. */
+    private static final int REQUEST_OVERHEAD_BYTES = 4 << 10;
+
+    /** For the first request of a call. No agent waits longer for the answer. */
+    private static final Duration FIRST_REQUEST = Duration.ofSeconds(10);
+
+    /** For a connection without calls. */
+    private static final Duration IDLE = Duration.ofMinutes(1);
+
+    private static final int RESETS_EACH_SECOND_MAX = 500;
+    private static final Duration CLOSING = Duration.ofSeconds(1);
+
+    /** Answers the requests of one method. The requests of one call come one after the other. */
+    @FunctionalInterface
+    public interface Answer {
+        /** @throws IOException whose message is sent to the caller */
+        byte[] to(byte[] request) throws IOException, InterruptedException;
+    }
+
+    private final InboundConnections connections;
+    private final Semaphore requestBytes = new Semaphore(REQUEST_BYTES_MAX);
+    private final Server server;
+
+    public PeerServer(InetSocketAddress address, PortSecurity security, Map<PeerMethod, Answer> answers) {
+        connections = new InboundConnections(security);
+        NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
+                .bossEventLoopGroup(Netty.LOOP)
+                .workerEventLoopGroup(Netty.LOOP)
+                .channelFactory(() -> {
+                    NioServerSocketChannel listener = new NioServerSocketChannel();
+                    listener.pipeline().addLast(connections);
+                    return listener;
+                })
+                .withOption(ChannelOption.ALLOCATOR, Netty.allocator())
+                .flowControlWindow(Netty.WINDOW_BYTES)
+                .maxConcurrentCallsPerConnection(STREAMS_MAX)
+                .maxInboundMessageSize(Netty.MESSAGE_BYTES_MAX)
+                .maxInboundMetadataSize(HEADER_BYTES_MAX)
+                .maxRstFramesPerWindow(RESETS_EACH_SECOND_MAX, 1)
+                .maxConnectionIdle(IDLE.toMillis(), TimeUnit.MILLISECONDS)
+                .decompressorRegistry(DecompressorRegistry.emptyInstance())
+                .directExecutor()
+                .addTransportFilter(new Greeting())
+                .addStreamTracerFactory(new TooLarge())
+                .fallbackHandlerRegistry(new Methods(answers));
+        Netty.keepAlive().forEach(builder::withChildOption);
+        server = builder.build();
+    }
+
+    /** Begins to listen. */
+    public void start() throws IOException {
+        server.start();
+    }
+
+    /** Stops listening, and ends the connections. The port is free when this returns. */
+    @Override
+    public void close() {
+        server.shutdownNow();
+        Netty.LOOP.execute(connections::closeAll);
+        try {
+            server.awaitTermination(CLOSING.toMillis(), TimeUnit.MILLISECONDS);
+            // The JDK closes a registered socket only in the selector's next round.
+            Netty.LOOP.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).await(CLOSING.toMillis());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private InboundConnections.@Nullable Connection connectionOf(Attributes transport) {
+        return connections.from(transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+    }
+
+    private final class Methods extends HandlerRegistry {
+        private final Map<String, ServerMethodDefinition<?, ?>> byName = new HashMap<>();
+
+        Methods(Map<PeerMethod, Answer> answers) {
+            answers.forEach((method, answer) -> byName.put(
+                    method.descriptor().getFullMethodName(),
+                    ServerMethodDefinition.create(method.descriptor(), (call, headers) -> begin(call, answer))));
+        }
+
+        private ServerCall.Listener<byte[]> begin(ServerCall<byte[], byte[]> call, Answer answer) {
+            InboundConnections.Connection connection = connectionOf(call.getAttributes());
+            return connection == null ? new ServerCall.Listener<>() {} : new Call(call, answer, connection);
+        }
+
+        @Override
+        public @Nullable ServerMethodDefinition<?, ?> lookupMethod(String name, @Nullable String authority) {
+            return byName.get(name);
+        }
+    }
+
+    private final class Greeting extends ServerTransportFilter {
+        @Override
+        public Attributes transportReady(Attributes transport) {
+            InboundConnections.Connection connection = connectionOf(transport);
+            if (connection != null) {
+                connection.established();
+            }
+            return transport;
+        }
+    }
+
+    /** gRPC refuses a message that is too large by itself, and tells only its tracers. */
+    private final class TooLarge extends ServerStreamTracer.Factory {
+        @Override
+        public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
+            return new ServerStreamTracer() {
+                private InboundConnections.@Nullable Connection connection;
+
+                @Override
+                public void serverCallStarted(ServerCallInfo<?, ?> call) {
+                    connection = connectionOf(call.getAttributes());
+                }
+
+                @Override
+                public void streamClosed(Status status) {
+                    if (connection != null && status.getCode() == Status.Code.RESOURCE_EXHAUSTED) {
+                        connection.logRefusal(String.valueOf(status.getDescription()));
+                    }
+                }
+            };
+        }
+    }
+
+    /** One call. Later releases send one request in it, and 0.1.0 sends many. */
+    private final class Call extends ServerCall.Listener<byte[]> {
+        private final ServerCall<byte[], byte[]> call;
+        private final Answer answer;
+        private final InboundConnections.Connection connection;
+        private final Future<?> stall;
+        private boolean answering;
+        private boolean headersSent;
+        private boolean halfClosed;
+        private boolean closed;
+
+        Call(ServerCall<byte[], byte[]> call, Answer answer, InboundConnections.Connection connection) {
+            this.call = call;
+            this.answer = answer;
+            this.connection = connection;
+            this.stall = connection.refuseAfter(FIRST_REQUEST, "a call without a complete request");
+            connection.callsChanged(1);
+            call.request(1);
+        }
+
+        @Override
+        public void onMessage(byte[] request) {
+            stall.cancel(false);
+            int cost = request.length + REQUEST_OVERHEAD_BYTES;
+            if (!requestBytes.tryAcquire(cost)) {
+                close(Status.RESOURCE_EXHAUSTED.withDescription("too many requests are waiting"));
+                return;
+            }
+            answering = true;
+            Thread.ofVirtual().name("raft-request").start(() -> {
+                try {
+                    byte[] reply = answer.to(request);
+                    Netty.LOOP.execute(() -> send(reply));
+                } catch (IOException | InterruptedException | RuntimeException e) {
+                    Netty.LOOP.execute(() -> close(Status.INTERNAL.withDescription(String.valueOf(e.getMessage()))));
+                } finally {
+                    requestBytes.release(cost);
+                }
+            });
+        }
+
+        private void send(byte[] reply) {
+            answering = false;
+            if (closed) {
+                return;
+            }
+            if (!headersSent) {
+                headersSent = true;
+                call.sendHeaders(new Metadata());
+            }
+            call.sendMessage(reply);
+            if (halfClosed || call.getMethodDescriptor().getType().serverSendsOneMessage()) {
+                close(Status.OK);
+            } else {
+                call.request(1);
+            }
+        }
+
+        @Override
+        public void onHalfClose() {
+            halfClosed = true;
+            if (!answering) {
+                close(Status.OK);
+            }
+        }
+
+        private void close(Status status) {
+            if (!closed) {
+                closed = true;
+                call.close(status, new Metadata());
+            }
+        }
+
+        @Override
+        public void onCancel() {
+            onComplete();
+        }
+
+        @Override
+        public void onComplete() {
+            closed = true;
+            stall.cancel(false);
+            connection.callsChanged(-1);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package dev.quorumvip.agent.raft.transport;
+
+import dev.quorumvip.agent.runtime.PeerProblems;
+import dev.quorumvip.tls.SecretIdentity;
+import dev.quorumvip.tls.TlsIdentity;
+import dev.quorumvip.tls.TlsRole;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLParameters;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
+import org.jspecify.annotations.Nullable;
+
+/** Which connections an agent makes and accepts on the cluster port. Safe for use by several threads. */
+public final class PortSecurity {
+    /** Handshakes take milliseconds of CPU time each, for which established connections must not wait. */
+    private static final Executor HANDSHAKES = new ThreadPoolExecutor(
+            0,
+            1,
+            5,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            task -> Netty.daemon("raft-tls").newThread(task));
+
+    /** Creates the engine of a client (true) or of a server (false). */
+    private final @Nullable Function<Boolean, SSLEngine> engines;
+
+    private final String advice;
+    private final PeerProblems problems = new PeerProblems(System::nanoTime);
+    private volatile boolean acceptsPlaintext;
+
+    private PortSecurity(@Nullable Function<Boolean, SSLEngine> engines, boolean acceptsPlaintext, String advice) {
+        this.engines = engines;
+        this.acceptsPlaintext = acceptsPlaintext;
+        this.advice = advice;
+    }
+
+    /** Plaintext only. */
+    public static PortSecurity none() {
+        return new PortSecurity(null, true, "give all agents the same cluster secret and TLS settings");
+    }
+
+    /** TLS only, between holders of an agent's certificate. */
+    public static PortSecurity of(TlsIdentity identity) {
+        SSLContext context = identity.context(identity.trusting(TlsRole.AGENT));
+        return new PortSecurity(
+                client -> context.createSSLEngine(),
+                false,
+                "every agent needs a valid agent certificate, and a tls-ca-file with the CAs of all others");
+    }
+
+    /** TLS between holders of the cluster secret, and until {@link #requireTls} plaintext for older releases. */
+    public static PortSecurity of(SecretIdentity identity) {
+        return new PortSecurity(
+                client -> client ? identity.clientEngine() : identity.serverEngine(),
+                true,
+                "it has another cluster secret or uses certificates; give all agents the same");
+    }
+
+    /** Ends plaintext for good, also on open connections. Does nothing without keys. */
+    public void requireTls() {
+        acceptsPlaintext = !hasTls();
+    }
+
+    public boolean hasTls() {
+        return engines != null;
+    }
+
+    public boolean acceptsPlaintext() {
+        return acceptsPlaintext;
+    }
+
+    /** The peers with which no connection could be agreed on lately. */
+    public PeerProblems problems() {
+        return problems;
+    }
+
+    /** A new handler for one connection; empty without keys. */
+    Optional<SslHandler> tls(boolean client) {
+        if (engines == null) {
+            return Optional.empty();
+        }
+        SSLEngine engine = engines.apply(client);
+        engine.setUseClientMode(client);
+        SSLParameters parameters = engine.getSSLParameters();
+        parameters.setProtocols(new String[] {TlsIdentity.PROTOCOL});
+        parameters.setNeedClientAuth(true);
+        parameters.setApplicationProtocols(new String[] {"h2"}); // RFC 9113 §3.2
+        engine.setSSLParameters(parameters);
+        SslHandler handler = new SslHandler(engine, HANDSHAKES);
+        handler.setHandshakeTimeoutMillis(Netty.HANDSHAKE.toMillis());
+        return Optional.of(handler);
+    }
+
+    /** If one side has rejected the other's keys, records that for the status and returns the reason. */
+    Optional<String> rejection(InetAddress peer, Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SSLHandshakeException) {
+                return Optional.of(mismatch(peer, "the TLS handshake failed (" + cause.getMessage() + ")"));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Records for the status that a peer's settings do not match. Returns the reason with advice. */
+    String mismatch(InetAddress peer, String reason) {
+        problems.report(peer, "no Raft connection with " + peer.getHostAddress() + ": " + reason + ": " + advice);
+        return reason + ": " + advice;
+    }
+}
