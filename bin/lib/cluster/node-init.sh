@@ -15,6 +15,15 @@ mount --rbind /sys/fs/cgroup "$root/sys/fs/cgroup"
 mount --rbind /dev "$root/dev"
 mount -t tmpfs tmpfs "$root/run"
 mount -t tmpfs tmpfs "$root/tmp"
+# The kubelet would set these sysctls, which no namespace isolates from the host. It finds its values in files mounted over them.
+# With protectKernelDefaults, it refuses to start rather than set any other.
+for setting in vm/overcommit_memory=1 vm/panic_on_oom=0 kernel/panic=10 kernel/panic_on_oops=1 kernel/keys/root_maxkeys=1000000 \
+    kernel/keys/root_maxbytes=25000000; do
+    [[ -e $root/proc/sys/${setting%=*} ]] || continue
+    value=$(mktemp "$root/run/sysctl.XXXXXX")
+    echo "${setting#*=}" > "$value"
+    mount --bind -o ro "$value" "$root/proc/sys/${setting%=*}"
+done
 mkdir -p "$root"/{opt/kubernetes,images,run/lock,var/lib/containerd,var/lib/kubelet,var/log/pods,etc/kubernetes/proxy,etc/cni/net.d,etc/containerd,.old}
 mount --bind "$run/$node/containerd" "$root/var/lib/containerd"
 mount --bind "$run/$node/kubelet" "$root/var/lib/kubelet"
@@ -60,6 +69,7 @@ cgroupsPerQOS: true
 failCgroupV1: false
 enforceNodeAllocatable: []
 failSwapOn: false
+protectKernelDefaults: true
 oomScoreAdj: 0
 evictionHard: {nodefs.available: "0%", imagefs.available: "0%", nodefs.inodesFree: "0%"}
 imageGCHighThresholdPercent: 100

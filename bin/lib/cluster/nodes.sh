@@ -11,6 +11,8 @@ start_node() {
     local node=$1 number namespace=$PREFIX-$1 data=$RUN/$1
     number=$(number "$node")
     [[ ! -f $RUN/node-$node.pid ]] || die "$node is running"
+    [[ -f $RUN/admin.kubeconfig ]] || die "there is no cluster: run 'bin/test-cluster up' first"
+    : "${KUBE_ASSETS:=$("$ROOT/bin/lib/kube-assets" --cluster)}"
     mkdir -p "$data"/{upper,work,root,containerd,kubelet}
     if [[ ! -e /run/netns/$namespace ]]; then
         ip netns add "$namespace"
