@@ -6,6 +6,7 @@ import dev.quorumvip.agent.cli.QuorumVip;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -14,8 +15,9 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the first release offered is all there, so that programs, scripts, manifests and values made for it go on working; and
- * what came later is optional.
+ * All that former releases offered is still there, so that programs, scripts, manifests and values made for them go on working;
+ * and what came later is optional. The files in {@code released/} describe the previous release, which has all of those before it.
+ * For a new release, {@code -Dquorumvip.released=write} updates them after this check.
  */
 class ReleasedInterfacesTest {
     private static final String REQUIRED = "/required/";
@@ -52,13 +54,17 @@ class ReleasedInterfacesTest {
         assertThat(released).hasSizeGreaterThan(100);
         SortedSet<String> gone = new TreeSet<>(released);
         gone.removeAll(lines);
-        assertThat(gone).as("gone since the first release").isEmpty();
+        assertThat(gone).as("gone since the previous release").isEmpty();
 
         SortedSet<String> demanded = new TreeSet<>(lines);
         demanded.removeAll(released);
         demanded.removeIf(line -> !line.contains(REQUIRED)
                 || !released.contains(line.substring(0, line.indexOf(REQUIRED)) + "/type object"));
-        assertThat(demanded).as("needed, and not known to the first release").isEmpty();
+        assertThat(demanded).as("required, and unknown to the previous release").isEmpty();
+
+        if ("write".equals(System.getProperty("quorumvip.released"))) {
+            Files.write(Path.of("src/test/resources/released", name + ".txt"), lines);
+        }
     }
 
     private static List<String> released(String name) throws IOException {
