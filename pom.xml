@@ -28,6 +28,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+    <!-- What "quorumvip" prints as its version. The scripts in bin/ add the commit. -->
+    <build.id>${project.version}</build.id>
     <ratis.version>3.3.0</ratis.version>
     <ratis-thirdparty.version>1.0.11</ratis-thirdparty.version>
     <jna.version>5.19.1</jna.version>

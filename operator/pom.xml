@@ -98,6 +98,9 @@
               <mainClass>dev.quorumvip.operator.Operator</mainClass>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
+            <manifestEntries>
+              <Implementation-Version>${build.id}</Implementation-Version>
+            </manifestEntries>
           </archive>
         </configuration>
       </plugin>

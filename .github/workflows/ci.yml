@@ -18,31 +18,33 @@ jobs:
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
+        with:
+          # The upgrade tests build former releases.
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 25
-      - uses: actions/setup-go@v6
+      # It installs Kubernetes' programs and actionlint from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
         with:
-          go-version-file: e2e/kube/go.mod
-          cache-dependency-path: e2e/kube/go.sum
+          init-shell: none
       # What root's Maven fetches, and the API server's programs. Both are made anew where their versions change.
       - uses: actions/cache@v4
         with:
           path: |
             .cache/m2
             .cache/quorum-vip
-          key: ${{ runner.os }}-${{ hashFiles('**/pom.xml', 'e2e/kube/go.sum') }}
+          key: ${{ runner.os }}-${{ hashFiles('**/pom.xml', 'bin/lib/kube-assets') }}
           restore-keys: ${{ runner.os }}-
-      - run: go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
       - name: Test
         run: >-
           sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" CI=true
-          MAVEN_ARGS="-Dmaven.repo.local=$PWD/.cache/m2" XDG_CACHE_HOME="$PWD/.cache" GOCACHE="$(go env GOCACHE)" GOMODCACHE="$(go env GOMODCACHE)"
+          MAVEN_ARGS="-Dmaven.repo.local=$PWD/.cache/m2" XDG_CACHE_HOME="$PWD/.cache"
           .ci/run
       - name: Make the caches readable
         if: always()
-        run: sudo chown -R "$USER" .cache "$(go env GOCACHE)" "$(go env GOMODCACHE)"
+        run: sudo chown -R "$USER" .cache
       - uses: actions/upload-artifact@v4
         if: failure()
         with:

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Writes a .deb, .rpm or .tar.gz file. Sourced by bin/package.
-# Each write_ function takes TREE VERSION ARCH OUTPUT-DIRECTORY, and prints the path of the file. Its work files lie beside TREE.
+# Each write_ function takes TREE VERSION ARCH OUTPUT-DIRECTORY. Its work files lie beside TREE.
 
 # glibc_of TREE: the newest version of the C library that the runtime asks for.
 glibc_of() {
@@ -28,7 +28,6 @@ write_deb() {
     done
     dpkg-deb --root-owner-group -Zzstd -z3 --build "$tree" "$file" > /dev/null
     rm -rf "$tree"
-    printf '%s\n' "$file"
 }
 
 write_rpm() {
@@ -41,11 +40,20 @@ write_rpm() {
         die "rpmbuild failed: $(tail -n 20 "$work.log")"
     mv "$work/RPMS/$machine/$name" "$4"
     rm -rf "$work"
-    printf '%s\n' "$4/$name"
 }
 
+# Its link in usr/bin is relative, so that it works wherever the file is unpacked.
 write_tar() {
-    local file=$4/quorumvip-$2-linux-$3.tar.gz
-    tar --create --directory "$1" --sort name --owner 0 --group 0 --numeric-owner opt usr | gzip -n > "$file"
-    printf '%s\n' "$file"
+    tar --create --directory "$1" --sort name --owner 0 --group 0 --numeric-owner --transform "flags=s;s,^/$PROGRAM/,../../$PROGRAM/," opt usr |
+        gzip -n > "$4/quorumvip-$2-linux-$3.tar.gz"
+}
+
+# unpack_package FILE DIRECTORY: only its files; none of its scripts runs.
+unpack_package() {
+    mkdir -p "$2"
+    case $1 in
+        *.deb) dpkg-deb --fsys-tarfile "$1" ;;
+        *.rpm) rpm2archive --nocompression - < "$1" ;;
+        *) gzip --decompress < "$1" ;;
+    esac | tar --extract --no-same-owner --directory "$2"
 }

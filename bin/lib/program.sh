@@ -8,22 +8,38 @@ PROGRAM=opt/quorumvip
 # asked for by reflection, and java.sql and java.xml by libraries that would go without them if they found out in time.
 JAVA_MODULES=java.base,java.logging,java.management,java.naming,java.net.http,java.sql,java.xml,jdk.httpserver,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs
 
-project_version() {
-    sed -n 's:^  <version>\(.*\)</version>:\1:p' "$ROOT/pom.xml"
-}
-
 # When everything that is built here was last modified, in seconds since 1970.
 build_moment() {
     date -u -d "$(sed -n 's:.*<project.build.outputTimestamp>\(.*\)</.*:\1:p' "$ROOT/pom.xml")" +%s
 }
 
-# need_jars [BUILD]: builds them, or complains that they are missing.
+# need_jars BUILD MODULE...: builds them if BUILD is not empty, or complains that they are missing.
 need_jars() {
-    if [[ -n ${1:-} ]]; then
+    local build=$1 module
+    shift
+    if [[ -n $build ]]; then
         say "building the jars"
-        quick_maven package
+        quick_maven --projects "$(IFS=, && echo "$*")" --also-make package
     fi
-    [[ -f $ROOT/operator/target/operator-$(project_version).jar ]] || die "the jars are not built: run without --no-build"
+    for module in "$@"; do
+        [[ -f $ROOT/$module/target/$module-$(project_version).jar ]] || die "the jars are not built: run without --no-build"
+    done
+}
+
+# can_start ARCH: whether this machine can start an agent of that architecture. Says why not.
+can_start() {
+    if [[ $1 != "$(own_arch)" ]]; then
+        say "NOT STARTED: this machine cannot run programs for $1"
+    elif ! in_namespaces true 2> /dev/null; then
+        say "NOT STARTED: no network namespace can be made here; as root it can"
+    else
+        return 0
+    fi
+    return 1
+}
+
+own_arch() {
+    uname -m | sed -e s/x86_64/amd64/ -e s/aarch64/arm64/
 }
 
 # can_link JDK: whether a runtime can be linked from it. conda-forge's has no jmods, and cannot link from its own files.
@@ -62,5 +78,4 @@ lay_out_jars() {
     cp "$ROOT/agent/target/lib/libjnidispatch-$jna_arch.so" "$program/lib/"
     cp "$ROOT"/packaging/*.jvm "$program/etc/"
     cp "$ROOT/LICENSE" "$program/"
-    "$JAVA_HOME/bin/java" -XX:TieredStopAtLevel=1 "$ROOT/bin/lib/FitLibraries.java" "$program/lib" > /dev/null
 }

@@ -1,82 +1,87 @@
 # shellcheck shell=bash
-# Another release, for tests that upgrade from it and benchmarks beside it: built once on a machine. Sourced after toolchain.sh.
+# Former releases, for upgrade tests and benchmarks: each is built once on a machine, from its unmodified source. Sourced after
+# toolchain.sh.
 
-# The first one, which clusters run.
-# shellcheck disable=SC2034
-FIRST_RELEASE=0ac536c
-
-# is_in_repository COMMIT : not so in a shallow clone.
-is_in_repository() {
-    git -C "$ROOT" rev-parse --verify --quiet "$1^{commit}" > /dev/null
-}
-
-# ready_for_tests CHECKOUT : makes a release quicker to build and to test. Its formats and its messages stay as they are.
-ready_for_tests() {
-    local agent=$1/agent/src/main/java/dev/quorumvip/agent
-    local node=$agent/node
-    # Its checks have been passed.
-    sed -i '/-Xplugin:ErrorProne/d' "$1/pom.xml"
-    # Its Maven gets this checkout's JVM options, which take less processor time.
-    cp "$ROOT/.mvn/jvm.config" "$1/.mvn/"
-    # The first release reads there what an agent has logged in a former life, and gives up.
+# Prints 'VERSION COMMIT' for each release in the table of docs/UPGRADE.md that has a commit, oldest first.
+releases() {
     # shellcheck disable=SC2016
-    sed -i 's|^    number=$1 options=$2$|&\n    : > "$work/$1.log"|' "$1/bin/lib/make-aot-cache"
-    # Agents that live for seconds need no warm-up, as with this release. A few of the entries that it writes to the log remain.
-    sed -i '/^ *start [123] /s/-XX:AOTMode=off/& -Dquorumvip.warm-up=off/' "$1/bin/lib/make-aot-cache"
-    if [[ -e $node/LogRehearsal.java ]]; then
-        sed -i 's|WarmUp\.begin(|if (!"off".equals(System.getProperty("quorumvip.warm-up"))) &|' "$node/Agent.java"
-        sed -i 's|int ROUNDS = 200;|int ROUNDS = "off".equals(System.getProperty("quorumvip.warm-up")) ? 5 : 200;|' "$node/LogRehearsal.java"
-    fi
-    # The first release exits when it deletes a Raft log that its former peer still writes to, and when it replaces a peer that
-    # is still starting (docs/UPGRADE.md). Both happen by chance on a busy machine, and say nothing about this checkout. So it
-    # goes on, as later releases do.
-    if [[ ${1##*/} == "$FIRST_RELEASE"* ]]; then
-        sed -i 's/directory\.removeOlder();/try { & } catch (IOException | java.io.UncheckedIOException e) { log.warn("{}", e.toString()); }/' \
-            "$agent/consensus/RatisConsensus.java"
-        sed -i -e 's/^    void start(Belonging belonging) {$/private long starts; private RatisConsensus started; & long start = ++starts;/' \
-            -e 's/^    void stop() {$/& starts++; starter.execute(() -> { if (started != null) { started.close(); } started = null; });/' \
-            -e 's/^ *loop\.deliver(() -> {$/started = peer; & if (start != starts) { return; }/' \
-            -e '/^ *starter\.execute(former::close);$/d' "$node/RaftHome.java"
-    fi
+    sed -n 's/^| \([0-9][0-9.]*\) | `\([0-9a-f]\{7,40\}\)` | [0-9]* |$/\1 \2/p' "$ROOT/docs/UPGRADE.md"
 }
 
-# build_release COMMIT : sets 'former' to where it is built.
+# shellcheck disable=SC2034
+OLDEST_RELEASE=$(releases | awk 'NR == 1 { print $1 }')
+# shellcheck disable=SC2034
+PREVIOUS_RELEASE=$(releases | awk -v own="$(project_version)" '$1 != own { last = $1 } END { print last }')
+
+# release_commit VERSION-OR-COMMIT : prints the full commit. Fails if the repository lacks it, as a shallow clone does.
+release_commit() {
+    local commit
+    commit=$(releases | awk -v version="$1" '$1 == version { print $2 }')
+    git -C "$ROOT" rev-parse --verify --quiet "${commit:-$1}^{commit}" 2> /dev/null
+}
+
+is_in_repository() {
+    release_commit "$1" > /dev/null
+}
+
+# release_name VERSION-OR-COMMIT : the version, if it is a release; otherwise the argument.
+release_name() {
+    releases | awk -v name="$1" -v commit="$(release_commit "$1")" 'index(commit, $2) == 1 { name = $1 } END { print name }'
+}
+
+# in_release FILE COMMAND... : runs the command in 'former' unless FILE exists there. One process at a time does so.
+in_release() {
+    (
+        flock 3 && cd -- "$former" || exit
+        # Maven ends before the second compiler pays off.
+        [[ -e $1 ]] || MAVEN_OPTS="-XX:TieredStopAtLevel=1 ${MAVEN_OPTS:-}" "${@:2}" >> "$former.log" 2>&1 3>&-
+    ) 3> "$former.lock"
+}
+
+compile_release() {
+    find "$former" -mindepth 1 -delete &&
+        git -C "$ROOT" archive "${former##*/}" | tar --extract &&
+        bin/build --projects agent,operator --also-make -Daot.skip=true -Dspotless.check.skip=true &&
+        touch unmodified
+}
+
+# build_release VERSION-OR-COMMIT : sets 'former' to its built checkout.
 build_release() {
-    local commit cache made_by
-    commit=$(git -C "$ROOT" rev-parse --verify --quiet "$1^{commit}") || die "$1 is no commit of $ROOT"
+    local commit
+    commit=$(release_commit "$1") ||
+        die "$1 is neither a release nor a commit of this repository; the releases are: $(releases | cut -d ' ' -f 1 | xargs)"
     former=$CACHE_DIR/releases/$commit
-    mkdir -p "${former%/*}"
-    exec 3> "$former.lock"
-    flock 3
-    made_by=$(declare -f ready_for_tests | cksum)
-    if [[ ! -e $former/built || $(< "$former/built") != "$made_by" ]]; then
-        say "building $1 in $former"
-        rm -rf "$former"
-        mkdir -p "$former"
-        git -C "$ROOT" archive "$commit" | tar --extract --directory "$former"
-        ready_for_tests "$former"
-        "$former/bin/build" --projects agent,operator --also-make -Daot.skip=true -Dspotless.check.skip=true > "$former.log" 2>&1 ||
-            die "$1 could not be built; see $former.log"
-        printf '%s\n' "$made_by" > "$former/built"
-    fi
-    # Its agents start more slowly without; on a busy machine it may not succeed the first time.
-    cache=$former/agent/target/lib/quorumvip.aot
-    [[ -e $cache ]] || "$former/bin/lib/make-aot-cache" "$cache" >> "$former.log" 2>&1 || true
-    exec 3>&-
+    mkdir -p "$former"
+    [[ -e $former/unmodified ]] || say "building $1 in $former"
+    in_release unmodified compile_release || die "$1 could not be built; see $former.log"
 }
 
-# build_release_image COMMIT : sets 'former_image' to its container image as well, whose tag is COMMIT.
+# build_release_cache VERSION-OR-COMMIT : also its ahead-of-time cache. Its agents work without, and start more slowly.
+build_release_cache() {
+    local cache=agent/target/lib/quorumvip.aot
+    build_release "$1"
+    in_release "$cache" bin/lib/make-aot-cache "$former/$cache" || true
+    [[ -e $former/$cache ]] || say "$1 has no ahead-of-time cache; see $former.log"
+}
+
+# build_release_package VERSION-OR-COMMIT : also its .deb file, in $former/dist.
+build_release_package() {
+    build_release "$1"
+    in_release dist package_release || die "the package of $1 could not be built; see $former.log"
+}
+
+package_release() {
+    bin/package --no-build --format deb --output dist.part && mv dist.part dist
+}
+
+# build_release_image VERSION : also its container image, whose tag is VERSION. Sets 'former_image' to that file.
 build_release_image() {
     build_release "$1"
     former_image=$former/image/target/$1-$(dpkg --print-architecture).tar
-    [[ ! -e $former_image ]] || return 0
-    say "making the image of $1"
-    # The list of its parts, which nobody reads here, would need all modules.
-    mkdir -p "$former/target"
-    printf '{"components": []}\n' > "$former/target/bom.json"
-    {
-        "$former/bin/build" --projects image --also-make &&
-            "$former/bin/image" --no-build --name "ghcr.io/quorum-vip/quorum-vip:$1" --output "$former_image.part" &&
-            mv "$former_image.part" "$former_image"
-    } >> "$former.log" 2>&1 || die "the image of $1 could not be made; see $former.log"
+    [[ -e $former_image ]] || say "building the image of $1"
+    in_release "$former_image" image_release "$1" || die "the image of $1 could not be built; see $former.log"
+}
+
+image_release() {
+    bin/image --name "ghcr.io/quorum-vip/quorum-vip:$1" --output "$former_image.part" && mv "$former_image.part" "$former_image"
 }

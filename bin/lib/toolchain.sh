@@ -28,6 +28,24 @@ help_if_asked() {
     done
 }
 
+project_version() {
+    sed -n 's:^  <version>\(.*\)</version>:\1:p' "$ROOT/pom.xml"
+}
+
+# The version with the commit, where git knows it: '0.3.0 (commit 1a2b3c4d)'. Uncommitted changes add '-dirty'.
+build_id() {
+    local commit=
+    [[ ! -e $ROOT/.git ]] || commit=$(git -C "$ROOT" describe --always --dirty --abbrev=8 --exclude '*' 2> /dev/null) || true
+    printf '%s\n' "$(project_version)${commit:+ (commit $commit)}"
+}
+
+# in_namespaces COMMAND... : runs it as root in new network and mount namespaces. Other users than root need user namespaces.
+in_namespaces() {
+    local namespaces=(--net --mount)
+    ((EUID == 0)) || namespaces+=(--user --map-root-user)
+    unshare "${namespaces[@]}" "$@"
+}
+
 need_root() {
     ((EUID == 0)) || die "$1 needs root: run it with sudo, or as root in a container or virtual machine"
 }
@@ -169,10 +187,11 @@ need_maven() {
     fi
 }
 
-# What other POMs had packaged would stay beside what these do: other versions of quorum-vip, and of libraries.
+# What other POMs had packaged would stay beside what these do: other versions of quorum-vip, and of libraries. And Maven would
+# keep a jar whose manifest names another commit.
 remove_other_builds() {
     local poms record=$ROOT/target/poms
-    poms=$(cat "$ROOT"/pom.xml "$ROOT"/*/pom.xml | cksum)
+    poms=$({ build_id && cat "$ROOT"/pom.xml "$ROOT"/*/pom.xml; } | cksum)
     if [[ ! -e $record || $(< "$record") != "$poms" ]]; then
         rm -rf "$ROOT"/*/target/lib "$ROOT"/*/target/*.jar
         mkdir -p "$ROOT/target"
@@ -182,7 +201,7 @@ remove_other_builds() {
 
 maven() {
     remove_other_builds
-    (cd -- "$ROOT" && "$MAVEN" --batch-mode --no-transfer-progress --threads 1C "$@")
+    (cd -- "$ROOT" && "$MAVEN" --batch-mode --no-transfer-progress --threads 1C "-Dbuild.id=$(build_id)" "$@")
 }
 
 # The checks of the test run have not seen the classes that are newer than this file.
@@ -207,7 +226,7 @@ quick_maven() {
     mkdir -p "$ROOT/target"
     remove_other_builds
     [[ -e $UNCHECKED ]] || touch "$UNCHECKED"
-    (cd -- "$ROOT" && "$MAVEN" --batch-mode --threads 1C -Dquick -Dmaven.test.skip=true "$@") 2>&1 | tee "$log" | show_progress >&2 || {
+    (cd -- "$ROOT" && "$MAVEN" --batch-mode --threads 1C "-Dbuild.id=$(build_id)" -Dquick -Dmaven.test.skip=true "$@") 2>&1 | tee "$log" | show_progress >&2 || {
         grep '^\[ERROR\]' "$log" | head -n 30 >&2
         die "the build failed; all that Maven said is in $log"
     }
@@ -228,76 +247,8 @@ check_what_was_not() {
 # The agent starts and hands over more quickly with it, and does all the same without.
 make_aot_cache() {
     need_network_tools
-    say "having the JVM write an ahead-of-time cache"
+    say "writing the ahead-of-time cache"
     "$ROOT/bin/lib/make-aot-cache" "$ROOT/agent/target/lib/quorumvip.aot"
-}
-
-# From this release on Go fetches the newer one that a go.mod asks for.
-GO_MINOR=21
-
-# is_at_least VERSION NEEDED, both as 1.25 or 1.25.0
-is_at_least() {
-    [[ $(printf '%s\n%s\n' "$2" "$1" | sort --version-sort | head -n 1) == "$2" ]]
-}
-
-find_go() {
-    local candidate version
-    for candidate in "$(command -v go || true)" /usr/local/go/bin/go /usr/lib/go-*/bin/go; do
-        [[ -n $candidate && -x $candidate ]] || continue
-        version=$(GOTOOLCHAIN=local "$candidate" env GOVERSION 2> /dev/null) || continue
-        if is_at_least "${version#go}" "1.$GO_MINOR"; then
-            printf '%s\n' "$candidate"
-            return 0
-        fi
-    done
-    return 1
-}
-
-# The newest of the packages golang-1.N-go that is new enough.
-apt_go_package() {
-    apt_refresh
-    apt-cache search --names-only '^golang-1\.[0-9]+-go$' | cut -d ' ' -f 1 | sort --version-sort | tail -n 1 |
-        awk -F '[.-]' -v least="$GO_MINOR" '$3 >= least'
-}
-
-# Debian's backports have newer releases of Go than an old stable suite.
-add_backports() {
-    local codename distribution
-    codename=$(. /etc/os-release && printf '%s' "${VERSION_CODENAME:-}")
-    distribution=$(. /etc/os-release && printf '%s' "${ID:-}")
-    [[ $distribution == debian && -n $codename ]] || return 1
-    say "adding Debian's $codename-backports to apt's sources"
-    printf 'deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] http://deb.debian.org/debian %s-backports main\n' "$codename" \
-        > /etc/apt/sources.list.d/quorum-vip-backports.list
-    apt_lists_are_fresh=
-}
-
-install_go() {
-    local package
-    package=$(apt_go_package)
-    if [[ -z $package ]]; then
-        add_backports || return 1
-        package=$(apt_go_package)
-    fi
-    [[ -n $package ]] && apt_install "$package" ca-certificates
-}
-
-# need_go NEEDED : after it, GO is a Go that compiles what asks for that version, be it by fetching it from the module proxy.
-need_go() {
-    local version
-    if ! GO=$(find_go); then
-        if command -v apt-get > /dev/null && ((EUID == 0)); then
-            install_go || say "apt could not install Go 1.$GO_MINOR or newer"
-        fi
-        GO=$(find_go) || die "no Go 1.$GO_MINOR or newer on the PATH, in /usr/local/go or under /usr/lib, and none could be installed: install one (https://go.dev/dl) and run this again"
-    fi
-    version=$(GOTOOLCHAIN=local "$GO" env GOVERSION)
-    # Distributions have it be local, and then Go does not fetch a newer one.
-    if is_at_least "${version#go}" "$1"; then
-        export GOTOOLCHAIN=local
-    else
-        export GOTOOLCHAIN=auto
-    fi
 }
 
 # What agents and network namespaces need at run time.

@@ -93,22 +93,22 @@ rolled_out() {
         die "the upgrade did not end: see $RUN/log/rollout.log"
 }
 
-# upgrade_release IMAGE: from the first release to this checkout, in a cluster of its own, by both guides.
+# upgrade_release IMAGE: from the previous release to this checkout, in a cluster of its own, by both guides.
 # shellcheck disable=SC2154 # build_release_image sets them
 upgrade_release() {
-    if ! is_in_repository "$FIRST_RELEASE"; then
-        say "the commit of the first release is not in this repository (a shallow clone?): the upgrade from it is SKIPPED"
+    if ! is_in_repository "$PREVIOUS_RELEASE"; then
+        say "$PREVIOUS_RELEASE is not in this repository (a shallow clone?): the upgrade from it is SKIPPED"
         return
     fi
-    build_release_image "$FIRST_RELEASE"
+    build_release_image "$PREVIOUS_RELEASE"
     cluster_up
     give_image "$former_image"
-    say "installing the first release"
-    install_first "$former" "s/^helm install.*/& --set image.tag=$FIRST_RELEASE/"
+    say "installing $PREVIOUS_RELEASE"
+    install_first "$former" "s/^helm install.*/& --set image.tag=$PREVIOUS_RELEASE/"
     first_virtual_ip
     more_virtual_ips
     give_image "$1"
-    upgrade "the first release was upgraded" "$MOST_MOVES" upgrade_by_the_guide
+    upgrade "$PREVIOUS_RELEASE was upgraded" "$MOST_MOVES" upgrade_by_the_guide
     kube wait --for=condition=Ready virtualip --all --timeout=10s > /dev/null || die "the VirtualIPs are not ready after the upgrade"
 }
 

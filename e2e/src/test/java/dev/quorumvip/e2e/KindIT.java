@@ -11,7 +11,7 @@ import dev.quorumvip.crd.HolderStatus;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.image.ImageBuild;
+import dev.quorumvip.e2e.packaging.Shipped;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.client.Config;
@@ -70,8 +70,7 @@ class KindIT {
     @Test
     @Timeout(value = 25, unit = TimeUnit.MINUTES)
     void theChartIsInstalledAndAVirtualIpIsServedAndTakenOff(@TempDir Path directory) throws Exception {
-        Path image = directory.resolve("image.tar");
-        ImageBuild.to(image);
+        Path image = Shipped.image();
         try (KindContainer<?> kind = new KindContainer<>()) {
             kind.start();
             kind.copyFileToContainer(MountableFile.forHostPath(image), IMAGE_IN_NODE);

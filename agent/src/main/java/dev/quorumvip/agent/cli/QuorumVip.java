@@ -102,7 +102,7 @@ public final class QuorumVip implements Runnable {
     static final class VersionLine implements IVersionProvider {
         @Override
         public String[] getVersion() {
-            return new String[] {"quorumvip " + AgentVersion.text()};
+            return new String[] {"quorumvip " + AgentVersion.withCommit()};
         }
     }
 }

@@ -1,10 +1,11 @@
 package dev.quorumvip.agent.linux;
 
 import com.sun.jna.Platform;
-import java.net.URI;
-import java.net.URL;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * JNA's own native library, which the build puts beside JNA's jar. Without that file, JNA unpacks it into a temporary
@@ -17,14 +18,28 @@ public final class JnaLibrary {
 
     /** Tells JNA where the file is, unless the user has. Call it before anything uses JNA. */
     public static void locate() {
-        URL jar = Platform.class.getProtectionDomain().getCodeSource().getLocation();
+        if (System.getProperty(DIRECTORY) != null) {
+            return;
+        }
         String name = "jnidispatch-" + Platform.ARCH;
-        Path file = Path.of(URI.create(jar.toString())).resolveSibling(System.mapLibraryName(name));
-        if (System.getProperty(DIRECTORY) == null && Files.isReadable(file)) {
-            System.setProperty(DIRECTORY, String.valueOf(file.getParent()));
+        directoryWith(System.mapLibraryName(name)).ifPresent(directory -> {
+            System.setProperty(DIRECTORY, directory.toString());
             System.setProperty("jna.boot.library.name", name);
             // Otherwise JNA still looks for its old files in the temporary directory, and warns if that is read-only.
             System.setProperty("jna.nounpack", "true");
-        }
+        });
+    }
+
+    /**
+     * Searches beside the class path's jars, and in {@code ../lib} for the image, whose only entry is {@code bin/quorumvip}.
+     * A class's code source is of no use: from an ahead-of-time cache it is the path at build time, or null.
+     */
+    private static Optional<Path> directoryWith(String file) {
+        return Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator))
+                .filter(entry -> !entry.isEmpty())
+                .map(entry -> Path.of(entry).toAbsolutePath())
+                .map(entry -> entry.resolveSibling(entry.endsWith("bin/quorumvip") ? "../lib" : "."))
+                .filter(directory -> Files.isReadable(directory.resolve(file)))
+                .findFirst();
     }
 }

@@ -60,12 +60,13 @@ record CommandLines(String name, List<String> program, List<List<String>> comman
                 FEW);
     }
 
-    /** Runs all commands inside {@code node}; what went wrong. */
-    List<String> tryAll(Node node) {
+    /** Runs all commands inside {@code node}, each with these options; what went wrong. */
+    List<String> tryAll(Node node, List<String> options) {
         List<String> troubles = new ArrayList<>();
         for (List<String> each : commands) {
             List<String> command = new ArrayList<>(program);
             command.addAll(each.subList(1, each.size()));
+            command.addAll(options);
             Command.Outcome outcome = node.namespace().attempt(command, LIMIT);
             if (!outcome.succeeded() || !outcome.output().contains(each.getFirst())) {
                 troubles.add("'" + String.join(" ", each.subList(1, each.size())) + "' ended with " + outcome.exitCode()

@@ -4,17 +4,19 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * A built checkout.
  *
- * @param name for people
+ * @param name the version, if it is a release
  * @param home its root directory
  */
 record Release(String name, Path home) {
-    /** The commit of the first release. */
-    static final String FIRST = "0ac536c";
+    /** What 0.1.0 logs when it exits while it replaces its Raft peer (docs/UPGRADE.md). */
+    private static final List<String> EXITS_OF_0_1_0 = List.of("cannot be begun", "Address already in use");
 
     Release {
         home = home.toAbsolutePath().normalize();
@@ -23,9 +25,14 @@ record Release(String name, Path home) {
         }
     }
 
-    /** Whether this is the first release. {@code bin/upgrade-test} names the directory after the commit. */
+    /** Whether this is 0.1.0, whose known bugs a run has to bear. */
     boolean isFirst() {
-        return home.getFileName().toString().startsWith(FIRST);
+        return name.equals("0.1.0");
+    }
+
+    /** The message of a known bug that makes this release exit, if the agent's log has one. */
+    Optional<String> knownExit(String log) {
+        return isFirst() ? EXITS_OF_0_1_0.stream().filter(log::contains).findFirst() : Optional.empty();
     }
 
     Path launcher() {

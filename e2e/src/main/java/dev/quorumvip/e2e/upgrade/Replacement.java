@@ -16,10 +16,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -68,6 +70,8 @@ final class Replacement {
     private final Cluster cluster;
     private final String profile;
     private final boolean strict;
+    private final Security security;
+    private final Supervisor supervisor;
     private final Watch watch;
     private final Report report;
 
@@ -77,10 +81,12 @@ final class Replacement {
     private final Map<Node, Instant> staleSince = new HashMap<>();
 
     /** @param strict whether it counts how often a virtual IP moved, and how long it was away */
-    Replacement(Cluster cluster, String profile, boolean strict, Watch watch, Report report) {
+    Replacement(Cluster cluster, String profile, boolean strict, Security security, Watch watch, Report report) {
         this.cluster = cluster;
         this.profile = profile;
         this.strict = strict;
+        this.security = security;
+        this.supervisor = new Supervisor(cluster, report);
         this.watch = watch;
         this.report = report;
     }
@@ -138,10 +144,41 @@ final class Replacement {
         judge("%s, %s first (%s)".formatted(next, kind.words, order), stretches, MOST_MOVES);
     }
 
+    /** Stops all agents, one of them by SIGKILL, and starts {@code next} on their data directories. */
+    void allAtOnce(Release next) throws InterruptedException {
+        awaitSettled();
+        Instant from = Instant.now();
+        List<Node> nodes = cluster.running();
+        cluster.kill(nodes.getFirst());
+        nodes.stream().skip(1).forEach(cluster::terminate);
+        nodes.forEach(node -> cluster.awaitEnd(node, READY));
+        nodes.forEach(node -> start(node, next, cluster.optionsAlone(node)));
+        awaitReady();
+        awaitSettled();
+        judge(
+                next + ", all at once",
+                List.of(new Stretch("all were stopped", from, Instant.now(), 1)),
+                Integer.MAX_VALUE);
+    }
+
+    /** How often an agent exited by a known bug of its release, and was restarted. */
+    int restarts() {
+        return supervisor.restarts();
+    }
+
+    /** Waits for the condition, and meanwhile supervises the agents. */
+    boolean await(Duration limit, BooleanSupplier condition) {
+        return Cluster.await(limit, () -> {
+            started.forEach(supervisor::check);
+            return condition.getAsBoolean();
+        });
+    }
+
     private void stop(Node node) {
+        Release release = Objects.requireNonNull(started.remove(node));
         cluster.terminate(node);
         OptionalInt code = cluster.awaitEnd(node, READY);
-        if (code.orElse(-1) != 0) {
+        if (code.orElse(-1) != 0 && !supervisor.exitedByKnownBug(node, release)) {
             report.trouble("the agent on " + node + " was to stop, and ended with " + code);
         }
     }
@@ -168,7 +205,7 @@ final class Replacement {
             List<Node> holders =
                     three.stream().filter(node -> !node.equals(leader)).toList();
             moveAll(holders);
-            boolean so = Cluster.await(
+            boolean so = await(
                     READY,
                     () -> cluster.leader().equals(Optional.of(leader))
                             && Set.copyOf(watch.holders()).equals(Set.copyOf(holders)));
@@ -236,13 +273,16 @@ final class Replacement {
         started.put(node, release);
         staleSince.remove(node);
         cluster.install(node, release.launcher());
-        return cluster.start(node, options.with("--failover-profile", profile));
+        return cluster.start(
+                node,
+                options.with("--failover-profile", profile)
+                        .with(security.ofAgents().toArray(String[]::new)));
     }
 
     /** Until each agent has been ready. On a busy machine leases expire, and all four are seldom ready at once. */
     private void awaitReady() {
         Map<Node, Release> missing = new HashMap<>(started);
-        boolean all = Cluster.await(READY, () -> {
+        boolean all = await(READY, () -> {
             missing.entrySet().removeIf(each -> isReady(each.getKey(), each.getValue()));
             return missing.isEmpty();
         });
@@ -267,7 +307,7 @@ final class Replacement {
     }
 
     /**
-     * A fault of the first release. If a leader ends while it makes a spare a voter, the spare keeps a log that nobody continues,
+     * A bug of 0.1.0. If a leader ends while it makes a spare a voter, the spare keeps a log that nobody continues,
      * and never becomes ready again. It still has its lease and can hold VIPs. This happens when a voter needs over
      * ten seconds to restart, as on a busy machine.
      */
@@ -287,10 +327,10 @@ final class Replacement {
     }
 
     private void awaitSettled() {
-        if (!Cluster.await(READY, this::threeVote)) {
+        if (!await(READY, this::threeVote)) {
             report.trouble("not three members voted within " + READY);
         }
-        if (!Cluster.await(READY, watch::allSteady)) {
+        if (!await(READY, watch::allSteady)) {
             report.trouble("not all virtual IPs answered steadily within " + READY);
         }
     }
@@ -331,6 +371,7 @@ final class Replacement {
                 }
             }
         }
+        started.forEach(supervisor::check);
         started.keySet().stream()
                 .filter(node -> !cluster.runs(node))
                 .forEach(node -> report.trouble("the agent on " + node + " ended by itself; see " + cluster.log(node)));

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A cluster of one release becomes one of another, and goes back, machine by machine, under load. Of four agents three vote
@@ -32,6 +33,7 @@ final class UpgradeRun {
 
     private final Cluster cluster;
     private final Replacement replacement;
+    private final Security security;
     private final Report report;
     private final Release former;
     private final Release present;
@@ -40,12 +42,14 @@ final class UpgradeRun {
             Cluster cluster,
             String profile,
             boolean strict,
+            Security security,
             Watch watch,
             Release former,
             Release present,
             Report report) {
         this.cluster = cluster;
-        this.replacement = new Replacement(cluster, profile, strict, watch, report);
+        this.replacement = new Replacement(cluster, profile, strict, security, watch, report);
+        this.security = security;
         this.report = report;
         this.former = former;
         this.present = present;
@@ -53,6 +57,12 @@ final class UpgradeRun {
 
     void run() throws InterruptedException {
         found();
+        int formerLevel = level(first()).path("newest").asInt(1);
+        expect(
+                replacement.await(READY, () -> level(first()).path("level").asInt(1) == formerLevel),
+                "the cluster did not reach feature level " + formerLevel + ": " + level(first()));
+        replacement.mixed(present, former);
+        addSpare();
         SortedMap<String, JsonNode> wanted = configuration();
         try (Load load = new Load(cluster)) {
             replacement.all(present, First.HOLDER);
@@ -62,30 +72,58 @@ final class UpgradeRun {
             speak(CommandLines.of(present), former);
             replacement.allInTrouble(present, First.VOTER);
             replacement.all(former, First.SPARE);
-            replacement.all(present, First.HOLDER, this::expectKeptDownBy, RISES_SOON);
+            replacement.all(present, First.HOLDER, down -> expectKeptDownBy(down, formerLevel), RISES_SOON);
             report.say("%d changes were taken meanwhile", load.taken());
         }
         awaitRisen();
         expectSame(wanted, configuration());
         expectToldThatItIsTooOld(spare());
+        reportRestarts();
     }
 
-    private void found() throws InterruptedException {
-        List<Node> founders = cluster.nodes().subList(0, 3);
+    /** This release opens the data directories that the former one left, with no agent of that release running. */
+    void openData() throws InterruptedException {
+        found();
+        SortedMap<String, JsonNode> wanted = configuration();
+        replacement.allAtOnce(present);
+        expectSame(wanted, configuration());
+        put("/v1/vips/later", "{\"address\":\"10.77.0.71/24\"}");
+        reportRestarts();
+    }
+
+    private void reportRestarts() {
+        report.say("agents of %s were restarted %d times after known bugs", former, replacement.restarts());
+    }
+
+    private boolean awaitReady(List<Node> nodes) {
+        return replacement.await(
+                READY, () -> nodes.stream().allMatch(node -> cluster.rest(node).ready()));
+    }
+
+    private List<Node> founders() {
+        return cluster.nodes().subList(0, 3);
+    }
+
+    private void found() {
+        List<Node> founders = founders();
         founders.forEach(node ->
                 replacement.start(node, former, cluster.optionsAlone(node).foundedBy(founders)));
-        expect(cluster.awaitReady(founders, READY), "the agents of " + former + " formed no cluster");
+        expect(awaitReady(founders), "the agents of " + former + " formed no cluster");
         put("/v1/members/n1/labels", "{\"labels\":{\"rack\":\"a\"}}");
+        // With TLS, the agent's own port answers no plain HTTP.
+        String check = security.hasTls() ? "\"tcp\":{\"port\":9900}" : "\"http\":{\"port\":9900,\"path\":\"/livez\"}";
         put("/v1/vips/web", """
                 {"addresses":["10.77.0.50/24","10.77.0.54/24"],"priorities":{"n2":101},
-                 "healthChecks":[{"name":"agent","http":{"port":9900,"path":"/livez"}}]}""");
+                 "healthChecks":[{"name":"agent",%s}]}""".formatted(check));
         put("/v1/vips/db", "{\"address\":\"10.77.0.60/24\",\"owner\":\"somebody\",\"ownerGeneration\":3}");
         put("/v1/vips/mail", "{\"address\":\"10.77.0.61/24\",\"lockDelay\":\"2s\"}");
         report.say("founded by %s, with %s", former, VIPS.keySet());
-        replacement.mixed(present, former);
+    }
+
+    private void addSpare() {
         Node fourth = cluster.nodes().getLast();
-        replacement.start(fourth, former, cluster.optionsAlone(fourth).joining(founders));
-        expect(cluster.awaitReady(cluster.nodes(), READY), fourth + " was not let in");
+        replacement.start(fourth, former, cluster.optionsAlone(fourth).joining(founders()));
+        expect(awaitReady(cluster.nodes()), fourth + " was not let in");
     }
 
     private void put(String path, String body) {
@@ -134,7 +172,7 @@ final class UpgradeRun {
     }
 
     private void speak(CommandLines mine, Release theirs) {
-        List<String> troubles = mine.tryAll(voter());
+        List<String> troubles = mine.tryAll(voter(), security.ofClients());
         troubles.forEach(trouble -> report.trouble(mine.name() + ", with agents of " + theirs + ": " + trouble));
         if (troubles.isEmpty()) {
             report.say("%s speaks with agents of %s", mine.name(), theirs);
@@ -142,13 +180,17 @@ final class UpgradeRun {
     }
 
     /** All others could read the next one, for longer than the window. */
-    private void expectKeptDownBy(Node down) {
+    private void expectKeptDownBy(Node down, int formerLevel) {
         Node asked = cluster.running().getFirst();
         boolean told = Cluster.await(READY, () -> keptDownBy(asked).equals(List.of(down.name() + " SILENT")));
         boolean risen = Cluster.await(
                 DOWNGRADE_WINDOW.plusSeconds(1),
-                () -> level(asked).path("level").asInt() > 1);
-        String status = cluster.cli(asked, "status").output();
+                () -> level(asked).path("level").asInt() > formerLevel);
+        String status = cluster.cli(
+                        asked,
+                        Stream.concat(Stream.of("status"), security.ofClients().stream())
+                                .toArray(String[]::new))
+                .output();
         expect(
                 told && !risen && status.contains("kept from"),
                 down + " is down and does not keep the feature level down, or is not named: " + level(asked) + "\n"

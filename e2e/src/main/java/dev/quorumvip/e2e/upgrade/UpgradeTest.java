@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -27,6 +28,15 @@ public final class UpgradeTest implements Callable<Integer> {
 
     @Option(names = "--former", required = true, description = "a built checkout of the release to begin with")
     private Path former = Path.of(".");
+
+    @Option(names = "--former-name", description = "its version")
+    private String formerName = "the former release";
+
+    @Option(names = "--tls", description = "with mutual TLS")
+    private boolean tls;
+
+    @Option(names = "--data-only", description = "only start this release on the former one's data directories")
+    private boolean dataOnly;
 
     @Option(names = "--profile", description = "fast, balanced or conservative; default: ${DEFAULT-VALUE}")
     private String profile = "balanced";
@@ -47,32 +57,46 @@ public final class UpgradeTest implements Callable<Integer> {
         Path place = directory == null ? Files.createTempDirectory("quorumvip-upgrade-") : directory;
         Report report = new Report(System.out);
         report.say("logs in %s%s", place, directory == null ? ", kept if this fails" : "");
-        Release before = new Release("the former release", former);
+        Release before = new Release(formerName, former);
         Release now =
                 new Release("this one", Launcher.path().resolveSibling("..").normalize());
         try (TestNetwork network = TestNetwork.create(NODES);
                 Cluster cluster = Cluster.on(network, place);
                 Watch watch = new Watch(network, UpgradeRun.VIPS)) {
-            new UpgradeRun(cluster, profile, strict, watch, before, now, report).run();
-        }
-        if (KubeAssets.ofEnvironment().isPresent()) {
-            Operators operators = new Operators(KubeAssets.ofEnvironment().get(), place, report);
-            Callable<Optional<String>> there = () -> operators.meet(before, now);
-            Callable<Optional<String>> back = () -> operators.meet(now, before);
-            // Each mostly waits.
-            try (ExecutorService both =
-                    Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
-                for (Future<Optional<String>> met : both.invokeAll(List.of(there, back))) {
-                    met.get().ifPresent(report::trouble);
-                }
+            Security security = tls ? Security.withTls(cluster) : Security.SECRET_ONLY;
+            UpgradeRun run = new UpgradeRun(cluster, profile, strict, security, watch, before, now, report);
+            if (dataOnly) {
+                run.openData();
+            } else {
+                run.run();
             }
-        } else {
-            report.say("SKIPPED: the operators; " + KubeAssets.VARIABLE + " names no programs of Kubernetes");
+        }
+        if (!dataOnly) {
+            tryOperators(before, now, place, report);
         }
         if (report.passed() && directory == null) {
             Cluster.deleteTree(place);
         }
         report.say(report.passed() ? "PASS" : "FAIL");
         return report.passed() ? 0 : 1;
+    }
+
+    private static void tryOperators(Release before, Release now, Path place, Report report)
+            throws InterruptedException, ExecutionException {
+        Optional<KubeAssets> assets = KubeAssets.ofEnvironment();
+        if (assets.isEmpty()) {
+            report.say("SKIPPED: the operators; " + KubeAssets.VARIABLE + " names no programs of Kubernetes");
+            return;
+        }
+        Operators operators = new Operators(assets.get(), place, report);
+        Callable<Optional<String>> there = () -> operators.meet(before, now);
+        Callable<Optional<String>> back = () -> operators.meet(now, before);
+        // Each mostly waits.
+        try (ExecutorService both =
+                Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
+            for (Future<Optional<String>> met : both.invokeAll(List.of(there, back))) {
+                met.get().ifPresent(report::trouble);
+            }
+        }
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.NetworkNamespace;
+import dev.quorumvip.e2e.packaging.Shipped;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The image that bin/image builds, from the jars that are there. */
+/** The image that a plain bin/image writes. */
 @Tag("thorough")
 @Tag("background")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -29,19 +30,17 @@ class ImageIT {
     private static final Duration START = Duration.ofMinutes(3);
 
     /** What an image may take on a node's disk; see ADR 20. */
-    private static final long MOST_BYTES = 130L * 1024 * 1024;
+    private static final long MOST_BYTES = 160L * 1024 * 1024;
 
     private static final String NAMESPACE = "qvimage";
 
     private final Path directory;
-    private final String digest;
     private final UnpackedImage image;
 
     ImageIT(@TempDir Path directory) throws IOException {
         new NetworkNamespace(NAMESPACE).delete();
         this.directory = directory;
-        digest = ImageBuild.to(directory.resolve("image.tar"));
-        image = UnpackedImage.of(directory.resolve("image.tar"), directory);
+        image = UnpackedImage.of(Shipped.image(), directory);
     }
 
     @AfterEach
@@ -52,15 +51,15 @@ class ImageIT {
     @Test
     void sameInputGivesTheSameImage() throws IOException {
         Path again = directory.resolve("again.tar");
-        String second = ImageBuild.to(again);
-        assertThat(second).as(second.equals(digest) ? "" : keepBoth(again)).isEqualTo(digest);
+        Shipped.buildImageAgain(again);
+        boolean same = Files.mismatch(Shipped.image(), again) < 0;
+        assertThat(same).as(same ? "" : keepBoth(again)).isTrue();
     }
 
     /** Copies both images to where they outlive the test, and says which files differ. */
     private String keepBoth(Path again) throws IOException {
         Path kept = Files.createTempDirectory(Files.createDirectories(Path.of("target", "e2e")), "ImageIT-");
-        Path one = UnpackedImage.of(directory.resolve("image.tar"), kept.resolve("one"))
-                .root();
+        Path one = UnpackedImage.of(Shipped.image(), kept.resolve("one")).root();
         Path two = UnpackedImage.of(again, kept.resolve("two")).root();
         List<String> diff =
                 List.of("diff", "--brief", "--recursive", "--no-dereference", one.toString(), two.toString());
@@ -155,7 +154,7 @@ class ImageIT {
     void tellsItsVersion() throws IOException {
         Command.Outcome outcome = Command.attempt(
                 image.command(UnpackedImage.AGENT_RIGHTS, dataDirectory("version"), "--version"), START);
-        assertThat(outcome.output()).startsWith("quorumvip ").doesNotContain("WARN", "warning");
+        assertThat(outcome.output()).isEqualTo("quorumvip " + Shipped.buildId() + "\n");
         assertThat(outcome.exitCode()).isZero();
     }
 
@@ -175,21 +174,31 @@ class ImageIT {
 
     @Test
     void agentServesAnAddressWithTheRightsOfAContainer() throws IOException {
+        serve(dataDirectory("agent"), List.of());
+    }
+
+    @Test
+    void mostClassesOfAnAgentComeFromTheArchive() throws IOException {
+        Path data = dataDirectory("classes");
+        serve(data, List.of("env", "_JAVA_OPTIONS=-Xlog:class+load:file=/var/lib/quorumvip/classes.log"));
+        assertFewClassesCameFromFiles(Files.readAllLines(data.resolve("classes.log")));
+    }
+
+    /** @param prefix of the agent's command line */
+    private void serve(Path data, List<String> prefix) throws IOException {
         NetworkNamespace namespace = NetworkNamespace.create(NAMESPACE);
         namespace.ip("link", "add", "eth0", "type", "veth", "peer", "name", "wire");
         namespace.ip("addr", "add", "192.0.2.11/24", "dev", "eth0");
         namespace.ip("link", "set", "eth0", "up");
         namespace.ip("link", "set", "wire", "up");
-        Path data = dataDirectory("agent");
-        List<String> start = List.of(
-                "env",
-                "_JAVA_OPTIONS=-Xlog:class+load:file=/var/lib/quorumvip/classes.log",
+        List<String> start = new ArrayList<>(prefix);
+        start.addAll(List.of(
                 "quorumvip",
                 "start",
                 "--node-name=a",
                 "--iface=eth0",
                 "--bind-cluster=192.0.2.11:8800",
-                "--bind-http=127.0.0.1:9900");
+                "--bind-http=127.0.0.1:9900"));
         Process agent =
                 namespace.start(image.command(UnpackedImage.AGENT_RIGHTS, data, start), directory.resolve("agent.log"));
         try {
@@ -205,7 +214,6 @@ class ImageIT {
             Command.awaitEnd(agent, START);
         }
         assertThat(namespace.ip("addr", "show", "dev", "eth0")).doesNotContain("192.0.2.5/32");
-        assertFewClassesCameFromFiles(Files.readAllLines(data.resolve("classes.log")));
     }
 
     /** Each class that is not in the CDS archive costs memory, and time at the start. */

@@ -90,13 +90,14 @@ class LauncherTest {
     }
 
     @Test
-    void takesTheRuntimeThatAPackageBrings() throws IOException {
+    void takesTheRuntimeOfAPackageAndOnlyTheJarsThatItLists() throws IOException {
         Path own = write("jre/bin/java", "#!/bin/sh\necho packaged \"$@\"\n");
         assertThat(own.toFile().setExecutable(true)).isTrue();
-        Files.setLastModifiedTime(cache, FileTime.from(BUILT));
+        write("etc/classpath", "agent-0.9.0.jar\nother.jar\n");
+        write("lib/agent-0.1.0-SNAPSHOT.jar", "");
         assertThat(call())
                 .startsWith("packaged @" + installed.resolve("etc/command.jvm") + " ")
-                .contains("-XX:AOTCache=" + cache);
+                .contains("-XX:AOTCache=" + cache, "-cp " + jar + ":" + installed.resolve("lib/other.jar") + " ");
     }
 
     @ParameterizedTest
@@ -109,6 +110,7 @@ class LauncherTest {
     void javaHasUtf8UnlessAnotherCharacterSetIsNamed(String given, String locale) throws IOException {
         assumeTrue(Files.isDirectory(Path.of("/usr/lib/locale/C.utf8")), "this machine lacks the locale C.UTF-8");
         Path java = write("jre/bin/java", "#!/bin/sh\necho \"locale $LC_ALL\"\n");
+        write("etc/classpath", "");
         assertThat(java.toFile().setExecutable(true)).isTrue();
 
         assertThat(Command.run("env", "-i", given, launcher.toString(), "status"))

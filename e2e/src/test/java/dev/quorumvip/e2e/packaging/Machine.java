@@ -31,9 +31,6 @@ final class Machine implements AutoCloseable {
                 ln -sf /lib/systemd/system/multi-user.target "$root/etc/systemd/system/default.target"
                 tr -d - < /proc/sys/kernel/random/uuid > "$root/etc/machine-id"
                 echo "$3" > "$root/etc/hostname"
-                # For all services: what the tests' other agents have as well.
-                mkdir -p "$root/etc/systemd/system.conf.d"
-                printf '[Manager]\\nDefaultEnvironment="JAVA_OPTS=%s"\\n' "$JAVA_OPTS" > "$root/etc/systemd/system.conf.d/java.conf"
                 : > "$1/begun"
             fi
             # Newer systemds take no other hierarchy of control groups.
@@ -96,15 +93,29 @@ final class Machine implements AutoCloseable {
     }
 
     void install() {
-        run(format.install());
+        run("cd /dist && " + format.install());
     }
 
     void upgrade() {
-        run(format.upgrade());
+        run("cd /dist && " + format.upgrade());
     }
 
     void remove() {
-        run(format.remove());
+        run("cd /dist && " + format.remove());
+    }
+
+    void purge() {
+        run(format.purge());
+    }
+
+    PackageFormat format() {
+        return format;
+    }
+
+    /** Copies the files of a directory here into /root there. */
+    void receive(Path source) {
+        long first = running.orElseThrow().children().findFirst().orElseThrow().pid();
+        Command.run("cp", "--recursive", source + "/.", "/proc/" + first + "/root/root/");
     }
 
     /** What a command line prints there, which has to succeed. */

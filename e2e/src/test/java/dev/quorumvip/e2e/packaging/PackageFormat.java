@@ -1,11 +1,24 @@
 package dev.quorumvip.e2e.packaging;
 
-/** What a user types on a machine that has the packages under /dist. */
+/** What a user types on a machine that has the packages in the working directory; see docs/INSTALL.md and docs/UPGRADE.md. */
 enum PackageFormat {
-    DEB("apt-get install --yes /dist/*.deb", "dpkg --install /dist/*.deb", "apt-get purge --yes quorumvip"),
+    DEB(
+            "apt install --yes ./quorumvip_*.deb",
+            "apt install --yes --reinstall ./quorumvip_*.deb",
+            "apt remove --yes quorumvip"),
 
     /** With rpm itself, on a Debian machine: what the package asks for is there, but rpm does not know of it. */
-    RPM("rpm --install --nodeps /dist/*.rpm", "rpm --upgrade --nodeps --force /dist/*.rpm", "rpm --erase quorumvip");
+    RPM(
+            "rpm --install --nodeps ./quorumvip-*.rpm",
+            "rpm --upgrade --nodeps --force ./quorumvip-*.rpm",
+            "rpm --erase quorumvip"),
+
+    TAR(
+            "tar -C / --keep-directory-symlink -xzf quorumvip-*.tar.gz && /opt/quorumvip/setup/after-install",
+            "/opt/quorumvip/setup/before-install upgrade && rm -r /opt/quorumvip"
+                    + " && tar -C / --keep-directory-symlink -xzf quorumvip-*.tar.gz && /opt/quorumvip/setup/after-install",
+            "/opt/quorumvip/setup/before-remove remove"
+                    + " && rm -r /opt/quorumvip /usr/bin/quorumvip /usr/lib/systemd/system/quorumvip*");
 
     private final String install;
     private final String upgrade;
@@ -26,8 +39,15 @@ enum PackageFormat {
         return upgrade;
     }
 
-    /** With all that it has left, where the format knows of such a thing. */
+    /** Keeps configuration and data. */
     String remove() {
         return remove;
+    }
+
+    /** Leaves nothing. */
+    String purge() {
+        return this == DEB
+                ? "apt purge --yes quorumvip"
+                : remove + " && rm -r /etc/quorumvip /var/lib/quorumvip && userdel quorumvip";
     }
 }

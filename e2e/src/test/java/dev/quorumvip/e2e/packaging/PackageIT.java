@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The .deb and .rpm files that bin/package builds, from the jars that are there, through their lives: installed, upgraded, removed
+ * The .deb and .rpm files that a plain bin/package writes, through their lives: installed, upgraded, removed
  * and purged. On a copy (overlayfs) of Debian 13, without services and network: a package with Debian's runtime needs that
  * release's C library.
  */
@@ -43,27 +43,35 @@ class PackageIT {
             mount -t tmpfs run "$1/root/run"
             mkdir -p "$1/root/dist"
             mount --bind "$3" "$1/root/dist"
-            exec chroot "$1/root" env DEBIAN_FRONTEND=noninteractive sh -c "$2"
+            exec chroot "$1/root" env --unset=JAVA_OPTS DEBIAN_FRONTEND=noninteractive sh -c "$2"
             """;
 
     private final Path directory;
     private final Path dist;
     private final Path debian = DebianRoot.of("trixie");
 
-    PackageIT(@TempDir Path directory) throws IOException {
+    PackageIT(@TempDir Path directory) {
         this.directory = directory;
-        this.dist = Packages.built();
+        this.dist = Shipped.packages();
     }
 
     @Test
     @Order(1)
     void bringsAllThatTheAgentNeeds() {
         assertThat(inCopy("dpkg --install /dist/*.deb && env -i PATH=/usr/bin:/bin quorumvip --version"))
-                .contains("quorumvip init ADDRESS/PREFIX", "\nquorumvip ");
+                .contains("quorumvip init ADDRESS/PREFIX", "\nquorumvip " + Shipped.buildId() + "\n");
         assertThat(inCopy("getent passwd quorumvip && ls /etc/quorumvip/*"))
                 .contains("/var/lib/quorumvip", "/etc/quorumvip/quorumvip.yaml");
         assertThat(inCopy("bash -c '. /usr/share/bash-completion/completions/quorumvip && complete -p quorumvip'"))
                 .contains("_complete_quorumvip");
+    }
+
+    /** JNA may not unpack its native library here, as where the temporary directory is full or read-only. */
+    @Test
+    @Order(2)
+    void findsItsNativeLibrary() {
+        assertThat(inCopy("JAVA_OPTS='-Djna.nounpack=true -Djna.debug_load.jna=true' quorumvip clear"))
+                .containsPattern("Found jnidispatch at /opt/quorumvip/lib/");
     }
 
     @Test
@@ -102,7 +110,7 @@ class PackageIT {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/rpm")), "there is no rpm here");
         assertThat(inCopy("rm -rf /opt/quorumvip && rpm --query --requires --package /dist/*.rpm"
                         + " && rpm --install --nodeps /dist/*.rpm && env -i PATH=/usr/bin:/bin quorumvip --version"))
-                .contains("libpcap.so.1", "quorumvip init ADDRESS/PREFIX", "\nquorumvip ");
+                .contains("libpcap.so.1", "quorumvip init ADDRESS/PREFIX", "\nquorumvip " + Shipped.buildId() + "\n");
         assertThat(inCopy("echo log-level: debug >> /etc/quorumvip/quorumvip.yaml"
                         + " && rpm --upgrade --nodeps --force /dist/*.rpm && tail -n 1 /etc/quorumvip/quorumvip.yaml"))
                 .contains("log-level: debug");
@@ -121,7 +129,6 @@ class PackageIT {
                 .doesNotContain("building");
     }
 
-    /** The jars have been made smaller for this machine's ahead-of-time cache by now. */
     @ParameterizedTest
     @CsvSource({"amd64, x86-64, 62", "arm64, aarch64, 183"})
     void hasTheNativeLibraryOfItsArchitecture(String arch, String jnaArch, int elfMachine, @TempDir Path tree)

@@ -9,7 +9,6 @@ import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.WireProbe;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,9 +32,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three machines with systemd, from the package to a virtual IP and on, by the commands that the README and docs/CLUSTER.md have. They
- * run Debian 12 and 13, freshly installed, and the third stands for Fedora and its like: it has the .rpm. Where mmdebstrap cannot
- * make them, they begin with copies of this machine's files.
+ * Three machines with systemd, from the shipped packages to a virtual IP and on, by the commands of the README and docs/CLUSTER.md.
+ * They run Debian 12 and 13, freshly installed. The first has the .deb, the second the .tar.gz, and the third, which stands for
+ * Fedora, the .rpm; {@code -Dpackages.format=DEB} gives all the same one. Where mmdebstrap cannot make the machines, they begin
+ * with copies of this machine's files.
  */
 @Tag("thorough")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -57,29 +57,30 @@ class ThreeMachinesIT {
     }
 
     @BeforeAll
-    @Timeout(value = 2 * Packages.LIMIT_MINUTES, unit = TimeUnit.MINUTES)
+    @Timeout(value = 2 * Shipped.LIMIT_MINUTES, unit = TimeUnit.MINUTES)
     void boot() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/systemd-nspawn")), "there is no systemd-nspawn here");
         network = TestNetwork.create(3);
         probe = WireProbe.start(network, VIP);
         start(1, DebianRoot.of(oldestSuite()), PackageFormat.DEB);
-        start(2, DebianRoot.of("trixie"), PackageFormat.DEB);
+        start(2, DebianRoot.of("trixie"), PackageFormat.TAR);
         start(3, DebianRoot.of("trixie"), PackageFormat.RPM);
     }
 
     /** A package that is built with Debian 13's own JDK needs that release's C library, and says so. */
-    private static String oldestSuite() throws IOException {
-        if (Packages.glibcMinor() <= BOOKWORM_GLIBC_MINOR) {
+    private static String oldestSuite() {
+        if (Shipped.glibcMinor() <= BOOKWORM_GLIBC_MINOR) {
             return "bookworm";
         }
         System.out.println("this JDK needs a newer C library than Debian 12 has: that release is SKIPPED");
         return "trixie";
     }
 
-    private void start(int number, Path files, PackageFormat format) throws Exception {
+    private void start(int number, Path files, PackageFormat usual) throws Exception {
+        PackageFormat format = PackageFormat.valueOf(System.getProperty("packages.format", usual.name()));
         Node node = network.nodes().get(number - 1);
         Machine machine = new Machine(
-                node, files, Packages.built(), Files.createDirectory(directory.resolve(node.name())), format);
+                node, files, Shipped.packages(), Files.createDirectory(directory.resolve(node.name())), format);
         machines.add(machine);
         machine.start();
     }
@@ -134,6 +135,22 @@ class ThreeMachinesIT {
                 .isEqualToIgnoringWhitespace("-10");
     }
 
+    /** There is no Consul, so it only serves its probes. */
+    @Test
+    @Order(2)
+    void theElectorStartsAsAService() throws Exception {
+        machine(2).run("""
+                printf '%s: %s\\n' dcs-type consul dcs-endpoints '[http://127.0.0.1:8500]' trigger-key leader > /etc/vip-manager.yml
+                systemctl start quorumvip-elect""");
+        await(
+                "the elector listens",
+                SETTLED,
+                () -> machine(2).run("ss --listening --tcp --numeric").contains(":9911"));
+        assertThat(machine(2).run("systemctl show --property NRestarts quorumvip-elect"))
+                .contains("NRestarts=0");
+        machine(2).run("systemctl stop quorumvip-elect");
+    }
+
     @Test
     @Order(3)
     void theVipMovesWhenItsMachineDiesAndThatComesBackByItself() throws Exception {
@@ -152,8 +169,7 @@ class ThreeMachinesIT {
         before.upgrade();
         awaitMovedFrom(before);
         awaitQuorum(before);
-        // One with each kind of package is enough; the first has just been down, and holds nothing.
-        for (Machine other : List.of(machine(2), machine(3))) {
+        for (Machine other : machines) {
             if (other != before) {
                 other.upgrade();
                 awaitQuorum(other);
@@ -206,10 +222,35 @@ class ThreeMachinesIT {
     @Test
     @Order(8)
     void nothingIsLeftOfAPackageThatIsPurged() throws Exception {
-        Machine machine = holder();
-        machine.remove();
+        Machine machine = machine(1);
+        machine.run("quorumvip vip move default --to n1");
+        await("it is there", MOVED, probe.answersFromNowOn(machine.node().mac()::equals));
+        machine.purge();
         assertThat(machine.run(TRACES + "; ls /etc /var/lib /opt; getent passwd"))
                 .doesNotContain(VIP, "quorumvip");
+    }
+
+    /** No command of the package of 0.2.0 starts, so its service fails again and again until the upgrade. */
+    @Test
+    @Order(9)
+    @Timeout(value = Shipped.LIMIT_MINUTES, unit = TimeUnit.MINUTES)
+    void aMachineWithThePreviousReleasesPackageUpgradesAndServes() throws Exception {
+        FormerRelease.PREVIOUS.assumeInRepository();
+        Machine machine = machine(1);
+        assumeTrue(machine.format() == PackageFormat.DEB, "skipped: this run has no .deb");
+        machine(2).close();
+        machine.receive(FormerRelease.PREVIOUS.packages());
+        machine.run("""
+                set -e
+                apt install --yes /root/quorumvip_*.deb
+                head -c 32 /dev/urandom | base64 | install -m 0600 -o quorumvip /dev/stdin /etc/quorumvip/cluster.secret
+                echo 'initial-peers: [%s:8800]' >> /etc/quorumvip/quorumvip.yaml
+                systemctl enable --now --no-block quorumvip""".formatted(machine.node().address()));
+        machine.install();
+        assertThat(machine.run("quorumvip --version")).isEqualTo("quorumvip " + Shipped.buildId() + "\n");
+        awaitQuorum(machine);
+        machine.run("quorumvip vip set default " + VIP + "/24");
+        assertThat(holder()).isEqualTo(machine);
     }
 
     private Machine machine(int number) {

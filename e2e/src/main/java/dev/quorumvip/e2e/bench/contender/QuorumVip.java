@@ -63,10 +63,12 @@ public enum QuorumVip implements Contender {
     /**
      * As {@link #start(TestNetwork, Path)}.
      *
+     * @param launcher of the installation to start
      * @param javaOptions more options of the agents' JVMs; empty for none
      */
-    public Cluster serving(TestNetwork network, Path directory, String javaOptions) throws IOException {
+    public Cluster serving(TestNetwork network, Path directory, Path launcher, String javaOptions) throws IOException {
         Cluster cluster = Cluster.on(network, directory);
+        cluster.nodes().forEach(node -> cluster.install(node, launcher));
         cluster.javaOptions(javaOptions);
         return serving(cluster);
     }

@@ -21,9 +21,6 @@ final class AgainstOptions {
     private static final String CRDS = "--metallb-crds";
     private static final String RELEASE = "--release";
 
-    /** The system property in which {@code bin/bench} names the earlier release's launcher. */
-    private static final String LAUNCHER = "quorumvip.release";
-
     @Option(
             names = "--against",
             split = ",",
@@ -42,7 +39,7 @@ final class AgainstOptions {
     private @Nullable Path crds;
 
     /** {@code bin/bench} has built it. The report names it. */
-    @Option(names = RELEASE, paramLabel = "COMMIT", description = "the commit to measure instead of the first release")
+    @Option(names = RELEASE, paramLabel = "RELEASE", description = "a version or commit; default: the previous release")
     private @Nullable String commit;
 
     /**
@@ -94,15 +91,8 @@ final class AgainstOptions {
         return Opponents.rival(List.of(metalLb), metalLb.version(), Kubernetes.version(metalLb.assets()));
     }
 
-    private Opponents release(List<QuorumVip> timings) {
-        String launcher = System.getProperty(LAUNCHER);
-        if (launcher == null) {
-            throw new IllegalArgumentException("--against: the release is not built; bin/bench builds it");
-        }
-        return Opponents.rival(timings.stream()
-                .map(timing -> new EarlierRelease(
-                        commit == null ? "first release" : "earlier commit", timing, Path.of(launcher)))
-                .toList());
+    private static Opponents release(List<QuorumVip> timings) {
+        return Opponents.rival(timings.stream().map(EarlierRelease::built).toList());
     }
 
     /** They are ours too, so ours without Kubernetes are what they are set in proportion to. */

@@ -24,7 +24,7 @@ public final class FootprintBench extends BenchProgram {
             split = ",",
             paramLabel = "V",
             description = "of the JVM's set-up, one after the other: shipped, no-cache, c2, g1, zgc, shenandoah;"
-                    + " default: shipped,no-cache")
+                    + " or release, the previous release as shipped; default: shipped,no-cache")
     private List<String> variants = List.of("shipped", "no-cache");
 
     @Option(

@@ -50,7 +50,10 @@ final class FootprintRun {
                 starts);
         try (TestNetwork network = TestNetwork.create(3);
                 Cluster cluster = QuorumVip.BALANCED.serving(
-                        network, directory, variant.javaOptions() + " " + Stops.javaOption(directory))) {
+                        network,
+                        directory,
+                        variant.launcher(),
+                        variant.javaOptions() + " " + Stops.javaOption(directory))) {
             Thread.sleep(warm);
             List<Double> percent = processorPercent(cluster, cluster.nodes());
             List<AgentProcess> agents =

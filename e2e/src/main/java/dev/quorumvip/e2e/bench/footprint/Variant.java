@@ -1,10 +1,15 @@
 package dev.quorumvip.e2e.bench.footprint;
 
+import dev.quorumvip.e2e.agent.Launcher;
+import dev.quorumvip.e2e.bench.contender.EarlierRelease;
+import dev.quorumvip.e2e.bench.contender.QuorumVip;
+import java.nio.file.Path;
 import java.util.Locale;
 
 /** How the agents' JVM is set up, by what {@code JAVA_OPTS} adds to the launcher's options. */
 enum Variant {
     SHIPPED("as shipped", ""),
+    RELEASE("the earlier release, as shipped", ""),
     NO_CACHE("without the ahead-of-time cache", "-XX:AOTMode=off"),
     C2("with the second compiler", "-XX:TieredStopAtLevel=4"),
     G1("G1", "-XX:-UseSerialGC -XX:+UseG1GC"),
@@ -21,6 +26,10 @@ enum Variant {
 
     String label() {
         return label;
+    }
+
+    Path launcher() {
+        return this == RELEASE ? EarlierRelease.built(QuorumVip.BALANCED).launcher() : Launcher.path();
     }
 
     String javaOptions() {
