@@ -1,6 +1,6 @@
 name: Release
 
-# Publishes packages, image and chart for a tag such as v0.2.0.
+# Publishes packages, image and chart for a tag such as v0.3.0.
 on:
   push:
     tags: ["v*"]
@@ -28,8 +28,8 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - name: Name the version
-        run: ./mvnw --batch-mode --quiet versions:set -DgenerateBackupPoms=false -DnewVersion="${GITHUB_REF_NAME#v}"
+      - name: Check the version
+        run: grep -Fx "  <version>${GITHUB_REF_NAME#v}</version>" pom.xml
       # As root, who may make the namespace in which the ahead-of-time cache is written.
       - name: Build packages and image
         run: |
@@ -37,6 +37,27 @@ jobs:
           as_root bin/package
           as_root bin/image --no-build --name "$IMAGE:${GITHUB_REF_NAME#v}" --output "dist/image-${{ matrix.arch }}.tar"
           sudo chown -R "$USER" dist
+          sudo rm -rf target ./*/target
+      - name: Install and start the .deb
+        run: |
+          sudo apt-get install --yes ./dist/*.deb
+          sudo bin/lib/smoke-test /usr/bin/quorumvip
+          sudo quorumvip --version | grep -F "${GITHUB_REF_NAME#v} (commit ${GITHUB_SHA:0:8}"
+          sudo apt-get purge --yes quorumvip
+      - name: Install and start the .tar.gz
+        run: |
+          sudo tar -C / --keep-directory-symlink -xzf dist/*.tar.gz
+          sudo /opt/quorumvip/setup/after-install
+          sudo bin/lib/smoke-test /usr/bin/quorumvip
+      - name: Install and start the .rpm
+        run: >-
+          docker run --rm --privileged --volume "$PWD:/checkout:ro" fedora:latest sh -ec
+          'dnf install --assumeyes /checkout/dist/*.rpm iproute util-linux; /checkout/bin/lib/smoke-test /usr/bin/quorumvip'
+      - name: Load and start the image
+        run: |
+          sudo bin/lib/smoke-test --image dist/image-${{ matrix.arch }}.tar
+          docker load --input dist/image-${{ matrix.arch }}.tar
+          docker run --rm --cap-drop ALL --cap-add NET_ADMIN --cap-add NET_RAW "$IMAGE:${GITHUB_REF_NAME#v}" --version
       - uses: actions/upload-artifact@v4
         with:
           name: dist-${{ matrix.arch }}
