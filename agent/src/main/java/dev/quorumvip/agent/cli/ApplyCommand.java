@@ -1,6 +1,8 @@
 package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.app.config.DefinitionFiles;
+import dev.quorumvip.api.ApplyRequest;
+import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;
@@ -23,10 +25,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "apply",
         description =
-                "Have the cluster's virtual IPs be as in files: those that differ are set, the others left alone. A file has"
-                        + " definitions by name under 'vips:', as 'quorumvip vip list -o yaml' prints them; or one definition, which has the"
-                        + " file's name.")
+                "Create or update virtual IPs from files: all changes, or none. A file has definitions by name under"
+                        + " 'vips:', as 'quorumvip vip list -o yaml' prints them; VirtualIP manifests; or one definition, named after the file. '-f -' reads standard input.")
 final class ApplyCommand extends PrintingCommand {
+    private static final String PATH = "/v1/apply";
+
     @Option(
             names = {"-f", "--file"},
             paramLabel = "FILE|DIR",
@@ -36,10 +39,10 @@ final class ApplyCommand extends PrintingCommand {
 
     @Option(
             names = "--prune",
-            description = "delete those that are in none of the files, but for those that have an owner")
+            description = "delete virtual IPs that are in none of the files, unless they have an owner")
     private boolean prune;
 
-    @Option(names = "--dry-run", description = "say what would be done, and do nothing")
+    @Option(names = "--dry-run", description = "check and print the changes without making them")
     private boolean dryRun;
 
     @Mixin
@@ -51,24 +54,91 @@ final class ApplyCommand extends PrintingCommand {
         AgentClient client = connection.client();
         Map<String, VipStatus> there = client.get(VipCommand.PATH, VipList.class).vips().stream()
                 .collect(Collectors.toMap(VipStatus::name, vip -> vip, (a, b) -> a, TreeMap::new));
-        List<String> refused = new ArrayList<>();
-        for (Map.Entry<String, VipSpec> vip : wanted.entrySet()) {
-            List<String> changes = changes(there.get(vip.getKey()), vip.getValue());
+        ApplyPlan plan = new ApplyPlan();
+        List<String> lines = new ArrayList<>();
+        String suffix = dryRun ? " (dry run)" : "";
+        wanted.forEach((name, spec) -> {
+            VipStatus now = there.get(name);
+            List<String> changes = changes(now, spec);
             if (changes.isEmpty()) {
-                print(TextTable.clean(vip.getKey() + " unchanged"));
+                lines.add(name + " unchanged");
             } else {
-                String what = there.containsKey(vip.getKey()) ? " changed: " + String.join(", ", changes) : " created";
-                attempt(client, vip.getKey(), what, vip.getValue(), refused);
+                plan.add(new ApplyPlan.Change(name, now == null ? null : now.spec(), spec));
+                lines.add(name + (now == null ? " created" : " changed: " + String.join(", ", changes)) + suffix);
             }
-        }
+        });
         for (VipStatus vip : there.values()) {
             if (prune && !wanted.containsKey(vip.name()) && vip.spec().owner() == null && !vip.beingDeleted()) {
-                attempt(client, vip.name(), " deleted", null, refused);
+                plan.add(new ApplyPlan.Change(vip.name(), vip.spec(), null));
+                lines.add(vip.name() + " deleted" + suffix);
             }
         }
-        if (!refused.isEmpty()) {
-            throw new CommandFailedException(String.join("\nerror: ", refused));
+        List<String> warnings = check(client, plan);
+        if (!dryRun) {
+            warnings = commit(client, plan);
         }
+        lines.forEach(line -> print(TextTable.clean(line)));
+        warnings.forEach(this::print);
+    }
+
+    /** Lets the agent check all changes before the first is made. Returns its warnings. */
+    private static List<String> check(AgentClient client, ApplyPlan plan) {
+        List<String> warnings = new ArrayList<>();
+        try {
+            for (ApplyRequest request : plan.requests(true)) {
+                warnings.addAll(VipCommand.warnings(client, LevelRise.call(client, () -> client.post(PATH, request))));
+            }
+        } catch (AgentCallException e) {
+            if (!refusedFor(e, ProblemReason.UNKNOWN_PATH)) {
+                throw new CommandFailedException("nothing was changed: " + Answers.failure(e));
+            }
+            if (!plan.sharingAnAddress().isEmpty()) {
+                throw new CommandFailedException("nothing was changed: " + String.join(", ", plan.sharingAnAddress())
+                        + " share an address, and the agent is too old to change them together: upgrade it");
+            }
+        }
+        return warnings;
+    }
+
+    private static List<String> commit(AgentClient client, ApplyPlan plan) {
+        List<String> warnings = new ArrayList<>();
+        List<ApplyRequest> requests = plan.requests(false);
+        boolean inSteps = requests.size() > 1;
+        try {
+            for (ApplyRequest request : requests) {
+                try {
+                    warnings.addAll(
+                            VipCommand.warnings(client, LevelRise.call(client, () -> client.post(PATH, request))));
+                } catch (AgentCallException e) {
+                    if (!refusedFor(e, ProblemReason.UNKNOWN_PATH) && !refusedFor(e, ProblemReason.FEATURE_LEVEL)) {
+                        throw e;
+                    }
+                    inSteps = true;
+                    warnings.addAll(oneByOne(client, request));
+                }
+            }
+        } catch (AgentCallException e) {
+            throw new CommandFailedException(
+                    Answers.failure(e) + (inSteps ? "; some changes may have been made: run this command again" : ""));
+        }
+        return warnings;
+    }
+
+    /** For a cluster below feature level 3. Deletions come last. */
+    private static List<String> oneByOne(AgentClient client, ApplyRequest request) throws AgentCallException {
+        List<String> warnings = new ArrayList<>();
+        for (Map.Entry<String, VipSpec> vip : request.set().entrySet()) {
+            warnings.addAll(
+                    VipCommand.warnings(client, LevelRise.put(client, VipCommand.path(vip.getKey()), vip.getValue())));
+        }
+        for (String name : request.delete()) {
+            client.delete(VipCommand.path(name));
+        }
+        return warnings;
+    }
+
+    private static boolean refusedFor(AgentCallException failure, ProblemReason reason) {
+        return failure.reason().filter(reason::equals).isPresent();
     }
 
     /** All problems of all files, before anything is done. */
@@ -92,6 +162,9 @@ final class ApplyCommand extends PrintingCommand {
                 problems.add(String.valueOf(e.getMessage()));
             }
         }
+        if (problems.isEmpty() && wanted.isEmpty()) {
+            problems.add("the files define no virtual IP; 'quorumvip vip delete' deletes the last one");
+        }
         if (!problems.isEmpty()) {
             throw CommandFailedException.usage("nothing was changed\n  " + String.join("\n  ", problems));
         }
@@ -100,22 +173,5 @@ final class ApplyCommand extends PrintingCommand {
 
     private static List<String> changes(@Nullable VipStatus now, VipSpec wanted) {
         return now == null || now.beingDeleted() ? List.of("all") : DefinitionFiles.differences(now.spec(), wanted);
-    }
-
-    /** @param wanted null to delete it */
-    private void attempt(AgentClient client, String vip, String what, @Nullable VipSpec wanted, List<String> refused) {
-        String line = TextTable.clean(vip + what);
-        if (dryRun) {
-            print(line + " (dry run)");
-            return;
-        }
-        try {
-            String path = VipCommand.path(vip);
-            byte[] answer = wanted == null ? client.delete(path) : LevelRise.put(client, path, wanted);
-            print(line);
-            VipCommand.warnings(client, answer).forEach(this::print);
-        } catch (AgentCallException e) {
-            refused.add(vip + ": " + Answers.failure(e));
-        }
     }
 }

@@ -16,17 +16,25 @@ final class LevelRise {
 
     private LevelRise() {}
 
-    /** Sets a virtual IP. If it needs a level that rises within the client's timeout, this waits and tries once more. */
+    interface Call {
+        byte[] run() throws AgentCallException;
+    }
+
     static byte[] put(AgentClient agent, String path, Object definition) throws AgentCallException {
+        return call(agent, () -> agent.put(path, definition));
+    }
+
+    /** Makes a change. If it needs a level that rises within the client's timeout, this waits and tries once more. */
+    static byte[] call(AgentClient agent, Call change) throws AgentCallException {
         try {
-            return agent.put(path, definition);
+            return change.run();
         } catch (AgentCallException refused) {
             if (refused.reason().filter(ProblemReason.FEATURE_LEVEL::equals).isEmpty()) {
                 throw refused;
             }
         }
         Answers.await(() -> !risesSoon(agent), agent.timeout(), ASK_AGAIN);
-        return agent.put(path, definition);
+        return change.run();
     }
 
     private static boolean risesSoon(AgentClient agent) throws AgentCallException {

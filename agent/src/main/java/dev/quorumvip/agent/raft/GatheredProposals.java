@@ -7,11 +7,13 @@ import dev.quorumvip.agent.runtime.log.Consensus;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,20 +30,26 @@ public final class GatheredProposals {
 
     private static final Duration MOMENT = Duration.ofMillis(50);
 
+    /**
+     * The pause for each command of a burst: at most 100 changes a second. Faster ones fill the heap with garbage, and on busy cores
+     * its collection outlasts a lease.
+     */
+    static final Duration PACE = Duration.ofMillis(10);
+
     private final Consensus consensus;
-    private final Executor aMomentLater;
+    private final Function<Duration, Executor> after;
     private final Queue<Wanted> waiting = new ArrayDeque<>();
     private boolean underWay;
 
     private record Wanted(Command command, int bytes, CompletableFuture<Outcome> outcome) {}
 
     public GatheredProposals(Consensus consensus) {
-        this(consensus, CompletableFuture.delayedExecutor(MOMENT.toMillis(), TimeUnit.MILLISECONDS));
+        this(consensus, pause -> CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS));
     }
 
-    GatheredProposals(Consensus consensus, Executor aMomentLater) {
+    GatheredProposals(Consensus consensus, Function<Duration, Executor> after) {
         this.consensus = consensus;
-        this.aMomentLater = aMomentLater;
+        this.after = after;
     }
 
     /**
@@ -96,7 +104,8 @@ public final class GatheredProposals {
         if (entry.size() == 1) {
             goOn();
         } else {
-            aMomentLater.execute(this::goOn);
+            after.apply(Collections.max(List.of(MOMENT, PACE.multipliedBy(entry.size()))))
+                    .execute(this::goOn);
         }
         for (int i = 0; i < entry.size(); i++) {
             if (outcomes != null) {

@@ -10,6 +10,7 @@ import dev.quorumvip.agent.model.state.RefusalCause;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
 import dev.quorumvip.agent.testkit.Sample;
 import dev.quorumvip.agent.testkit.ScriptedConsensus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings("FutureReturnValueIgnored") // what becomes of a proposal is asked where it matters
 class GatheredProposalsTest {
     private final ScriptedConsensus log = new ScriptedConsensus();
-    private final GatheredProposals proposals = new GatheredProposals(log, Runnable::run);
+    private final GatheredProposals proposals = new GatheredProposals(log, pause -> Runnable::run);
 
     private static Command.SetVip set(String name, int host) {
         return new Command.SetVip(name, VipDefinition.of(VipAddress.parse("192.0.2." + host + "/32")));
@@ -56,7 +57,7 @@ class GatheredProposalsTest {
     void waitsAMomentAfterAnEntryOfManyForThoseWhoWantMore() {
         Sample.found(log);
         List<Runnable> later = new ArrayList<>();
-        GatheredProposals patient = new GatheredProposals(log, later::add);
+        GatheredProposals patient = new GatheredProposals(log, pause -> later::add);
         patient.propose(set("web", 1));
         patient.propose(set("db", 2));
         patient.propose(set("mail", 3));
@@ -75,6 +76,25 @@ class GatheredProposalsTest {
         later.removeFirst().run();
         patient.propose(set("ntp", 6));
         assertThat(log.takeOnlyProposal()).as("nor is there after a while").containsExactly(set("ntp", 6));
+    }
+
+    @Test
+    void slowsABurstDownToAHundredChangesASecond() {
+        Sample.found(log);
+        List<Duration> pauses = new ArrayList<>();
+        GatheredProposals paced = new GatheredProposals(log, pause -> {
+            pauses.add(pause);
+            return Runnable::run;
+        });
+        for (int host = 1; host <= 51; host++) {
+            paced.propose(set("v" + host, host));
+        }
+        log.takeProposed();
+        log.commit();
+        assertThat(log.takeOnlyProposal()).hasSize(50);
+        log.commit();
+
+        assertThat(pauses).containsExactly(Duration.ofMillis(500));
     }
 
     @Test

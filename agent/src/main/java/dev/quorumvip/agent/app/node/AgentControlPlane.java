@@ -8,8 +8,10 @@ import dev.quorumvip.agent.model.definition.VipDefinition.LaterField;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.model.state.RefusalCause;
+import dev.quorumvip.agent.model.state.VipChangeSet;
 import dev.quorumvip.agent.net.rest.ConflictException;
 import dev.quorumvip.agent.net.rest.ControlPlane;
+import dev.quorumvip.agent.net.rest.ControlPlaneException;
 import dev.quorumvip.agent.net.rest.DeleteClaim;
 import dev.quorumvip.agent.net.rest.InvalidRequestException;
 import dev.quorumvip.agent.net.rest.MemberLookup;
@@ -32,6 +34,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -82,21 +85,51 @@ abstract class AgentControlPlane implements ControlPlane {
     @Override
     public List<String> putVip(String name, VipDefinition definition, boolean takeOver)
             throws NoQuorumException, ConflictException, InvalidRequestException {
+        checkTiming(definition, "");
+        checkLevel(definition, "");
+        Optional<RefusalCause> refusal =
+                propose(takeOver ? new Command.TakeVip(name, definition) : new Command.SetVip(name, definition));
+        if (refusal.isPresent()) {
+            throw refusedToSet(name, definition, refusal.get());
+        }
+        return warnings(name, definition);
+    }
+
+    @Override
+    public List<String> apply(VipChangeSet changes, boolean dryRun) throws ControlPlaneException {
+        for (Map.Entry<String, VipDefinition> vip : changes.set().entrySet()) {
+            checkTiming(vip.getValue(), vip.getKey() + ".");
+            checkLevel(vip.getValue(), vip.getKey() + ".");
+        }
+        FeatureLevelStatus level = featureLevel().orElse(null);
+        Command.Transaction transaction = ChangeSetCheck.transaction(changes, vips(), level, dryRun);
+        Optional<RefusalCause> refusal = dryRun ? Optional.empty() : propose(transaction);
+        if (refusal.isPresent()) {
+            throw new ConflictException(
+                    "set",
+                    ProblemReason.CONFLICT,
+                    "nothing was changed, because another change is still under way (" + refusal.get()
+                            + "): try again");
+        }
+        return changes.set().entrySet().stream()
+                .flatMap(vip -> warnings(vip.getKey(), vip.getValue()).stream())
+                .toList();
+    }
+
+    /** @param prefix what precedes the field's name in a refusal */
+    private void checkTiming(VipDefinition definition, String prefix) throws InvalidRequestException {
         if (!Timings.suit(definition, timing)) {
             throw new InvalidRequestException(
-                    "failoverProfile",
+                    prefix + "failoverProfile",
                     ProblemReason.INVALID_VALUE,
                     "this agent runs with a lease of "
                             + timing.leaseDuration().toMillis() + " ms, renewed each "
                             + timing.renewInterval().toMillis()
                             + " ms, which is that of all virtual IPs on it; the agents' --failover-profile says which");
         }
-        checkLevel(definition);
-        Optional<RefusalCause> refusal =
-                propose(takeOver ? new Command.TakeVip(name, definition) : new Command.SetVip(name, definition));
-        if (refusal.isPresent()) {
-            throw refusedToSet(name, definition, refusal.get());
-        }
+    }
+
+    private List<String> warnings(String name, VipDefinition definition) {
         List<String> warnings = new ArrayList<>(definition.warnings());
         warnings.addAll(strangeSubnets(name, definition.addresses()));
         warnings.forEach(w -> LOG.atWarn().addKeyValue("vip", name).log(w));
@@ -104,7 +137,7 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     /** Refuses a definition with fields that not all members support. */
-    private void checkLevel(VipDefinition definition) throws NoQuorumException, ConflictException {
+    private void checkLevel(VipDefinition definition, String prefix) throws NoQuorumException, ConflictException {
         if (definition.laterFields().isEmpty()) {
             return;
         }
@@ -112,7 +145,7 @@ abstract class AgentControlPlane implements ControlPlane {
         for (LaterField field : definition.laterFields()) {
             if (cluster == null || cluster.level() < field.level().value()) {
                 throw new ConflictException(
-                        field.name(), ProblemReason.FEATURE_LEVEL, FeatureLevelText.refusal(field, cluster));
+                        prefix + field.name(), ProblemReason.FEATURE_LEVEL, FeatureLevelText.refusal(field, cluster));
             }
         }
     }

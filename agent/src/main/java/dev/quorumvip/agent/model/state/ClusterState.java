@@ -10,6 +10,7 @@ import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.json.LeftOutWhenEmpty;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -124,6 +125,8 @@ public record ClusterState(
             case Command.ExpireSession c -> SessionRules.expire(this, c);
             case Command.SetVip c -> VipRules.set(this, c);
             case Command.TakeVip c -> VipRules.take(this, c);
+            case Command.RenameVip c -> VipRules.rename(this, c);
+            case Command.Transaction c -> allOrNone(c.commands());
             case Command.DeleteVip c -> VipRules.delete(this, c);
             case Command.DeleteOwnedVip c -> VipRules.delete(this, c);
             case Command.DeleteTakenVip c -> VipRules.delete(this, c);
@@ -138,6 +141,18 @@ public record ClusterState(
             case Command.RecordClaim c -> VipRules.recordClaim(this, c);
             case Command.ReportConflict c -> VipRules.reportConflict(this, c);
         };
+    }
+
+    private Applied allOrNone(List<Command> commands) {
+        ClusterState next = this;
+        for (Command command : commands) {
+            Applied applied = next.apply(command);
+            if (applied.outcome() instanceof Outcome.Refused(RefusalCause cause)) {
+                return refuse(cause);
+            }
+            next = applied.state();
+        }
+        return accept(next);
     }
 
     private Applied found(Command.Found c) {

@@ -11,10 +11,12 @@ import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import java.net.InetAddress;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * The commands in the log. {@link ClusterState#apply} accepts or refuses each, with the same result on every node. A
@@ -96,6 +98,33 @@ public sealed interface Command {
         @Override
         public FeatureLevel neededLevel() {
             return definition.neededLevel();
+        }
+    }
+
+    /**
+     * Gives a VIP without an owner another name and definition. Its holder keeps it, and serves the addresses that stay.
+     *
+     * @param to a name that no VIP has
+     */
+    record RenameVip(String vip, String to, VipDefinition definition) implements Command {
+        @Override
+        public FeatureLevel neededLevel() {
+            return Collections.max(List.of(FeatureLevel.THIRD, definition.neededLevel()));
+        }
+    }
+
+    /** Applies all commands in order, or none if one of them is refused. */
+    record Transaction(List<Command> commands) implements Command {
+        public Transaction {
+            commands = List.copyOf(commands);
+        }
+
+        @Override
+        public FeatureLevel neededLevel() {
+            return Stream.concat(
+                            Stream.of(FeatureLevel.THIRD), commands.stream().map(Command::neededLevel))
+                    .max(FeatureLevel::compareTo)
+                    .orElseThrow();
         }
     }
 

@@ -28,6 +28,21 @@ final class VipRules {
         return define(state, c.vip(), c.definition());
     }
 
+    static Applied rename(ClusterState state, Command.RenameVip c) {
+        Vip vip = standing(state, c.vip()).orElse(null);
+        if (vip == null) {
+            return state.refuse(RefusalCause.UNKNOWN_VIP);
+        }
+        if (vip.definition().owner().isPresent()) {
+            return state.refuse(RefusalCause.OWNED);
+        }
+        if (state.vips().containsKey(c.to()) || isTaken(state, c.vip(), c.definition())) {
+            return state.refuse(RefusalCause.ADDRESS_IN_USE);
+        }
+        return ClusterState.accept(state.withoutVip(c.vip())
+                .withDefinitionOf(vip.renamed(c.to(), state.nextDefinition(), c.definition())));
+    }
+
     /** Returns why {@code next} must not replace a VIP. One without an owner may get one. */
     private static Optional<RefusalCause> guard(Vip vip, VipDefinition next) {
         Optional<Owner> owner = vip.definition().owner();

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.net.rest;
 
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.events.EventLog;
+import dev.quorumvip.agent.model.state.VipChangeSet;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.HealthReport;
@@ -50,6 +51,14 @@ public interface ControlPlane extends Probes {
      */
     List<String> putVip(String name, VipDefinition definition, boolean takeOver)
             throws NoQuorumException, ConflictException, InvalidRequestException;
+
+    /**
+     * Makes all of these changes, or none.
+     *
+     * @param dryRun whether to stop after the checks
+     * @return warnings for the user
+     */
+    List<String> apply(VipChangeSet changes, boolean dryRun) throws ControlPlaneException;
 
     /**
      * Moves a VIP to a member, as soon as that can hold it.

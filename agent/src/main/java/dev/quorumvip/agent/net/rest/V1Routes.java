@@ -21,6 +21,7 @@ record V1Routes(ControlPlane plane, VipRequestValidator validator, SharedReads s
                 .add("PUT", "/v1/vips/{name}", this::putVip)
                 .add("DELETE", "/v1/vips/{name}", change(this::deleteVip))
                 .add("POST", "/v1/vips/{name}/move", change(this::moveVip))
+                .add("POST", "/v1/apply", this::apply)
                 .add("POST", "/v1/rebalance", change(this::rebalance))
                 .add("GET", "/v1/health", request -> Response.json(200, plane.health()))
                 .add("GET", "/v1/members", request -> Response.json(200, new MemberList(plane.members())))
@@ -58,6 +59,11 @@ record V1Routes(ControlPlane plane, VipRequestValidator validator, SharedReads s
         boolean takeOver = QueryFields.read(request.query(), Set.of("takeOver")).flag("takeOver", false);
         VipDefinition definition = validator.definition(name, request.body());
         return Response.json(202, Accepted.with(plane.putVip(name, definition, takeOver)));
+    }
+
+    private Response apply(Request request) throws ControlPlaneException {
+        ApplyBody asked = ApplyBody.read(request.body(), plane.nodeAddresses());
+        return Response.json(asked.dryRun() ? 200 : 202, Accepted.with(plane.apply(asked.changes(), asked.dryRun())));
     }
 
     private void deleteVip(Request request) throws ControlPlaneException {

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.net.rest;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.agent.linux.host.LocalSubnets;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionReader;
@@ -24,9 +25,13 @@ record VipRequestValidator(NodeAddresses nodeAddresses) {
 
     /** Reads the body of {@code PUT /v1/vips/{name}}. */
     VipDefinition definition(String name, byte[] body) throws InvalidRequestException, NoQuorumException {
+        return definition(name, JsonBody.tree(body));
+    }
+
+    VipDefinition definition(String name, JsonNode json) throws InvalidRequestException, NoQuorumException {
         List<FieldProblem> problems =
                 new ArrayList<>(VipName.problemOf("name", name).stream().toList());
-        switch (DefinitionReader.read(JsonBody.tree(body), new LocalSubnets())) {
+        switch (DefinitionReader.read(json, new LocalSubnets())) {
             case Reading.Wrong(List<FieldProblem> wrong) -> problems.addAll(wrong);
             case Reading.Read(VipDefinition definition)
             when problems.isEmpty() -> {

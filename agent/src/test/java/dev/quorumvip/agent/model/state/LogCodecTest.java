@@ -107,6 +107,12 @@ class LogCodecTest {
                         List.of(InetAddress.ofLiteral("192.0.2.6"))));
     }
 
+    static List<Command> transactions() {
+        return List.of(
+                new Command.RenameVip("web", "front", VipDefinition.of(VipAddress.parse("192.0.2.5/24"))),
+                new Command.Transaction(List.of(new Command.DeleteVip("web"), new Command.DeleteVip("db"))));
+    }
+
     /** A state in which each field of the first release has something in it. */
     static ClusterState state() {
         ClusterState state = ClusterState.unfounded();
@@ -146,9 +152,15 @@ class LogCodecTest {
     }
 
     @ParameterizedTest
-    @MethodSource({"commands", "laterCommands"})
+    @MethodSource({"commands", "laterCommands", "transactions"})
     void everyCommandComesBackAsItWas(Command command) throws Exception {
         assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(List.of(command)))).containsExactly(command);
+    }
+
+    @Test
+    void namesOfTransactionsStay() throws Exception {
+        assertThat(new String(LogCodec.encodeEntry(transactions()), UTF_8))
+                .isEqualTo(new String(golden("transactions-v3.json"), UTF_8).strip());
     }
 
     @Test
@@ -167,7 +179,8 @@ class LogCodecTest {
 
     @Test
     void everyCommandIsInTheseTests() {
-        List<Class<?>> tested = Stream.concat(commands().stream(), laterCommands().stream())
+        List<Class<?>> tested = Stream.of(commands(), laterCommands(), transactions())
+                .flatMap(List::stream)
                 .<Class<?>>map(Command::getClass)
                 .distinct()
                 .toList();

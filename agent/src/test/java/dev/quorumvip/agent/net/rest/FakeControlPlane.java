@@ -1,9 +1,11 @@
 package dev.quorumvip.agent.net.rest;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.events.EventLog;
+import dev.quorumvip.agent.model.state.VipChangeSet;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.api.AddressConflictStatus;
 import dev.quorumvip.api.CheckStatus;
@@ -210,6 +212,24 @@ public final class FakeControlPlane implements ControlPlane {
         }
         specs.put(name, definition);
         return definition.warnings();
+    }
+
+    @Override
+    public List<String> apply(VipChangeSet changes, boolean dryRun) throws ControlPlaneException {
+        commit();
+        if (needsNewestLevel && levels.getFirst().level() < levels.getFirst().newest()) {
+            throw new ConflictException("gateway", ProblemReason.FEATURE_LEVEL, "needs feature level 2");
+        }
+        if (changes.refusal(specs, FeatureLevel.NEWEST).isPresent()) {
+            throw new ConflictException("address", ProblemReason.ADDRESS_IN_USE, "another virtual IP has it");
+        }
+        if (!dryRun) {
+            specs.keySet().removeAll(changes.delete());
+            specs.putAll(changes.set());
+        }
+        return changes.set().values().stream()
+                .flatMap(vip -> vip.warnings().stream())
+                .toList();
     }
 
     @Override

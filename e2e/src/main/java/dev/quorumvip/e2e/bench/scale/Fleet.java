@@ -59,7 +59,7 @@ public final class Fleet {
     }
 
     /** Deletes all of them in the same way. After a request that took too long, the VIP may be gone already. */
-    void delete() throws Exception {
+    public void delete() throws Exception {
         requestForEach("DELETE", index -> "", Set.of(202, 404));
     }
 

@@ -1,0 +1,73 @@
+package dev.quorumvip.agent.net.rest;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.quorumvip.agent.model.definition.FieldProblem;
+import dev.quorumvip.agent.model.definition.ObjectFields;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.state.VipChangeSet;
+import dev.quorumvip.api.ProblemReason;
+import java.net.InetAddress;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** The body of {@code POST /v1/apply}, {@link dev.quorumvip.api.ApplyRequest}. */
+record ApplyBody(VipChangeSet changes, boolean dryRun) {
+    /** Reports all problems together. */
+    static ApplyBody read(byte[] bytes, Set<InetAddress> nodeAddresses)
+            throws InvalidRequestException, NoQuorumException {
+        JsonBody body = JsonBody.read(bytes, "set", "delete", "dryRun");
+        VipRequestValidator validator = new VipRequestValidator(() -> nodeAddresses);
+        SortedMap<String, VipDefinition> set = new TreeMap<>();
+        for (Map.Entry<String, JsonNode> vip : field(
+                        body, "set", JsonNode::isObject, "an object of definitions by name")
+                .properties()) {
+            try {
+                set.put(vip.getKey(), validator.definition(vip.getKey(), vip.getValue()));
+            } catch (InvalidRequestException e) {
+                e.errors()
+                        .forEach(error -> body.problems()
+                                .add(new FieldProblem(
+                                        ObjectFields.shown(vip.getKey()) + "." + error.field(),
+                                        error.reason(),
+                                        error.detail())));
+            }
+        }
+        SortedSet<String> delete = new TreeSet<>();
+        field(
+                        body,
+                        "delete",
+                        list -> list.isArray() && list.valueStream().allMatch(JsonNode::isTextual),
+                        "a list of names")
+                .forEach(name -> delete.add(name.asText()));
+        delete.stream()
+                .filter(name -> set.containsKey(name))
+                .forEach(name -> body.fields()
+                        .problem("delete", ProblemReason.INVALID_VALUE, "'" + name + "' is both set and deleted"));
+        boolean dryRun =
+                field(body, "dryRun", JsonNode::isBoolean, "true or false").asBoolean();
+        body.check();
+        if (set.isEmpty() && delete.isEmpty()) {
+            throw new InvalidRequestException(
+                    "set", ProblemReason.MISSING_FIELD, "there is nothing to apply: give 'set' or 'delete'");
+        }
+        return new ApplyBody(new VipChangeSet(set, delete), dryRun);
+    }
+
+    private static JsonNode field(JsonBody body, String name, Predicate<JsonNode> valid, String expected) {
+        if (body.fields().has(name)) {
+            JsonNode value = Objects.requireNonNull(body.fields().raw(name));
+            if (valid.test(value)) {
+                return value;
+            }
+            body.fields().problem(name, ProblemReason.INVALID_VALUE, "'" + name + "' must be " + expected);
+        }
+        return MissingNode.getInstance();
+    }
+}

@@ -1,0 +1,97 @@
+package dev.quorumvip.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.probe.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** {@code quorumvip apply --prune} makes all changes or none, and its dry run says which. */
+class ApplyIT extends ClusterFixture {
+    @Override
+    void startAgents() {
+        cluster.found(nodes(), "--failover-profile", "conservative");
+    }
+
+    @Test
+    void neitherAMistakeNorARenameInterruptsTheAddress() throws Exception {
+        awaitTrue("the newest feature level", READY, () -> rest(node(1)).hasNewestFeatureLevel());
+        Node holder = holder();
+        Instant begun = Instant.now();
+
+        assertRefused(file("vips: {Web: {address: %s}}".formatted(cidr())), "Web");
+        assertRefused(Files.createDirectories(cluster.directory().resolve("empty")), "no virtual IP");
+        assertRefused(
+                file("vips: {a: {address: 10.77.0.60/24}, b: {address: %s/24}}".formatted(node(2).address())),
+                "b.address");
+        assertRefused(file("vips: {a: {address: 10.77.0.60/24}, b: {address: 10.77.0.60/24}}"), "b.address");
+        assertRefused(file("vips: {a: {address: 10.77.0.60/24, failoverProfile: fast}}"), "a.failoverProfile");
+        assertThat(names()).containsExactly("default");
+
+        Path renamed = file("vips: {front: {address: %s}}".formatted(cidr()));
+        assertThat(apply(renamed, true).output()).contains("front created (dry run)", "default deleted (dry run)");
+        assertThat(names()).containsExactly("default");
+        assertThat(apply(renamed, false).exitCode()).isZero();
+        awaitTrue("the new name", READY, () -> names().equals(List.of("front")));
+
+        Command.Outcome manifest = apply(file("""
+                apiVersion: quorumvip.io/v1alpha1
+                kind: VirtualIP
+                metadata: {name: web}
+                spec: {addresses: [%s]}
+                """.formatted(cidr())), false);
+        assertThat(manifest.output()).contains("web created", "front deleted");
+        awaitTrue(
+                "it is held under its name",
+                READY,
+                () -> rest(node(1))
+                        .get("/v1/vips/web")
+                        .json()
+                        .path("state")
+                        .asText()
+                        .equals("HELD"));
+
+        assertThat(holder()).isEqualTo(holder);
+        Verdict verdict = verdictSince(begun);
+        assertThat(verdict.holdings()).hasSize(1);
+        assertThat(cluster.agent(holder).output().lines().filter(line -> line.contains("VIP bound")))
+                .as("it was never bound again")
+                .hasSize(1);
+
+        Node other = allBut(holder).getFirst();
+        move("web", other);
+        assertThat(awaitMovedFrom(holder, READY)).isEqualTo(other);
+    }
+
+    private void assertRefused(Path path, String naming) {
+        for (boolean dryRun : List.of(true, false)) {
+            Command.Outcome outcome = apply(path, dryRun);
+            assertThat(outcome.output()).contains("nothing was changed", naming);
+            assertThat(outcome.succeeded()).isFalse();
+        }
+    }
+
+    private Command.Outcome apply(Path path, boolean dryRun) {
+        return cluster.cli(node(1), "apply", "-f", path.toString(), "--prune", "--dry-run=" + dryRun);
+    }
+
+    private Path file(String text) throws IOException {
+        return Files.writeString(cluster.directory().resolve("vips.yaml"), text);
+    }
+
+    private List<String> names() {
+        return rest(node(1))
+                .get("/v1/vips")
+                .json()
+                .path("vips")
+                .valueStream()
+                .map(vip -> vip.path("name").asText())
+                .toList();
+    }
+}
