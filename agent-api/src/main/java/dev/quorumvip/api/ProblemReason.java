@@ -80,6 +80,8 @@ public enum ProblemReason {
     STALE,
     /** 409: not all members can read this yet; the sentence names those that cannot. */
     FEATURE_LEVEL,
+    /** 409: a majority of the voters answers, so the cluster cannot be recovered. */
+    MAJORITY_ANSWERS,
     /** 409: the change contradicts the cluster's present state. */
     CONFLICT,
     /** 413: more than 64 KiB. */

@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
             RebalanceCommand.class,
             EventsCommand.class,
             DoctorCommand.class,
+            RecoverCommand.class,
             ResetCommand.class,
             ClearCommand.class,
             ManifestCommand.class,

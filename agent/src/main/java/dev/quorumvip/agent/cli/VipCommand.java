@@ -2,8 +2,10 @@ package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.app.config.DefinitionFiles;
 import dev.quorumvip.api.Accepted;
+import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.MoveRequest;
+import dev.quorumvip.api.QuorumState;
 import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;
@@ -31,6 +33,8 @@ final class VipCommand extends PrintingCommand {
     /** Of all virtual IPs in the REST interface. */
     static final String PATH = "/v1/vips";
 
+    private static final String UNCONFIRMED =
+            "UNCONFIRMED: this node has no quorum. These are the newest definitions that it has; other members may have newer ones.";
     private static final String TAKE_OVER = "?takeOver=true";
     private static final Duration ASK_AGAIN = Duration.ofMillis(20);
 
@@ -55,15 +59,23 @@ final class VipCommand extends PrintingCommand {
         print(
                 switch (output.form()) {
                     case JSON -> Answers.json(client, PATH);
-                    case YAML -> yaml(client.get(PATH, VipList.class).vips());
+                    case YAML -> yaml(client, client.get(PATH, VipList.class).vips());
                     case TABLE -> Terminal.coloured(Answers.vips(client, Instant.now()));
                 });
     }
 
-    private static String yaml(List<VipStatus> vips) {
+    private String yaml(AgentClient client, List<VipStatus> vips) throws AgentCallException {
         SortedMap<String, VipSpec> specs = new TreeMap<>();
         vips.stream().filter(vip -> !vip.beingDeleted()).forEach(vip -> specs.put(vip.name(), vip.spec()));
-        return DefinitionFiles.text(specs).stripTrailing();
+        String text = DefinitionFiles.text(specs).stripTrailing();
+        boolean confirmed = vips.isEmpty()
+                ? client.get("/v1/cluster", ClusterStanding.class).quorum().state() == QuorumState.CONFIRMED
+                : vips.stream().allMatch(VipStatus::confirmed);
+        if (confirmed) {
+            return text;
+        }
+        printError("WARNING: " + UNCONFIRMED);
+        return "# " + UNCONFIRMED + "\n" + text;
     }
 
     @Command(
@@ -226,7 +238,7 @@ final class VipCommand extends PrintingCommand {
         print(
                 switch (output.form()) {
                     case JSON -> Answers.json(client, path(name));
-                    case YAML -> yaml(List.of(client.get(path(name), VipStatus.class)));
+                    case YAML -> yaml(client, List.of(client.get(path(name), VipStatus.class)));
                     case TABLE -> Terminal.coloured(Answers.vip(client, name, Instant.now()));
                 });
     }

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The directory of one agent, open and locked.
@@ -32,13 +33,21 @@ public final class DataDirectory implements AutoCloseable {
     private final DirectoryLock lock;
     private final RecordSet records;
     private final DurableRecord<Succession> succession;
+    private final DurableRecord<RecoveryRecord> recovery;
     private final SessionSequence sessionSequence;
+    private @Nullable DurableRecord<SavedDefinitions> definitions;
 
-    private DataDirectory(Path path, DirectoryLock lock, RecordSet records, DurableRecord<Succession> succession) {
+    private DataDirectory(
+            Path path,
+            DirectoryLock lock,
+            RecordSet records,
+            DurableRecord<Succession> succession,
+            DurableRecord<RecoveryRecord> recovery) {
         this.path = path;
         this.lock = lock;
         this.records = records;
         this.succession = succession;
+        this.recovery = recovery;
         this.sessionSequence = new SessionSequence(records.sessionSequence());
     }
 
@@ -61,6 +70,7 @@ public final class DataDirectory implements AutoCloseable {
                 FormerNode.setAside(directory);
             }
             RecordSet records = RecordSet.open(directory);
+            DurableRecord<RecoveryRecord> recovery = RecordSet.recovery(directory);
             if (records.identity().value().isEmpty()) {
                 if (!succeeds && (records.any() || hasRaftState(directory))) {
                     throw missing(records.identity());
@@ -75,7 +85,7 @@ public final class DataDirectory implements AutoCloseable {
                                     .map(StoredCounter::count)
                                     .orElse(0L),
                             1)));
-            return new DataDirectory(directory, lock, records, succession);
+            return new DataDirectory(directory, lock, records, succession, recovery);
         } catch (RuntimeException e) {
             lock.close();
             throw e;
@@ -174,6 +184,19 @@ public final class DataDirectory implements AutoCloseable {
         return records.instruction();
     }
 
+    /** The recoveries that this machine has made or heard of; without a value if there were none. */
+    public DurableRecord<RecoveryRecord> recovery() {
+        return recovery;
+    }
+
+    /** The copy of the definitions that a node without a log keeps. It may be large, so the first call reads it. */
+    public synchronized DurableRecord<SavedDefinitions> savedDefinitions() {
+        if (definitions == null) {
+            definitions = RecordSet.definitions(path);
+        }
+        return definitions;
+    }
+
     /** The node that ran in this directory before, if it belonged to a cluster and was given up. */
     public Optional<NodeId> former() {
         return records.incarnation().value().map(Incarnation::former).stream()
@@ -239,7 +262,7 @@ public final class DataDirectory implements AutoCloseable {
 
     /**
      * The same for the directory at {@code path}, without opening it. Any user who may write there can do it: the files
-     * still belong to the directory's owner.
+     * still belong to the directory's owner. Recoveries are forgotten too, so that the new node may join any cluster.
      *
      * @throws StorageException if an agent runs on it, no agent ever ran on it, or it cannot be read or written
      */
@@ -253,6 +276,7 @@ public final class DataDirectory implements AutoCloseable {
             DurableRecord<Succession> succession = RecordSet.succession(path);
             succession.write(Succession.of(RecordSet.open(path)));
             Files.setOwner(succession.path(), Files.getOwner(path));
+            new DurableFile(path, RecordSet.RECOVERY).remove();
         } catch (IOException e) {
             throw StorageFailure.of(path, e);
         }

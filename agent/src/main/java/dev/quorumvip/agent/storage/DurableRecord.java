@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.storage;
 
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.json.StrictJson;
 import dev.quorumvip.agent.model.json.ValueForm;
 import dev.quorumvip.agent.model.json.WrongJsonException;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class DurableRecord<T> {
     private static final StrictJson JSON = new StrictJson(
             ValueForm.text(UUID.class, UUID::toString, UUID::fromString),
+            ValueForm.text(ClusterAddress.class, ClusterAddress::toString, ClusterAddress::parse),
             ValueForm.text(Instant.class, Instant::toString, Instant::parse),
             ValueForm.text(InetAddress.class, InetAddress::getHostAddress, InetAddress::ofLiteral));
 

@@ -11,13 +11,13 @@ import java.util.stream.Stream;
 
 /**
  * Keeps the records of the node that used a data directory before, in a separate directory, so that users can look at
- * them. Only the record of bound addresses stays in place, because the next node has to remove those.
+ * them. Two stay in place, because the next node needs them: that of bound addresses, and that of recoveries.
  */
 final class FormerNode {
     private static final String DIRECTORY = "former";
 
     private static final Set<String> STAYS =
-            Set.of(DIRECTORY, DirectoryLock.FILE_NAME, RecordSet.SUCCESSION, RecordSet.BOUND);
+            Set.of(DIRECTORY, DirectoryLock.FILE_NAME, RecordSet.SUCCESSION, RecordSet.BOUND, RecordSet.RECOVERY);
 
     private FormerNode() {}
 

@@ -18,6 +18,8 @@ record RecordSet(
         DurableRecord<MachineMarks> machine) {
     static final String BOUND = "bound";
     static final String SUCCESSION = "succession";
+    static final String RECOVERY = "recovery";
+    private static final String DEFINITIONS = "definitions";
 
     private static final StoredCounter UNCOUNTED = new StoredCounter(0);
 
@@ -42,6 +44,23 @@ record RecordSet(
 
     static DurableRecord<Succession> succession(Path directory) {
         return DurableRecord.open(directory, SUCCESSION, 1, Succession.class);
+    }
+
+    static DurableRecord<RecoveryRecord> recovery(Path directory) {
+        return DurableRecord.open(directory, RECOVERY, 1, RecoveryRecord.class);
+    }
+
+    /** It is only a copy, so a corrupt one is removed. */
+    static DurableRecord<SavedDefinitions> definitions(Path directory) {
+        try {
+            return DurableRecord.open(directory, DEFINITIONS, 1, SavedDefinitions.class);
+        } catch (StorageException e) {
+            if (e.what() != StorageException.What.CORRUPT) {
+                throw e;
+            }
+            new DurableFile(directory, DEFINITIONS).remove();
+            return DurableRecord.open(directory, DEFINITIONS, 1, SavedDefinitions.class);
+        }
     }
 
     boolean any() {

@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -236,6 +237,11 @@ public final class ClusterMember implements SessionClient.Events {
             }
             case Message.Beacon beacon -> session.learn(beacon.voters());
         }
+    }
+
+    /** Passes on what the leader sends while this node has no replica, from any thread. */
+    public void onLeaderView(Consumer<ClusterStatusReport.View> listener) {
+        definitions.onLeaderView(listener);
     }
 
     /** A node asks to become a member. */

@@ -91,6 +91,10 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                     blockedPorts);
         }
 
+        public View withVips(List<VipStatus> others) {
+            return new View(others, members, rebalancing, featureLevel, logIndex);
+        }
+
         /** The same view, in which the named VIPs are marked as kept without a quorum. */
         public View keeping(Set<String> kept) {
             return kept.isEmpty()

@@ -64,6 +64,7 @@ final class DefinitionsFeed {
     private int seenVips;
     private Map<String, String> seenLabels = Map.of();
     private boolean asking;
+    private volatile Consumer<View> leaderViews = view -> {};
 
     /** The log index of the leader's last answer; 0 if it named none. */
     private long answerIndex;
@@ -88,6 +89,11 @@ final class DefinitionsFeed {
         this.votersIndex = votersIndex;
         this.learner = learner;
         this.others = others;
+    }
+
+    /** Passes each answer of the leader on, from any thread. */
+    void onLeaderView(Consumer<View> listener) {
+        leaderViews = listener;
     }
 
     /** From now on, asks the leader whenever the log has grown and this node has no replica. */
@@ -151,6 +157,7 @@ final class DefinitionsFeed {
     private Optional<Answer> read(byte[] answer) {
         try {
             View view = Json.read(answer, View.class);
+            leaderViews.accept(view);
             Set<MacAddress> macs = view.members().stream()
                     .filter(member -> member.id() != self.value())
                     .flatMap(member -> member.macs().stream())

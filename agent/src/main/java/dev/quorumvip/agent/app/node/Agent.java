@@ -118,6 +118,7 @@ public final class Agent implements AutoCloseable {
     private final PrometheusMeterRegistry registry = AgentMetrics.newRegistry();
     private final AgentMetrics metrics = new AgentMetrics(registry, AgentVersion.text());
     private final Deque<AutoCloseable> toClose = new ArrayDeque<>();
+    private CompletableFuture<Void> restartWanted = new CompletableFuture<>();
     private @Nullable NodeLifecycle residence;
     private volatile @Nullable AgentLoop loop;
     private @Nullable Fence armed;
@@ -251,6 +252,7 @@ public final class Agent implements AutoCloseable {
             NodeLifecycle home = new NodeLifecycle(parts, consensus, config, data, random, tls, faults, startedAt);
             home.resume();
             residence = home;
+            restartWanted = home.restartWanted();
             RestServer rest = closing(new RestServer(
                     config.bindHttp().resolve(),
                     home.controlPlane(health::report),
@@ -279,6 +281,11 @@ public final class Agent implements AutoCloseable {
         } catch (IOException e) {
             throw new AgentStartException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** Waits until a recovery needs this agent closed and a new one started. Call it after {@link #start}. */
+    void awaitRestart() {
+        restartWanted.join();
     }
 
     /** Gives back all VIPs and stops. It ends within a limited time, and may be called more than once. */

@@ -6,7 +6,6 @@ import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.storage.StorageException;
 import java.io.IOException;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,33 +14,39 @@ import org.slf4j.LoggerFactory;
 public final class AgentLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(AgentLifecycle.class);
 
-    private AgentLifecycle() {}
+    private volatile Agent agent;
+
+    private AgentLifecycle(Agent first) {
+        this.agent = first;
+    }
 
     /**
      * Runs the agent in the foreground. A signal to stop ends the process with status 0, and an internal error with
-     * {@link FaultHandler#EXIT_STATUS} or {@link AgentStartException#NOT_THIS_NODE}.
+     * {@link FaultHandler#EXIT_STATUS} or {@link AgentStartException#NOT_THIS_NODE}. After a recovery the agent starts
+     * again in the same process, so that it needs no service manager.
      *
      * @param halt ends the process, without shutdown hooks
      * @return the exit status of an agent that could not start; the reason was logged
      */
     public static int run(AgentConfig config, IntConsumer halt) {
-        Agent agent = new Agent(config, halt);
-        Thread stopper = new Thread(() -> stop(agent, halt), "stop");
+        AgentLifecycle process = new AgentLifecycle(new Agent(config, halt));
+        Thread stopper = new Thread(() -> stop(process.agent, halt), "stop");
         Runtime.getRuntime().addShutdownHook(stopper);
-        int status = FaultHandler.EXIT_STATUS;
         try {
-            agent.start();
-            ready();
-            new CountDownLatch(1).await();
+            while (true) {
+                process.agent.start();
+                ready();
+                process.agent.awaitRestart();
+                LOG.info("restarting as a new node");
+                process.agent.close();
+                process.agent = new Agent(config, halt);
+            }
         } catch (AgentStartException | StorageException e) {
             LOG.atError().addKeyValue("reason", e.getMessage()).log("the agent cannot start");
-            agent.close();
+            process.agent.close();
             forget(stopper);
-            status = e instanceof AgentStartException known ? known.exitStatus() : status;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            return e instanceof AgentStartException known ? known.exitStatus() : FaultHandler.EXIT_STATUS;
         }
-        return status;
     }
 
     /** Tells the service manager that the agent is ready. If that fails, the agent continues. */

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.events.EventLog;
 import dev.quorumvip.agent.net.rest.NoQuorumException;
+import dev.quorumvip.agent.net.rest.RecoveryPlane;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler.Refusal;
 import dev.quorumvip.agent.runtime.AgentLoop;
@@ -16,6 +17,7 @@ import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.Readiness;
 import dev.quorumvip.api.VipStatus;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +29,11 @@ import java.util.function.Supplier;
  * the leader if this node has no current replica.
  */
 final class LoopControlPlane extends AgentControlPlane {
+    /** The status is polled, also during each start. Only a lasting loss of the quorum is worth reading the disk. */
+    private static final Duration LASTING = Duration.ofSeconds(2);
+
     private final AgentLoop loop;
+    private final LoopRecoveryPlane recovery;
     private final NodeStatusReport report;
     private final Views views;
     private final Supplier<HealthReport> health;
@@ -42,6 +48,7 @@ final class LoopControlPlane extends AgentControlPlane {
             NodeLifecycle residence) {
         super(parts.consensus(), parts.timing());
         this.loop = parts.loop();
+        this.recovery = residence.recoveryPlane();
         this.report = report;
         this.health = health;
         this.events = events;
@@ -51,7 +58,7 @@ final class LoopControlPlane extends AgentControlPlane {
 
     @Override
     public NodeStatus status() {
-        View view = known().orElse(ClusterStatusReport.NOTHING);
+        View view = recovery.withNewest(this::known, LASTING).orElse(ClusterStatusReport.NOTHING);
         return answer(() -> report.status(view));
     }
 
@@ -68,7 +75,14 @@ final class LoopControlPlane extends AgentControlPlane {
 
     @Override
     public List<VipStatus> vips() throws NoQuorumException {
-        return known().orElseThrow(LoopControlPlane::cannotTell).vips();
+        return recovery.withNewest(this::known, Duration.ZERO)
+                .orElseThrow(LoopControlPlane::cannotTell)
+                .vips();
+    }
+
+    @Override
+    public RecoveryPlane recovery() {
+        return recovery;
     }
 
     @Override
@@ -91,6 +105,9 @@ final class LoopControlPlane extends AgentControlPlane {
     @Override
     @SuppressWarnings("OptionalMapToOptional") // nobody can tell, or there is no such VIP
     public Optional<VipStatus> vip(String name) throws NoQuorumException {
+        if (recovery.lacksQuorum()) {
+            return vips().stream().filter(vip -> vip.name().equals(name)).findFirst();
+        }
         return Views.waitFor(loop.ask(() -> report.ownVip(name)), Optional::<Optional<VipStatus>>empty)
                 .or(() -> views.fromLeader()
                         .map(view -> view.vips().stream()

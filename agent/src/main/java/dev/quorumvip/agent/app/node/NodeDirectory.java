@@ -6,9 +6,11 @@ import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.storage.DataDirectory;
+import dev.quorumvip.agent.storage.DurableRecord;
 import dev.quorumvip.agent.storage.FoundingPromise;
 import dev.quorumvip.agent.storage.MachineMarks;
 import dev.quorumvip.agent.storage.Membership;
+import dev.quorumvip.agent.storage.RecoveryRecord;
 import dev.quorumvip.agent.storage.StoredInstruction;
 import java.time.InstantSource;
 import java.util.List;
@@ -33,7 +35,8 @@ final class NodeDirectory {
      * Opens the directory. If this is the machine and the address at which its node ran before, the node continues.
      * Otherwise the directory may be a copy while the original still runs. Peers know a node by its address, so it
      * cannot return at another one. A node that is in no cluster yet, or that waits for instructions, then starts as a
-     * new node. So does one that was removed from its cluster, if it waits for instructions.
+     * new node. So does one that was removed from its cluster or whose cluster was replaced, if it waits for
+     * instructions; and any node after {@code quorumvip recover}.
      *
      * @param here the marks that identify this machine
      * @throws AgentStartException if this agent may not be the node of the directory, or the configuration contradicts
@@ -50,6 +53,11 @@ final class NodeDirectory {
                         .addKeyValue("former", data.identity().nodeId())
                         .addKeyValue("address", config.bindCluster())
                         .log("{}: continuing as a new node", over.get());
+                if (!handsOver(data)) {
+                    // Only the node right after the recovery may found its cluster.
+                    DurableRecord<RecoveryRecord> recovery = data.recovery();
+                    recovery.value().ifPresent(known -> recovery.write(known.withNext(Optional.empty())));
+                }
                 data.giveUp();
                 data.close();
                 data = DataDirectory.open(config.dataDir(), random, clock);
@@ -58,6 +66,7 @@ final class NodeDirectory {
             }
             data.settleAt(config.bindCluster());
             data.runsOn(here, config.bindCluster());
+            foundRecovered(config, data);
             checkWayIn(config, data);
             return data;
         } catch (RuntimeException | AgentStartException e) {
@@ -73,6 +82,12 @@ final class NodeDirectory {
 
     /** The reason to start a new node in this directory; empty if the former one is still needed. */
     private static Optional<String> whyOver(AgentConfig config, DataDirectory data, MachineMarks here) {
+        if (handsOver(data)) {
+            return Optional.of("this node's cluster is being recovered");
+        }
+        if (config.awaitFounding() && isReplaced(data)) {
+            return Optional.of("this node's cluster was replaced by a recovery");
+        }
         if (config.awaitFounding() && isRemoved(data)) {
             return Optional.of("this node was removed from its cluster");
         }
@@ -90,7 +105,7 @@ final class NodeDirectory {
 
     private static void refuseOther(AgentConfig config, DataDirectory data, MachineMarks here, Segment segment)
             throws AgentStartException {
-        if (isRemoved(data)) {
+        if (isRemoved(data) && !isReplaced(data)) {
             throw AgentStartException.notThisNode(
                     "node " + data.identity().id() + " was removed from its cluster", data.path());
         }
@@ -141,6 +156,37 @@ final class NodeDirectory {
 
     private static boolean isRemoved(DataDirectory data) {
         return data.membership().value().filter(Membership::removed).isPresent();
+    }
+
+    private static boolean isReplaced(DataDirectory data) {
+        return data.membership()
+                .value()
+                .flatMap(own -> data.recovery().value().filter(known -> known.retires(own.clusterId())))
+                .isPresent();
+    }
+
+    /** Whether this node has recovered or rejoined, which a new node has to complete. */
+    private static boolean handsOver(DataDirectory data) {
+        return data.recovery()
+                .value()
+                .flatMap(RecoveryRecord::next)
+                .filter(next -> next.former() == data.identity().nodeId())
+                .isPresent();
+    }
+
+    /** Makes the new node after a recovery the founder of the new cluster. */
+    private static void foundRecovered(AgentConfig config, DataDirectory data) {
+        data.recovery()
+                .value()
+                .filter(known ->
+                        known.next().filter(RecoveryRecord.NextNode::founds).isPresent())
+                .filter(known -> data.membership().value().isEmpty())
+                .ifPresent(known -> data.membership()
+                        .write(new Membership(
+                                known.successor().id(),
+                                List.of(config.bindCluster().toString()),
+                                1,
+                                false)));
     }
 
     private static boolean hasPromised(DataDirectory data) {

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.app.node;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
+import dev.quorumvip.agent.app.recovery.RetirementNotices;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -24,13 +25,17 @@ import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.FoundingPromise;
 import dev.quorumvip.agent.storage.Membership;
+import dev.quorumvip.agent.storage.RecoveryRecord;
+import dev.quorumvip.agent.storage.RecoveryRecord.NextNode;
 import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.MembershipState;
 import dev.quorumvip.tls.TlsIdentity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -47,6 +52,7 @@ import org.slf4j.LoggerFactory;
  *   <li>When the cluster is known, that is recorded on disk and the Raft peer starts.
  *   <li>When the voters are known too, {@link ClusterMember} takes over.
  *   <li>When the cluster removes this node, it gives up all VIPs and records that it was removed.
+ *   <li>When a recovery replaces the cluster, it does the same; {@link NodeRecovery} keeps the record.
  * </ol>
  *
  * <p>All methods but {@link #resume} run on the agent's loop.
@@ -58,6 +64,9 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
 
     /** How often to try to change the name: another node may give it up, or the feature level may rise. */
     private static final Duration NAME_AGAIN = Duration.ofSeconds(10);
+
+    /** Lets the answer to the request that causes a restart reach its client. */
+    private static final Duration BEFORE_RESTART = Duration.ofMillis(250);
 
     private final AgentParts parts;
     private final AgentConfig config;
@@ -71,6 +80,8 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
     private final AgentLoop loop;
     private final ClusterBootstrap joining;
     private final InstructionHandler instructions;
+    private final NodeRecovery recovery;
+    private final CompletableFuture<Void> restart = new CompletableFuture<>();
     private @Nullable Membership membership;
     private volatile @Nullable ClusterMember cluster;
     private Optional<VoterSet> votersHeard = Optional.empty();
@@ -94,6 +105,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
         this.address = parts.address();
         this.faults = faults;
         this.loop = parts.loop();
+        this.recovery = new NodeRecovery(parts, config, data, this);
         this.status = new NodeStatusReport(parts, config, startedAt, this);
         this.raft = new RaftPeerSupervisor(
                 parts,
@@ -145,15 +157,37 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
     void resume() {
         data.membership().value().ifPresent(known -> {
             membership = known;
-            raft.start(known);
+            removed = recovery.protocol().retires(known.clusterId());
+            if (!removed && foundingDelay().isEmpty()) {
+                startRaft(known);
+            }
         });
+    }
+
+    /** The founder of a recovered cluster waits until no lease of the lost one can be valid. */
+    private Optional<Duration> foundingDelay() {
+        return recovery.pending().filter(NextNode::founds).map(next -> Duration.ofNanos(next.waitNanos()));
+    }
+
+    private void startRaft(Membership now) {
+        if (!removed) {
+            // A recovered cluster starts with the VIPs of the lost one, and not with those of the configuration.
+            raft.start(now, recovery.isRecovered(now.clusterId()) ? new TreeMap<>() : config.foundingVips());
+        }
     }
 
     /** Looks for this node's cluster, or gets it into one as its configuration says. Call it first on the loop. */
     void begin() {
         Membership known = membership;
-        if (known != null) {
+        recovery.protocol().start();
+        if (removed) {
+            recovery.advice().ifPresent(LOG::error);
+        } else if (known != null) {
+            foundingDelay().ifPresent(delay -> loop.after(delay, () -> startRaft(Objects.requireNonNull(membership))));
             lookForVoters(contacts(known));
+        } else if (recovery.pending().isPresent()) {
+            joining.join(List.of(
+                    recovery.protocol().record().orElseThrow().successor().founder()));
         } else if (config.awaitFounding()) {
             instructions.resume();
         } else if (!config.initialPeers().isEmpty()) {
@@ -197,7 +231,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
     }
 
     void received(NodeId sender, ClusterAddress from, Message message) {
-        if (removed || sender.equals(parts.self())) {
+        if (sender.equals(parts.self()) || recovery.protocol().received(sender, from, message) || removed) {
             return;
         }
         Membership known = membership;
@@ -222,6 +256,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
                                         known.clusterId(), member.session().voters()));
             case Message.Join early -> {}
             case Message.Founding early -> {}
+            case Message.Recovery handled -> {}
         }
     }
 
@@ -250,12 +285,59 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
         return new LoopControlPlane(parts, status, health, events, this);
     }
 
+    LoopRecoveryPlane recoveryPlane() {
+        return new LoopRecoveryPlane(parts, recovery, config.iface().isNone());
+    }
+
+    /** Why this node holds nothing and what to do, if a recovery has replaced its cluster. */
+    Optional<String> recoveryAdvice() {
+        return recovery.advice();
+    }
+
+    /** Completes when the agent has to be closed and started again, as a new node. */
+    CompletableFuture<Void> restartWanted() {
+        return restart;
+    }
+
+    /** Asks for a restart, once nothing writes to the data directory any more. This node must have retired. */
+    void restart() {
+        raft.afterStop(() -> recovery.afterWrites(
+                () -> loop.deliver(() -> loop.after(BEFORE_RESTART, () -> restart.complete(null)))));
+    }
+
+    /** A recovery has replaced this node's cluster: removes all VIPs, and stops voting. */
+    void retire() {
+        ClusterMember member = cluster;
+        Membership known = membership;
+        if (member != null && known != null) {
+            member.received(parts.self(), address, RetirementNotices.removal(known.clusterId(), parts.self(), address));
+        }
+        removed = true;
+        joining.stop();
+        raft.stop();
+        if (!config.awaitFounding()
+                && recovery.protocol().record().flatMap(RecoveryRecord::next).isEmpty()) {
+            recovery.advice().ifPresent(LOG::error);
+        }
+    }
+
+    boolean isRemoved() {
+        return removed;
+    }
+
+    Optional<Membership> membership() {
+        return Optional.ofNullable(membership);
+    }
+
     MembershipState state() {
         if (removed) {
             return MembershipState.REMOVED;
         }
         if (cluster != null) {
             return MembershipState.MEMBER;
+        }
+        if (foundingDelay().isPresent()) {
+            return MembershipState.FORMING;
         }
         // A founder that is alone in its cluster has no other node to ask and reads its own log.
         return membership != null && joining.state() == MembershipState.UNFORMED
@@ -265,7 +347,9 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
 
     /** Why this node is not in a cluster yet, as a text for users. */
     String waitingFor() {
-        return joining.waitingFor();
+        return foundingDelay().isPresent()
+                ? "founds the recovered cluster as soon as all leases of the lost one have expired"
+                : joining.waitingFor();
     }
 
     Optional<ClusterMember> cluster() {
@@ -288,7 +372,8 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
 
     @Override
     public boolean joined(UUID clusterId, VoterSet voters) {
-        if (membership != null && !membership.clusterId().equals(clusterId)) {
+        if (recovery.protocol().retires(clusterId)
+                || (membership != null && !membership.clusterId().equals(clusterId))) {
             return false;
         }
         votersHeard = Optional.of(voters);
@@ -304,7 +389,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
         membership = now;
         parts.journal().membership(now, () -> {
             LOG.atInfo().addKeyValue("cluster", now.clusterId()).log("this node belongs to a cluster");
-            raft.start(now);
+            startRaft(now);
             votersHeard.ifPresentOrElse(this::settleIn, () -> lookForVoters(List.of()));
         });
     }
@@ -336,6 +421,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
         ClusterMember inside = new ClusterMember(known.clusterId(), voters, parts, this);
         cluster = inside;
         voterSetLearned(voters);
+        recovery.joined(known.clusterId(), inside);
         inside.start();
         consensusMoved();
         watchOwnName();
@@ -413,8 +499,9 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
         }
         Membership next = withNewRaftPeer(known);
         LOG.atInfo().addKeyValue("incarnation", next.raftIncarnation()).log("this node's Raft peer starts anew");
+        recovery.newest().save(known.clusterId(), parts.consensus().applied());
         membership = next;
-        parts.journal().membership(next, () -> raft.start(next));
+        parts.journal().membership(next, () -> startRaft(next));
     }
 
     private void write(Membership next) {
@@ -441,7 +528,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
     @Override
     public void removed() {
         Membership known = membership;
-        if (removed || known == null) {
+        if (removed || known == null || recovery.protocol().retires(known.clusterId())) {
             return;
         }
         removed = true;

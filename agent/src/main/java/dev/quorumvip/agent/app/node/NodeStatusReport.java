@@ -159,7 +159,9 @@ final class NodeStatusReport {
     Readiness readiness() {
         List<String> reasons = new ArrayList<>();
         Optional<ClusterMember> cluster = residence.cluster();
-        if (cluster.isEmpty()) {
+        if (residence.recoveryAdvice().isPresent()) {
+            reasons.add(residence.recoveryAdvice().get());
+        } else if (cluster.isEmpty()) {
             reasons.add(
                     residence.state() == MembershipState.REMOVED
                             ? "this node was removed from its cluster"
@@ -239,6 +241,9 @@ final class NodeStatusReport {
     }
 
     private List<String> warnings(Optional<ClusterMember> cluster, View view) {
+        if (residence.recoveryAdvice().isPresent()) {
+            return List.of(residence.recoveryAdvice().get());
+        }
         List<String> warnings = new ArrayList<>();
         if (config.clusterSecret().isEmpty()) {
             warnings.add("there is no cluster secret: give every node the same --cluster-secret-file");

@@ -57,6 +57,11 @@ final class RaftPeerStarter {
         });
     }
 
+    /** Runs {@code then} once the earlier calls are carried out. */
+    void afterStop(Runnable then) {
+        thread.execute(then);
+    }
+
     /** Closes the peer, even if it is still starting. Call it from the loop. */
     void stop() {
         requests++;

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.linux.netlink.SmallSegments;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.events.ClusterEvents;
 import dev.quorumvip.agent.model.events.EventLog;
 import dev.quorumvip.agent.model.state.ClusterState;
@@ -107,8 +108,12 @@ final class RaftPeerSupervisor {
                 failure -> faults.fault("the Raft peer cannot start", failure));
     }
 
-    /** Starts a peer with this incarnation number. It replaces the former one, even if that is still starting. */
-    void start(Membership membership) {
+    /**
+     * Starts a peer with this incarnation number. It replaces the former one, even if that is still starting.
+     *
+     * @param foundingVips the VIPs that the cluster starts with, if this node founds it
+     */
+    void start(Membership membership, SortedMap<String, VipDefinition> foundingVips) {
         consensus.expectNext();
         consensus.use(null);
         RatisConfig peerConfig = new RatisConfig(
@@ -125,17 +130,17 @@ final class RaftPeerSupervisor {
         starter.start(
                 () -> new RatisConsensus(
                         peerConfig, new Listener(), question -> Views.answer(views, () -> loop.ask(view))),
-                peer -> use(peer, membership));
+                peer -> use(peer, membership, foundingVips));
     }
 
-    private void use(RatisConsensus peer, Membership membership) {
+    private void use(RatisConsensus peer, Membership membership, SortedMap<String, VipDefinition> foundingVips) {
         consensus.use(peer);
         consensus.useVoters(voters);
         LOG.atInfo().addKeyValue("incarnation", membership.raftIncarnation()).log("Raft peer started");
         if (foundedHere(membership)) {
             Command.Found found =
                     new Command.Found(membership.clusterId(), parts.self(), config.nodeName(), parts.address());
-            new FirstEntries(loop, consensus, found, config.foundingVips()).propose();
+            new FirstEntries(loop, consensus, found, foundingVips).propose();
         }
         loop.after(SETTLING, () -> Thread.ofVirtual().name("earlier-events").start(() -> tellEarlier(peer)));
         changed.run();
@@ -158,6 +163,11 @@ final class RaftPeerSupervisor {
     void stop() {
         consensus.use(null);
         starter.stop();
+    }
+
+    /** Runs {@code then} on another thread, once the peer that was stopped has closed its files and its port. */
+    void afterStop(Runnable then) {
+        starter.afterStop(then);
     }
 
     /** Whether a peer runs. None does before the first has started, and while one is replaced. */

@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.DefinitionNumber;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.RecoveredCluster;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -432,6 +433,28 @@ public sealed interface Message {
 
         /** A majority of the listed peers accepted this founder. */
         record Chosen(Founder founder) implements Founding {}
+    }
+
+    /** A message about a lost cluster. Agents before 0.3.0 drop these. */
+    sealed interface Recovery extends Message {
+        /** Before a recovery, a node asks the members whether they run. */
+        record Ask(UUID clusterId) implements Recovery {}
+
+        /**
+         * The answer to {@link Ask}.
+         *
+         * @param quorum whether the sender has a valid lease
+         * @param logIndex how new its definitions are; 0 if it has not read them
+         * @param digest differs between nodes whose definitions differ
+         */
+        record Answer(UUID clusterId, boolean quorum, long logIndex, long digest, Optional<VoterSet> voters)
+                implements Recovery {}
+
+        /** A recovery has replaced the cluster. Its members must hold nothing and stop voting. */
+        record Replaced(UUID clusterId, RecoveredCluster by) implements Recovery {}
+
+        /** The answer to {@link Replaced}: the sender does not act as a member of the cluster, also after a restart. */
+        record Noted(UUID clusterId, UUID successor) implements Recovery {}
     }
 
     /** A Paxos ballot: ordered by number, then by proposer. */

@@ -1,6 +1,8 @@
 package dev.quorumvip.agent.model.protocol;
 
+import dev.quorumvip.agent.model.cluster.RecoveredCluster;
 import dev.quorumvip.agent.model.protocol.Message.Founding;
+import dev.quorumvip.agent.model.protocol.Message.Recovery;
 import java.nio.BufferOverflowException;
 import java.util.Optional;
 
@@ -136,6 +138,19 @@ public final class MessageCodec {
             case Founding.Accepted m -> out.ballot(m.ballot());
             case Founding.Rejected m -> out.ballot(m.ballot()).ballot(m.promised());
             case Founding.Chosen m -> out.founder(m.founder());
+            case Recovery.Ask m -> out.uuid(m.clusterId());
+            case Recovery.Answer m ->
+                out.uuid(m.clusterId())
+                        .flag(m.quorum())
+                        .i64(m.logIndex())
+                        .i64(m.digest())
+                        .optional(m.voters(), out::voters);
+            case Recovery.Replaced m ->
+                out.uuid(m.clusterId())
+                        .uuid(m.by().id())
+                        .i64(m.by().atEpochMillis())
+                        .address(m.by().founder());
+            case Recovery.Noted m -> out.uuid(m.clusterId()).uuid(m.successor());
         }
     }
 
@@ -211,6 +226,19 @@ public final class MessageCodec {
             case ACCEPTED -> new Founding.Accepted(in.ballot());
             case REJECTED -> new Founding.Rejected(in.ballot(), in.ballot());
             case CHOSEN -> new Founding.Chosen(in.founder());
+            case RECOVERY_ASK -> new Recovery.Ask(in.uuid("cluster id"));
+            case RECOVERY_ANSWER ->
+                new Recovery.Answer(
+                        in.uuid("cluster id"),
+                        in.flag("quorum"),
+                        in.i64("log index"),
+                        in.i64("digest"),
+                        in.optional("voters", in::voters));
+            case REPLACED ->
+                new Recovery.Replaced(
+                        in.uuid("cluster id"),
+                        new RecoveredCluster(in.uuid("successor"), in.i64("time"), in.address("founder address")));
+            case REPLACED_NOTED -> new Recovery.Noted(in.uuid("cluster id"), in.uuid("successor"));
         };
     }
 }

@@ -28,7 +28,11 @@ public enum MessageType {
     ACCEPT(35),
     ACCEPTED(36),
     REJECTED(37),
-    CHOSEN(38);
+    CHOSEN(38),
+    RECOVERY_ASK(48),
+    RECOVERY_ANSWER(49),
+    REPLACED(50),
+    REPLACED_NOTED(51);
 
     private static final MessageType[] ALL = values();
 
@@ -67,6 +71,10 @@ public enum MessageType {
             case Message.Founding.Accepted m -> ACCEPTED;
             case Message.Founding.Rejected m -> REJECTED;
             case Message.Founding.Chosen m -> CHOSEN;
+            case Message.Recovery.Ask m -> RECOVERY_ASK;
+            case Message.Recovery.Answer m -> RECOVERY_ANSWER;
+            case Message.Recovery.Replaced m -> REPLACED;
+            case Message.Recovery.Noted m -> REPLACED_NOTED;
         };
     }
 

@@ -107,6 +107,8 @@ public interface ControlPlane extends Probes {
      */
     void instruct(Instruction instruction) throws InvalidRequestException, ConflictException, NoQuorumException;
 
+    RecoveryPlane recovery();
+
     /** The results of the health checks that this node runs. */
     HealthReport health();
 

@@ -162,6 +162,7 @@ public final class RestServer implements AutoCloseable {
         SharedReads shared = new SharedReads();
         new DqliteRoutes(plane, validator, shared).addTo(router);
         new V1Routes(plane, validator, shared).addTo(router);
+        new RecoveryRoutes(plane.recovery()).addTo(router);
         new EventRoutes(plane, heartbeat).addTo(router);
         new ProbeRoutes(plane, metrics).addTo(router);
         FileRoutes.addTo(router);

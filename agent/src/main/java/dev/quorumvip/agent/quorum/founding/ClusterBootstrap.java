@@ -155,6 +155,7 @@ public final class ClusterBootstrap {
             return;
         }
         switch (message) {
+            case Message.Recovery other -> {}
             case Message.JoinReply reply -> answered(reply);
             case Message.Founding step -> founding(sender, from, step);
             case Message.Beacon beacon ->

@@ -17,6 +17,7 @@ import dev.quorumvip.agent.net.rest.ConflictException;
 import dev.quorumvip.agent.net.rest.DeleteClaim;
 import dev.quorumvip.agent.net.rest.InvalidRequestException;
 import dev.quorumvip.agent.net.rest.NoQuorumException;
+import dev.quorumvip.agent.net.rest.RecoveryPlane;
 import dev.quorumvip.agent.net.rest.UnknownNameException;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler.Refusal;
@@ -202,6 +203,11 @@ class AgentControlPlaneTest {
         return new AgentControlPlane(log, FailoverProfile.BALANCED.timing()) {
             @Override
             public NodeStatus status() {
+                throw new AssertionError("nobody asks for it here");
+            }
+
+            @Override
+            public RecoveryPlane recovery() {
                 throw new AssertionError("nobody asks for it here");
             }
 

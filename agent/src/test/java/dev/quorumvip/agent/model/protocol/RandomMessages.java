@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.DefinitionNumber;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.RecoveredCluster;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -104,6 +105,11 @@ public final class RandomMessages {
             case ACCEPTED -> new Founding.Accepted(ballot());
             case REJECTED -> new Founding.Rejected(ballot(), ballot());
             case CHOSEN -> new Founding.Chosen(founder());
+            case RECOVERY_ASK -> new Message.Recovery.Ask(uuid());
+            case RECOVERY_ANSWER ->
+                new Message.Recovery.Answer(uuid(), random.nextBoolean(), anyLong(), anyLong(), maybe(this::voters));
+            case REPLACED -> new Message.Recovery.Replaced(uuid(), new RecoveredCluster(uuid(), anyLong(), address()));
+            case REPLACED_NOTED -> new Message.Recovery.Noted(uuid(), uuid());
         };
     }
 

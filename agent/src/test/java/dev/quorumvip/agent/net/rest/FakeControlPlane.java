@@ -53,6 +53,8 @@ import java.util.stream.Collectors;
 
 /** A fake agent in a cluster of three. It keeps VIPs in a map, and fails when a test tells it to. */
 public final class FakeControlPlane implements ControlPlane {
+    private final FakeRecoveryPlane recovery = new FakeRecoveryPlane();
+
     /** The time of everything that it reports. */
     public static final Instant START = Instant.parse("2026-01-01T10:00:00Z");
 
@@ -299,6 +301,11 @@ public final class FakeControlPlane implements ControlPlane {
                 String.valueOf(member.id()).equals(idOrName) || member.name().equals(idOrName))) {
             throw new UnknownNameException("member", idOrName);
         }
+    }
+
+    @Override
+    public FakeRecoveryPlane recovery() {
+        return recovery;
     }
 
     @Override

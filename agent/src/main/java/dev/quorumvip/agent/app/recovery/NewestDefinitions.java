@@ -1,0 +1,126 @@
+package dev.quorumvip.agent.app.recovery;
+
+import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.raft.StoredLog;
+import dev.quorumvip.agent.runtime.log.Consensus.Applied;
+import dev.quorumvip.agent.storage.DurableRecord;
+import dev.quorumvip.agent.storage.Membership;
+import dev.quorumvip.agent.storage.SavedDefinitions;
+import dev.quorumvip.agent.storage.StorageException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The newest definitions on this node's disk. A voter has them in its Raft log. Any other member saves a copy of what
+ * the leader sends it. Any thread may use this class; the disk is used on a thread of its own.
+ */
+public final class NewestDefinitions {
+    private static final Logger LOG = LoggerFactory.getLogger(NewestDefinitions.class);
+
+    private final NodeId self;
+    private final Map<String, String> labels;
+    private final Path raftDirectory;
+    private final Supplier<DurableRecord<SavedDefinitions>> copy;
+    private final Executor disk;
+    private final AtomicReference<@Nullable Supplier<SavedDefinitions>> unsaved = new AtomicReference<>();
+    private boolean saveFailed;
+
+    /**
+     * @param labels the labels in this node's configuration
+     * @param copy opens the record of the copy
+     * @param disk runs one task at a time, in order
+     */
+    public NewestDefinitions(
+            NodeId self,
+            Map<String, String> labels,
+            Path raftDirectory,
+            Supplier<DurableRecord<SavedDefinitions>> copy,
+            Executor disk) {
+        this.self = self;
+        this.labels = labels;
+        this.raftDirectory = raftDirectory;
+        this.copy = copy;
+        this.disk = disk;
+    }
+
+    /** Saves what the leader has sent. */
+    public void save(UUID clusterId, View view) {
+        save(() -> Definitions.of(clusterId, self, labels, view));
+    }
+
+    /** Saves the state of a replica that is about to be deleted. */
+    public void save(UUID clusterId, Applied applied) {
+        if (applied.state().founded()) {
+            save(() -> Definitions.of(clusterId, self, applied));
+        }
+    }
+
+    /** Of those that wait for the disk, only the last is written. */
+    private void save(Supplier<SavedDefinitions> definitions) {
+        unsaved.set(definitions);
+        disk.execute(() -> {
+            Supplier<SavedDefinitions> last = unsaved.getAndSet(null);
+            if (last != null) {
+                write(last.get());
+            }
+        });
+    }
+
+    private void write(SavedDefinitions now) {
+        try {
+            DurableRecord<SavedDefinitions> record = copy.get();
+            if (record.value().filter(now::hasSameContent).isEmpty()) {
+                record.write(now);
+            }
+            saveFailed = false;
+        } catch (StorageException e) {
+            if (!saveFailed) {
+                LOG.atWarn()
+                        .addKeyValue("reason", e.getMessage())
+                        .log("cannot save a copy of the definitions: a recovery on this node would use older ones");
+            }
+            saveFailed = true;
+        }
+    }
+
+    /** Reads the log and the copy, and returns the newer of the two; empty if there is neither. */
+    public CompletableFuture<Optional<SavedDefinitions>> read(Membership membership) {
+        return CompletableFuture.supplyAsync(
+                () -> Stream.concat(fromLog(membership).stream(), fromCopy(membership).stream())
+                        .max(Comparator.comparingLong(SavedDefinitions::logIndex)),
+                disk);
+    }
+
+    private Optional<SavedDefinitions> fromLog(Membership membership) {
+        try {
+            return Optional.of(StoredLog.read(raftDirectory, membership.raftIncarnation(), membership.clusterId()))
+                    .filter(applied -> applied.state().founded())
+                    .map(applied -> Definitions.of(membership.clusterId(), self, applied));
+        } catch (IOException e) {
+            LOG.atWarn().addKeyValue("reason", e.toString()).log("cannot read the definitions in the Raft log");
+            return Optional.empty();
+        }
+    }
+
+    private Optional<SavedDefinitions> fromCopy(Membership membership) {
+        try {
+            return copy.get().value().filter(saved -> saved.clusterId().equals(membership.clusterId()));
+        } catch (StorageException e) {
+            LOG.atWarn().addKeyValue("reason", e.getMessage()).log("cannot read the copy of the definitions");
+            return Optional.empty();
+        }
+    }
+}

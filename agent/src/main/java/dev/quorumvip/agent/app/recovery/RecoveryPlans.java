@@ -1,0 +1,92 @@
+package dev.quorumvip.agent.app.recovery;
+
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.definition.VipDefinition.ConflictPolicy;
+import dev.quorumvip.agent.storage.SavedDefinitions;
+import dev.quorumvip.api.RecoveryPlan;
+import dev.quorumvip.api.RecoveryPlan.Peer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Describes what a recovery would do and risk. */
+public final class RecoveryPlans {
+    private RecoveryPlans() {}
+
+    /** @param witness whether this node can hold no VIP */
+    public static RecoveryPlan of(
+            MemberSurvey survey,
+            SavedDefinitions own,
+            Optional<UUID> recoveredFrom,
+            Optional<String> refusal,
+            boolean witness) {
+        List<Peer> members = survey.members().stream()
+                .map(member -> new Peer(
+                        nameOf(member, own),
+                        member.toString(),
+                        survey.voters().contains(member),
+                        survey.answers(member),
+                        survey.hasNewer(member, own)))
+                .toList();
+        return new RecoveryPlan(
+                survey.clusterId().toString(),
+                recoveredFrom.map(UUID::toString).orElse(null),
+                refusal.orElse(null),
+                own.logIndex(),
+                own.vips().stream().map(SavedDefinitions.Vip::name).toList(),
+                members,
+                refusal.isPresent() ? List.of() : warnings(members, own, witness));
+    }
+
+    private static String nameOf(ClusterAddress address, SavedDefinitions own) {
+        return own.members().stream()
+                .filter(member -> member.address().equals(address))
+                .map(SavedDefinitions.Member::name)
+                .findFirst()
+                .orElse(address.toString());
+    }
+
+    private static List<String> warnings(List<Peer> members, SavedDefinitions own, boolean witness) {
+        List<String> warnings = new ArrayList<>();
+        peers(members, peer -> !peer.answers())
+                .ifPresent(silent -> warnings.add("make sure that these machines are switched off: " + silent
+                        + ". If they are only cut off from this one, an address can be on two machines until they"
+                        + " hear of the recovery. Each address is probed first, but a probe does not cross a"
+                        + " broken network"));
+        warnings.add(
+                own.members().isEmpty()
+                        ? "this node has no definitions, so the new cluster starts without virtual IPs: recover on"
+                                + " another survivor, or apply a backup afterwards"
+                        : "changes that did not reach this node are lost: 'quorumvip vip list -o yaml' shows what it"
+                                + " has");
+        peers(members, Peer::newer)
+                .ifPresent(newer -> warnings.add("newer definitions are on " + newer + ": recover there instead"));
+        vips(own, definition -> definition.conflictPolicy() == ConflictPolicy.REPORT)
+                .ifPresent(vips -> warnings.add(
+                        "by their conflict policy, these are claimed even if another machine answers the probe: "
+                                + vips));
+        vips(own, VipDefinition::paused)
+                .ifPresent(vips -> warnings.add("these are paused, and get no holder until they are resumed: " + vips));
+        if (witness) {
+            warnings.add("this node is a witness: no virtual IP is served until another machine has joined");
+        }
+        return warnings;
+    }
+
+    private static Optional<String> peers(List<Peer> members, Predicate<Peer> which) {
+        return Optional.of(members.stream().filter(which).map(Peer::name).collect(Collectors.joining(", ")))
+                .filter(names -> !names.isEmpty());
+    }
+
+    private static Optional<String> vips(SavedDefinitions own, Predicate<VipDefinition> which) {
+        return Optional.of(own.vips().stream()
+                        .filter(vip -> which.test(Definitions.definition(vip)))
+                        .map(SavedDefinitions.Vip::name)
+                        .collect(Collectors.joining(", ")))
+                .filter(names -> !names.isEmpty());
+    }
+}

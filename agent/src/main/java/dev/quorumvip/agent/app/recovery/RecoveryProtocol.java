@@ -1,0 +1,385 @@
+package dev.quorumvip.agent.app.recovery;
+
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.RecoveredCluster;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.protocol.Message.Recovery;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Outbox;
+import dev.quorumvip.agent.storage.RecoveryRecord;
+import dev.quorumvip.agent.storage.RecoveryRecord.NextNode;
+import dev.quorumvip.agent.storage.RecoveryRecord.Retired;
+import dev.quorumvip.agent.storage.SavedDefinitions;
+import dev.quorumvip.api.ProblemReason;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Replaces a lost cluster with a new one, and takes this node out of a cluster that was replaced.
+ *
+ * <ul>
+ *   <li>After a request to recover: ask all members, and refuse if the cluster has a majority. Otherwise retire this
+ *       node, and record that a new node founds the successor once all leases have expired.
+ *   <li>After a notice that this node's cluster was replaced: retire this node at once, record it, then acknowledge.
+ *   <li>After either is on disk: notify the other members, and answer each datagram of the old cluster with a notice.
+ *   <li>After a notice of another recovery of the same cluster: the later one replaces the earlier one.
+ * </ul>
+ *
+ * <p>Use it on the agent's loop.
+ */
+public final class RecoveryProtocol {
+    private static final Logger LOG = LoggerFactory.getLogger(RecoveryProtocol.class);
+
+    /** A survey has to end well within the time limit of a REST request. */
+    private static final int SURVEY_ROUNDS = 6;
+
+    private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(250);
+
+    /** An only voter that has no quorum so long after its start is stuck: its Raft group had more peers. */
+    private static final Duration STARTING = Duration.ofSeconds(10);
+
+    /** The node on which the protocol runs. */
+    public interface Host {
+        /** This node's cluster, also if that was replaced. */
+        Optional<UUID> clusterId();
+
+        /** Whether its cluster has removed this node. */
+        boolean wasRemoved();
+
+        boolean hasQuorum();
+
+        Optional<VoterSet> voters();
+
+        /** The voters' addresses in the data directory, which are known before {@link #voters} are. */
+        List<ClusterAddress> contacts();
+
+        /** The newest definitions as last read from disk. Does not wait, and starts to read them again. */
+        Optional<SavedDefinitions> definitions();
+
+        /** How long a lease of this cluster may last after this node has stopped voting. */
+        Duration longestLease();
+
+        /** Removes all VIPs and stops voting, for good. */
+        void retire();
+
+        /** Writes the record, after those before it. Runs {@code then} on the loop once it is on disk. */
+        void write(RecoveryRecord record, Runnable then);
+    }
+
+    /** Why a request cannot be carried out. */
+    public record Refusal(ProblemReason reason, String message) {}
+
+    private final NodeId self;
+    private final ClusterAddress address;
+    private final AgentLoop loop;
+    private final Outbox outbox;
+    private final Host host;
+    private final RetirementNotices notices;
+    private final List<MemberSurvey> surveys = new ArrayList<>();
+    private final long startedAt;
+    private Optional<RecoveryRecord> record;
+    private CompletableFuture<Void> onDisk = CompletableFuture.completedFuture(null);
+
+    /** @param record what the disk has */
+    public RecoveryProtocol(
+            NodeId self,
+            ClusterAddress address,
+            AgentLoop loop,
+            Outbox outbox,
+            Optional<RecoveryRecord> record,
+            Host host) {
+        this.self = self;
+        this.address = address;
+        this.loop = loop;
+        this.outbox = outbox;
+        this.record = record;
+        this.host = host;
+        this.notices = new RetirementNotices(self, address, loop, outbox);
+        this.startedAt = loop.now();
+    }
+
+    /** Continues to notify the members of replaced clusters. */
+    public void start() {
+        record.ifPresent(notices::announce);
+    }
+
+    public Optional<RecoveryRecord> record() {
+        return record;
+    }
+
+    /** Completes when {@link #record} is on disk. */
+    public CompletableFuture<Void> onDisk() {
+        return onDisk;
+    }
+
+    public boolean retires(UUID clusterId) {
+        return record.filter(known -> known.retires(clusterId)).isPresent();
+    }
+
+    /** The cluster that has replaced this node's. */
+    public Optional<RecoveredCluster> replacedBy() {
+        return host.clusterId().filter(this::retires).flatMap(own -> record).map(RecoveryRecord::successor);
+    }
+
+    /** The cluster that a recovery on this node would replace. */
+    public Optional<UUID> target() {
+        return replacedBy().map(RecoveredCluster::id).or(host::clusterId);
+    }
+
+    /** Handles a datagram. Returns true if no other part of the agent may see it. */
+    public boolean received(NodeId sender, ClusterAddress from, Message message) {
+        switch (message) {
+            case Recovery.Replaced notice -> replaced(from, notice);
+            case Recovery.Noted noted -> notices.acknowledged(from, noted);
+            case Recovery.Ask ask -> asked(sender, from, ask.clusterId());
+            case Recovery.Answer answer -> surveysOf(answer.clusterId()).forEach(s -> s.heard(from, answer));
+            case Message.InCluster inside
+            when retires(inside.clusterId()) -> {
+                // Two retired nodes would answer each other's removals for ever.
+                if (!(inside instanceof Message.Notice)) {
+                    notices.answer(sender, from, inside.clusterId());
+                }
+            }
+            // A restarted member asks to join its own cluster, and must not be admitted to the new one.
+            case Message.Join join when notices.awaits(from) -> notices.notifyNow(from);
+            default -> {
+                if (!surveys.isEmpty() && message instanceof Message.InCluster inside) {
+                    overheard(from, inside);
+                }
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void overheard(ClusterAddress from, Message.InCluster message) {
+        surveysOf(message.clusterId()).forEach(survey -> {
+            survey.heard(from);
+            if (message instanceof Message.Beacon beacon) {
+                survey.addVoters(beacon.voters());
+            }
+        });
+    }
+
+    private Stream<MemberSurvey> surveysOf(UUID clusterId) {
+        return surveys.stream().filter(survey -> survey.clusterId().equals(clusterId));
+    }
+
+    private void asked(NodeId sender, ClusterAddress from, UUID clusterId) {
+        if (retires(clusterId)) {
+            notices.answer(sender, from, clusterId);
+        } else if (host.clusterId().equals(Optional.of(clusterId)) && !host.wasRemoved()) {
+            boolean quorum = host.hasQuorum();
+            SavedDefinitions own = quorum ? SavedDefinitions.none(clusterId) : definitions(clusterId);
+            outbox.send(from, new Recovery.Answer(clusterId, quorum, own.logIndex(), own.digest(), host.voters()));
+        }
+    }
+
+    private SavedDefinitions definitions(UUID clusterId) {
+        return host.definitions().orElseGet(() -> SavedDefinitions.none(clusterId));
+    }
+
+    private void replaced(ClusterAddress from, Recovery.Replaced notice) {
+        RecoveredCluster by = notice.by();
+        if (retires(by.id())) {
+            notices.add(from, by.id());
+        } else if (host.clusterId().equals(Optional.of(notice.clusterId())) && !retires(notice.clusterId())) {
+            supersede(by, notice.clusterId());
+        } else if (record.isPresent() && !record.get().successor().id().equals(by.id())) {
+            RecoveredCluster known = record.get().successor();
+            boolean rival = retires(notice.clusterId());
+            if (known.id().equals(notice.clusterId()) || (rival && by.isAfter(known))) {
+                supersede(by, known.id());
+            } else if (rival) {
+                notices.add(from, notice.clusterId());
+            }
+        }
+        var unused = onDisk.thenRun(() -> outbox.send(from, new Recovery.Noted(notice.clusterId(), by.id())));
+    }
+
+    /** Asks the members of {@link #target}, which must exist, for a while. */
+    public CompletableFuture<MemberSurvey> survey() {
+        MemberSurvey survey = newSurvey(target().orElseThrow());
+        surveys.add(survey);
+        CompletableFuture<MemberSurvey> done = new CompletableFuture<>();
+        ask(survey, SURVEY_ROUNDS, done);
+        return done;
+    }
+
+    private MemberSurvey newSurvey(UUID clusterId) {
+        MemberSurvey survey = new MemberSurvey(clusterId, address);
+        addKnownMembers(survey);
+        return survey;
+    }
+
+    private void addKnownMembers(MemberSurvey survey) {
+        if (!host.clusterId().equals(Optional.of(survey.clusterId()))) {
+            // Of a cluster that it has only heard of, this node knows the founder, and who may have joined it.
+            record.ifPresent(known -> {
+                survey.addVoters(0, List.of(known.successor().founder()));
+                known.retired().forEach(retired -> {
+                    survey.addMembers(retired.voters());
+                    survey.addMembers(retired.others());
+                });
+            });
+            return;
+        }
+        survey.addVoters(0, host.contacts());
+        host.voters().ifPresent(survey::addVoters);
+        host.definitions().ifPresent(saved -> {
+            survey.addMembers(saved.members().stream()
+                    .map(SavedDefinitions.Member::address)
+                    .toList());
+            survey.addVoters(
+                    saved.voterSetVersion(),
+                    saved.members().stream()
+                            .filter(SavedDefinitions.Member::voter)
+                            .map(SavedDefinitions.Member::address)
+                            .toList());
+        });
+    }
+
+    private void ask(MemberSurvey survey, int roundsLeft, CompletableFuture<MemberSurvey> done) {
+        addKnownMembers(survey);
+        if (roundsLeft == 0) {
+            surveys.remove(survey);
+            done.complete(survey);
+            return;
+        }
+        outbox.sendToAll(survey.members(), new Recovery.Ask(survey.clusterId()));
+        if (hasOlderReleases(survey.clusterId())) {
+            // They drop the question, but answer this with a beacon.
+            outbox.sendToAll(survey.members(), new Message.Founding.Hello(self, address));
+        }
+        loop.after(BETWEEN_ROUNDS, () -> ask(survey, roundsLeft - 1, done));
+    }
+
+    private boolean hasOlderReleases(UUID clusterId) {
+        return host.clusterId().equals(Optional.of(clusterId))
+                && definitions(clusterId).level() < FeatureLevel.THIRD.value();
+    }
+
+    /** Why the surveyed cluster must not be replaced; empty if it may be. */
+    public Optional<Refusal> refusal(MemberSurvey survey) {
+        if (!target().equals(Optional.of(survey.clusterId()))) {
+            return refuse(ProblemReason.CONFLICT, "the cluster has just been recovered: see 'quorumvip status'");
+        }
+        if (replacedBy().isPresent()) {
+            return survey.anyThatAnswers()
+                    .flatMap(member -> refuse(
+                            ProblemReason.CONFLICT,
+                            "the cluster was recovered already, and " + member + " of the new one answers: join it"
+                                    + " with 'quorumvip recover --rejoin'"));
+        }
+        if (host.wasRemoved()) {
+            return refuse(ProblemReason.CONFLICT, "this node was removed from the cluster: recover on a member");
+        }
+        if (host.hasQuorum()) {
+            return majority("this node has a quorum");
+        }
+        Optional<ClusterAddress> withQuorum = survey.anyWithQuorum();
+        if (withQuorum.isPresent()) {
+            return majority("the member at " + withQuorum.get() + " has a quorum");
+        }
+        boolean stuck = survey.voters().equals(List.of(address)) && loop.now() - startedAt > STARTING.toNanos();
+        return survey.majorityAnswers() && !stuck
+                ? majority(survey.answeringVoters() + " of " + survey.voters().size() + " voters answer")
+                : Optional.empty();
+    }
+
+    private static Optional<Refusal> majority(String evidence) {
+        return refuse(
+                ProblemReason.MAJORITY_ANSWERS,
+                "a majority of the voters answers (" + evidence + "), so the cluster is not lost. Remove machines"
+                        + " that are gone with 'quorumvip members remove'");
+    }
+
+    private static Optional<Refusal> refuse(ProblemReason reason, String message) {
+        return Optional.of(new Refusal(reason, message));
+    }
+
+    /**
+     * Replaces the surveyed cluster, unless {@link #refusal} forbids it. Once that is {@link #onDisk}, the agent has to
+     * start again.
+     */
+    public Optional<Refusal> recover(
+            MemberSurvey survey, SavedDefinitions definitions, UUID successor, long nowEpochMillis) {
+        Optional<Refusal> refusal = refusal(survey);
+        if (refusal.isEmpty()) {
+            long after =
+                    record.map(known -> known.successor().atEpochMillis() + 1).orElse(0L);
+            supersede(
+                    new RecoveredCluster(successor, Math.max(nowEpochMillis, after), address),
+                    survey,
+                    Optional.of(
+                            new NextNode(self.value(), true, host.longestLease().toNanos(), definitions)));
+        }
+        return refusal;
+    }
+
+    /** Records that a new node joins the surveyed successor. Once that is {@link #onDisk}, the agent has to start again. */
+    public Optional<Refusal> rejoin(MemberSurvey survey, SavedDefinitions definitions) {
+        RecoveryRecord known = record.orElseThrow();
+        if (!known.successor().id().equals(survey.clusterId())
+                || known.next().filter(NextNode::founds).isPresent()) {
+            return refuse(ProblemReason.CONFLICT, "the cluster has just been recovered again: see 'quorumvip status'");
+        }
+        if (!survey.answers(known.successor().founder())) {
+            return refuse(
+                    ProblemReason.CONFLICT,
+                    "the agent at " + known.successor().founder() + ", on which the cluster was recovered, does not"
+                            + " answer. Start it; or stop this agent, run 'quorumvip reset', and join another member");
+        }
+        write(known.withNext(Optional.of(new NextNode(self.value(), false, 0, definitions))));
+        return Optional.empty();
+    }
+
+    /** The new node has taken everything over into the successor. */
+    public void finished() {
+        record.ifPresent(known -> write(known.withNext(Optional.empty())));
+    }
+
+    /** A node that was about to found a cluster gives that up. One that rejoins continues. */
+    private void supersede(RecoveredCluster by, UUID clusterId) {
+        supersede(by, newSurvey(clusterId), record.flatMap(RecoveryRecord::next).filter(next -> !next.founds()));
+    }
+
+    private void supersede(RecoveredCluster by, MemberSurvey old, Optional<NextNode> next) {
+        List<Retired> retired =
+                new ArrayList<>(record.map(RecoveryRecord::retired).orElse(List.of()));
+        retired.add(new Retired(
+                old.clusterId(),
+                old.voters(),
+                old.members().stream().filter(m -> !old.voters().contains(m)).toList(),
+                hasOlderReleases(old.clusterId())));
+        LOG.atWarn()
+                .addKeyValue("cluster", old.clusterId())
+                .addKeyValue("successor", by.id())
+                .addKeyValue("founder", by.founder())
+                .log("the cluster is replaced by a recovery");
+        write(new RecoveryRecord(by, retired, next));
+        if (replacedBy().isPresent()) {
+            host.retire();
+        }
+    }
+
+    private void write(RecoveryRecord next) {
+        record = Optional.of(next);
+        CompletableFuture<Void> written = new CompletableFuture<>();
+        onDisk = written;
+        host.write(next, () -> {
+            notices.announce(next);
+            written.complete(null);
+        });
+    }
+}

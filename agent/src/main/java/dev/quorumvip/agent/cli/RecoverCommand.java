@@ -1,0 +1,188 @@
+package dev.quorumvip.agent.cli;
+
+import dev.quorumvip.api.ClusterStanding;
+import dev.quorumvip.api.MembershipState;
+import dev.quorumvip.api.QuorumState;
+import dev.quorumvip.api.Recovered;
+import dev.quorumvip.api.RecoveryPlan;
+import dev.quorumvip.api.VipList;
+import dev.quorumvip.api.VipState;
+import dev.quorumvip.api.VipStatus;
+import dev.quorumvip.client.AgentCallException;
+import dev.quorumvip.client.AgentClient;
+import dev.quorumvip.client.RecoveryClient;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code quorumvip recover}. */
+@Command(
+        name = "recover",
+        description = {
+            "Recover a cluster that has lost the majority of its voters for good.",
+            "Run it on one surviving machine, with the agent running. That machine founds a new cluster with the"
+                    + " same virtual IPs, and probes each address before it claims it. The command refuses while a"
+                    + " majority answers. Switch the lost machines off first."
+        },
+        exitCodeListHeading = "%nExit codes:%n",
+        exitCodeList = {
+            "0:done; with --dry-run, a recovery is possible",
+            "1:refused, declined or failed",
+            "2:wrong usage, or no terminal to ask on and no --yes"
+        })
+final class RecoverCommand extends PrintingCommand {
+    /** The founder waits for the longest lease, which may be half a minute. */
+    private static final Duration MEMBER_WITHIN = Duration.ofSeconds(90);
+
+    private static final Duration HELD_WITHIN = Duration.ofSeconds(5);
+    private static final Duration ASK_AGAIN = Duration.ofMillis(200);
+
+    @Mixin
+    private ConnectionOptions connection = new ConnectionOptions();
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "do not ask; for scripts")
+    private boolean yes;
+
+    @Option(names = "--dry-run", description = "show who answers, what is kept and what is risked; change nothing")
+    private boolean dryRun;
+
+    @Option(
+            names = "--rejoin",
+            description = "on each other machine, after the recovery: join the new cluster as a new member")
+    private boolean rejoin;
+
+    private final Asking asking;
+
+    RecoverCommand() {
+        this(Asking.onTerminal());
+    }
+
+    RecoverCommand(Asking asking) {
+        this.asking = asking;
+    }
+
+    @Override
+    void run() throws AgentCallException {
+        if (rejoin && dryRun) {
+            throw wrongUsage("--dry-run cannot be used with --rejoin");
+        }
+        AgentClient agent = connection.client();
+        try {
+            if (rejoin) {
+                rejoin(agent);
+            } else {
+                recover(agent);
+            }
+        } catch (AgentCallException e) {
+            if (e.kind() == AgentCallException.Kind.REFUSED && e.status().orElse(0) == 404) {
+                throw new CommandFailedException(
+                        "the agent runs a release before 0.3.0: upgrade it and restart it, then try again");
+            }
+            throw e;
+        }
+    }
+
+    private void recover(AgentClient agent) throws AgentCallException {
+        RecoveryClient recovery = new RecoveryClient(agent);
+        RecoveryPlan plan = recovery.plan();
+        String refusal = plan.refusal();
+        if (refusal != null) {
+            throw new CommandFailedException(refusal);
+        }
+        print(Terminal.coloured(describe(plan)) + "\n");
+        if (dryRun) {
+            print("a recovery is possible; nothing was changed");
+            return;
+        }
+        confirm();
+        Recovered recovered = recovery.recover(Objects.requireNonNull(plan.clusterId()));
+        print("founding cluster " + recovered.clusterId());
+        awaitMember(agent, recovered);
+        if (!Answers.await(() -> names(vips(agent)).containsAll(plan.vips()), MEMBER_WITHIN, ASK_AGAIN)) {
+            throw new CommandFailedException("not all virtual IPs were restored: see the agent's log");
+        }
+        // The table below says why if one stays without a holder.
+        Answers.await(() -> vips(agent).stream().allMatch(vip -> vip.state() == VipState.HELD), HELD_WITHIN, ASK_AGAIN);
+        print("\n" + Terminal.coloured(Answers.vips(agent, Instant.now())) + "\n");
+        print("The cluster is recovered. This machine is its only voter, so it survives no failure yet.\n"
+                + "On each former member that runs or comes back:  quorumvip recover --rejoin\n"
+                + "To add a new machine:                           quorumvip members add");
+    }
+
+    private static String describe(RecoveryPlan plan) {
+        TextTable members = new TextTable().row("MEMBER", "ADDRESS", "VOTER", "ANSWERS");
+        plan.members().forEach(m -> members.row(m.name(), m.address(), word(m.voter()), word(m.answers())));
+        return "Cluster " + plan.clusterId() + " has no quorum. A recovery replaces it with a new cluster on this"
+                + " machine.\n\n"
+                + members.ifFilled().map(table -> table + "\n\n").orElse("")
+                + "Virtual IPs that are kept: "
+                + (plan.vips().isEmpty() ? "none" : TextTable.clean(String.join(", ", plan.vips())))
+                + plan.warnings().stream()
+                        .map(warning -> "\nWARNING: " + TextTable.clean(warning))
+                        .collect(Collectors.joining("", "\n", ""));
+    }
+
+    private static String word(boolean so) {
+        return so ? "yes" : "no";
+    }
+
+    private void confirm() {
+        if (yes) {
+            return;
+        }
+        if (!asking.canAsk()) {
+            throw CommandFailedException.usage("nothing was changed: there is no terminal to ask on; add --yes");
+        }
+        if (!asking.agrees("Are the machines that do not answer switched off, and should this one take over?")) {
+            throw new CommandFailedException("nothing was changed");
+        }
+    }
+
+    private void rejoin(AgentClient agent) throws AgentCallException {
+        Recovered recovered = new RecoveryClient(agent).rejoin();
+        awaitMember(agent, recovered);
+        print("this machine is a member of the recovered cluster " + recovered.clusterId());
+    }
+
+    private static void awaitMember(AgentClient agent, Recovered recovered) throws AgentCallException {
+        if (!Answers.await(() -> isMember(agent, recovered), MEMBER_WITHIN, ASK_AGAIN)) {
+            throw new CommandFailedException("the agent is not a member of cluster " + recovered.clusterId()
+                    + " yet. It keeps trying, also after a restart: see 'quorumvip status' and its log");
+        }
+    }
+
+    private static boolean isMember(AgentClient agent, Recovered recovered) throws AgentCallException {
+        try {
+            ClusterStanding standing = agent.get("/v1/cluster", ClusterStanding.class);
+            if (!recovered.clusterId().equals(standing.clusterId())) {
+                return false;
+            }
+            if (standing.state() == MembershipState.REMOVED) {
+                throw new CommandFailedException(
+                        "a later recovery on another machine has replaced this one: see 'quorumvip status'");
+            }
+            return standing.state() == MembershipState.MEMBER
+                    && standing.quorum().state() == QuorumState.CONFIRMED;
+        } catch (AgentCallException e) {
+            if (e.kind() == AgentCallException.Kind.INTERRUPTED) {
+                throw e;
+            }
+            return false; // The agent restarts.
+        }
+    }
+
+    private static List<VipStatus> vips(AgentClient agent) throws AgentCallException {
+        return agent.get(VipCommand.PATH, VipList.class).vips();
+    }
+
+    private static List<String> names(List<VipStatus> vips) {
+        return vips.stream().map(VipStatus::name).toList();
+    }
+}

@@ -1,0 +1,114 @@
+package dev.quorumvip.agent.raft;
+
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.LogCodec;
+import dev.quorumvip.agent.model.state.UnknownEntryException;
+import dev.quorumvip.agent.runtime.log.Consensus.Applied;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.raftlog.segmented.LogSegment;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+
+/**
+ * Reads a peer's log from its files, whether the peer runs or not.
+ *
+ * <p>After a restart, a peer applies no entry beyond its snapshot until a leader says which are committed. This class
+ * applies them all. The last ones may never have been committed, so the result must not decide who holds a VIP.
+ */
+public final class StoredLog {
+    private StoredLog() {}
+
+    /**
+     * The state after the last entry on disk; unfounded if there is no log.
+     *
+     * @param directory the directory of all of this node's logs, see {@link RaftDirectory}
+     */
+    public static Applied read(Path directory, long incarnation, UUID clusterId) throws IOException {
+        Path group = directory.resolve(Long.toString(incarnation)).resolve(clusterId.toString());
+        try {
+            Applied applied = newestSnapshot(group.resolve("sm"));
+            for (LogSegmentPath segment : segments(group.resolve("current"))) {
+                for (LogEntryProto entry : entries(segment)) {
+                    if (entry.getIndex() == applied.index() + 1) {
+                        applied = new Applied(entry.getIndex(), after(applied.state(), entry));
+                    }
+                }
+            }
+            return applied;
+        } catch (UnknownEntryException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    private static Applied newestSnapshot(Path directory) throws IOException, UnknownEntryException {
+        Optional<Path> newest = files(directory).stream()
+                .filter(file -> SimpleStateMachineStorage.SNAPSHOT_REGEX
+                        .matcher(String.valueOf(file.getFileName()))
+                        .matches())
+                .max(Comparator.comparingLong(StoredLog::indexOf));
+        return newest.isEmpty()
+                ? new Applied(-1, ClusterState.unfounded())
+                : new Applied(indexOf(newest.get()), LogCodec.decodeSnapshot(Files.readAllBytes(newest.get())));
+    }
+
+    private static long indexOf(Path snapshot) {
+        return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(snapshot.toFile())
+                .getIndex();
+    }
+
+    private static List<LogSegmentPath> segments(Path directory) throws IOException {
+        return files(directory).stream()
+                .filter(file -> String.valueOf(file.getFileName()).startsWith("log_"))
+                // Ratis deletes an empty open segment when it is matched, and a running peer may have just made it.
+                .filter(file -> file.toFile().length() > 0)
+                .map(LogSegmentPath::matchLogSegment)
+                .filter(Objects::nonNull)
+                .sorted(Comparator.comparing(LogSegmentPath::getStartEnd))
+                .toList();
+    }
+
+    /** An entry that was being written during a crash ends the segment. */
+    private static List<LogEntryProto> entries(LogSegmentPath segment) throws IOException {
+        List<LogEntryProto> entries = new ArrayList<>();
+        LogSegment.readSegmentFile(
+                segment.getPath().toFile(),
+                segment.getStartEnd(),
+                RatisSettings.BATCH_MAX,
+                CorruptionPolicy.WARN_AND_RETURN,
+                null,
+                entries::add);
+        return entries;
+    }
+
+    private static ClusterState after(ClusterState before, LogEntryProto entry) throws UnknownEntryException {
+        ClusterState state = before;
+        if (entry.hasStateMachineLogEntry()) {
+            for (Command command : LogCodec.decodeEntry(
+                    entry.getStateMachineLogEntry().getLogData().toByteArray())) {
+                state = state.apply(command).state();
+            }
+        }
+        return state;
+    }
+
+    private static List<Path> files(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package dev.quorumvip.agent.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorumvip.agent.net.rest.FakeRecoveryPlane;
+import dev.quorumvip.agent.net.rest.RunningServer;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import picocli.CommandLine;
+
+@Timeout(180)
+class RecoverCommandTest {
+    private final RunningServer server = new RunningServer();
+    private final FakeRecoveryPlane agent = server.plane.recovery();
+
+    /** @param answer empty without a terminal */
+    private record User(Optional<Boolean> answer) implements Asking {
+        @Override
+        public boolean canAsk() {
+            return answer.isPresent();
+        }
+
+        @Override
+        public boolean agrees(String question) {
+            return answer.orElseThrow();
+        }
+    }
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    private Execution recover(Optional<Boolean> answer, String... options) {
+        agent.successor = String.valueOf(server.plane.standing().clusterId());
+        return Execution.run(
+                QuorumVip.configured(new CommandLine(new RecoverCommand(new User(answer)))),
+                Stream.concat(Stream.of("--http", server.hostPort()), Stream.of(options))
+                        .toArray(String[]::new));
+    }
+
+    @Test
+    void showsTheRisksAndRecoversOnceTheUserAgrees() {
+        Execution done = recover(Optional.of(true));
+
+        done.succeeded();
+        assertThat(done.out()).contains("10.0.0.2:8800", "WARNING: make sure", "quorumvip recover --rejoin");
+        assertThat(agent.recovered).containsExactly(FakeRecoveryPlane.LOST);
+    }
+
+    @Test
+    void changesNothingWithoutConsent() {
+        assertThat(recover(Optional.of(false)).code()).isEqualTo(1);
+        assertThat(recover(Optional.empty()).code()).isEqualTo(2);
+        assertThat(recover(Optional.empty(), "--dry-run", "--yes").code()).isZero();
+        assertThat(recover(Optional.empty(), "--dry-run", "--rejoin").code()).isEqualTo(2);
+        assertThat(agent.recovered).isEmpty();
+    }
+
+    @Test
+    void doesNotAskWhileAMajorityAnswers() {
+        agent.majorityAnswers = true;
+
+        Execution refused = recover(Optional.empty());
+
+        assertThat(refused.code()).isEqualTo(1);
+        assertThat(refused.err()).contains("a majority of the voters answers");
+    }
+}

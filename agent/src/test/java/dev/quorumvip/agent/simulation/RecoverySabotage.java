@@ -1,0 +1,15 @@
+package dev.quorumvip.agent.simulation;
+
+/** The rules of a recovery, each switched off at a seam of {@link RecoveryMachine}. */
+enum RecoverySabotage {
+    NONE,
+    /** A survivor sees neither answers nor its own quorum. */
+    MAJORITY_IS_NOT_SEEN,
+    FOUNDER_DOES_NOT_WAIT,
+    ADDRESS_IS_NOT_PROBED,
+    NOTICES_ARE_LOST,
+    NOTICE_IS_NOT_PERSISTED,
+    RETIRED_NODE_VOTES,
+    /** A founder does not hear of another recovery. */
+    BOTH_RECOVERIES_STAY
+}

@@ -1,0 +1,203 @@
+package dev.quorumvip.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorumvip.e2e.agent.Cluster;
+import dev.quorumvip.e2e.agent.HttpReply;
+import dev.quorumvip.e2e.net.Command.Outcome;
+import dev.quorumvip.e2e.net.Node;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+
+/** An administrator whose cluster of three voters and a spare has lost two voters. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RecoveryIT extends ClusterFixture {
+    /** The configuration names it as the first VIP, which is then changed. A recovery must not bring it back. */
+    private static final String CONFIGURED = "10.77.0.49";
+
+    private static final String TAKEN = "10.77.0.53";
+
+    @Override
+    int nodeCount() {
+        return 4;
+    }
+
+    @Override
+    void form() throws Exception {
+        Path file = Files.writeString(
+                cluster.directory().resolve("quorumvip.yaml"), "vips: {default: {address: " + CONFIGURED + "/24}}\n");
+        cluster.found(nodes(), "--config", file.toString());
+        awaitAllReady();
+        awaitTrue("three vote", READY, () -> haveSettled(3));
+        awaitTrue("the first VIP is set", READY, () -> !rest(node(1)).vip().isEmpty());
+        serve();
+    }
+
+    @Test
+    @Order(1)
+    void aRestartedSurvivorExportsItsNewestDefinitionsAsUnconfirmed() {
+        Node voter = voters().getFirst();
+        Node spare = spare();
+        set("old", "10.77.0.51");
+        awaitSaved(spare, "old");
+        assertThat(rest(voter).request("DELETE", "/v1/vips/old", "").status()).isEqualTo(202);
+        set("fresh", "10.77.0.52");
+        awaitTrue(
+                "the voter has it",
+                READY,
+                () -> rest(voter).get("/v1/vips/fresh").status() == 200);
+        awaitSaved(spare, "fresh");
+        assertThat(cluster.cli(voter, "vip", "list", "-o", "yaml").output()).doesNotContain("UNCONFIRMED");
+
+        nodes().forEach(node -> cluster.agent(node).kill());
+        List.of(voter, spare).forEach(cluster::start);
+        for (Node survivor : List.of(voter, spare)) {
+            awaitRest(survivor);
+            Outcome export = cluster.cli(survivor, "vip", "list", "-o", "yaml");
+            assertThat(export.succeeded()).as(export.output()).isTrue();
+            assertThat(export.output())
+                    .contains("# UNCONFIRMED", "WARNING: UNCONFIRMED", " fresh:", " default:", CIDR)
+                    .doesNotContain(" old:");
+            assertThat(rest(survivor).get("/v1/vips/fresh").json().path("state").asText())
+                    .isEqualTo("UNKNOWN");
+            assertThat(rest(survivor).get("/v1/vips/old").status()).isEqualTo(404);
+        }
+
+        allBut(voter, spare).forEach(cluster::start);
+        awaitAllReady();
+        awaitServed(Instant.now(), READY);
+    }
+
+    @Test
+    @Order(2)
+    void aSurvivorRecoversAndTheOthersHoldNothingUntilTheyRejoin() throws Exception {
+        awaitTrue("three vote", READY, () -> haveSettled(3));
+        Node survivor = voters().getFirst();
+        Node spare = spare();
+        List<Node> lost = allBut(survivor, spare);
+        String former = clusterId(survivor);
+        set("taken", TAKEN);
+        label(survivor, "1");
+        label(spare, "2");
+        awaitSaved(spare, "rack");
+        Outcome refused = cluster.cli(survivor, "recover", "--yes");
+        assertThat(refused.output()).contains("a majority of the voters answers");
+        assertThat(refused.exitCode()).isEqualTo(1);
+
+        lost.forEach(node -> cluster.agent(node).kill());
+        awaitSilence(READY);
+        network.observer().ip("address", "add", TAKEN + "/24", "dev", Node.INTERFACE);
+        Outcome unasked = cluster.cli(survivor, "recover");
+        assertThat(unasked.output())
+                .contains(
+                        "switched off", "--yes", lost.get(0).name(), lost.get(1).name());
+        assertThat(unasked.exitCode()).isEqualTo(2);
+        assertThat(clusterId(survivor)).isEqualTo(former);
+
+        Outcome recovered = cluster.cli(survivor, "recover", "--yes");
+        assertThat(recovered.succeeded()).as(recovered.output()).isTrue();
+        assertThat(awaitServed(Instant.now(), READY)).isEqualTo(survivor);
+        assertThat(hasAddress(survivor, CONFIGURED)).isFalse();
+        assertThat(rack(survivor)).isEqualTo("1");
+        awaitTrue(
+                "the probe finds the other machine",
+                READY,
+                () -> rest(survivor).get("/v1/vips/taken").json().hasNonNull("addressConflict"));
+        assertThat(hasAddress(survivor, TAKEN)).isFalse();
+
+        lost.forEach(cluster::start);
+        for (Node node : allBut(survivor)) {
+            awaitTrue(node + " says what to do", READY, () -> advises(node));
+            assertThat(hasAddress(node)).isFalse();
+        }
+        assertThat(rest(survivor).members()).hasSize(1);
+        assertThat(cluster.cli(lost.getFirst(), "recover", "--yes").output()).contains("recovered already");
+
+        Outcome rejoined = cluster.cli(spare, "recover", "--rejoin");
+        assertThat(rejoined.succeeded()).as(rejoined.output()).isTrue();
+        awaitTrue("it has its label again", READY, () -> rack(spare).equals("2"));
+        for (Node node : lost) {
+            HttpReply reply = rest(node).request("POST", "/v1/cluster/rejoin", "");
+            assertThat(reply.status()).as(reply.body()).isEqualTo(202);
+        }
+        awaitAllReady();
+        awaitTrue("three vote again", READY, () -> haveSettled(3));
+        assertThat(nodes())
+                .extracting(this::clusterId)
+                .containsOnly(clusterId(survivor))
+                .doesNotContain(former);
+        cluster.agent(survivor).kill();
+        awaitMovedFrom(survivor, READY);
+    }
+
+    private List<Node> voters() {
+        return nodes().stream()
+                .filter(node -> rest(node(1)).voters().contains(rest(node).id()))
+                .toList();
+    }
+
+    private Node spare() {
+        return allBut(voters().toArray(Node[]::new)).getFirst();
+    }
+
+    private void set(String name, String address) {
+        HttpReply reply = rest(node(1)).request("PUT", "/v1/vips/" + name, "{\"address\":\"" + address + "/24\"}");
+        assertThat(reply.status()).as(reply.body()).isEqualTo(202);
+    }
+
+    private void label(Node node, String rack) {
+        String labels = "{\"labels\":{\"rack\":\"" + rack + "\"}}";
+        assertThat(rest(node)
+                        .request("PUT", "/v1/members/" + node.name() + "/labels", labels)
+                        .status())
+                .isEqualTo(202);
+    }
+
+    private String rack(Node node) {
+        return rest(node)
+                .get("/v1/members/" + node.name())
+                .json()
+                .at("/labels/rack")
+                .asText();
+    }
+
+    /** A spare saves its copy within a second or so. If it does not, the checks that need the copy fail. */
+    private void awaitSaved(Node spare, String word) {
+        Cluster.await(Duration.ofSeconds(15), () -> {
+            try {
+                return Files.readString(cluster.dataDir(spare).resolve("definitions"))
+                        .contains('"' + word + '"');
+            } catch (IOException e) {
+                return false;
+            }
+        });
+    }
+
+    private void awaitRest(Node node) {
+        awaitTrue(node + " answers", READY, () -> rest(node).tryGet("/livez").isPresent());
+    }
+
+    private String clusterId(Node node) {
+        return rest(node).get("/v1/cluster").json().path("clusterId").asText();
+    }
+
+    private boolean advises(Node node) {
+        return rest(node)
+                .tryGet("/v1/status")
+                .map(HttpReply::json)
+                .filter(status -> status.path("state").asText().equals("REMOVED"))
+                .map(status -> status.path("warnings"))
+                .map(JsonNode::toString)
+                .filter(warnings -> warnings.contains("quorumvip recover --rejoin"))
+                .isPresent();
+    }
+}
