@@ -6,7 +6,8 @@ package dev.quorumvip.api;
  * @param node the member's name
  * @param reason {@code UNCHECKED}: its health checks have not said yet; {@code UNHEALTHY}: one of them fails; {@code
  *     OTHER_TIMING}: its leases have another timing than the VIP needs; {@code NO_INTERFACE}: the interface that the VIP
- *     names, by name, pattern or subnet, is not there, not up, or without carrier; {@code
+ *     names, by name, pattern or subnet, is not there, not up, or without carrier; {@code CUT_OFF}: no other machine
+ *     answers it on the VIP's segment, which other members reach; {@code
  *     BIND_FAILED}: it has just failed to put the VIP on its interface, and no other node has it
  */
 public record InabilityStatus(String node, String reason) {}

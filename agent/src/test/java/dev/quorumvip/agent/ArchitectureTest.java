@@ -78,6 +78,7 @@ class ArchitectureTest {
             "MembershipController",
             "SessionExpiry",
             "Layer2Advertiser",
+            "ReachMonitor",
             "ReleaseProposer",
             "RenewalPace",
             "SegmentMonitor",

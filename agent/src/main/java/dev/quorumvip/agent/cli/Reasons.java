@@ -44,6 +44,7 @@ final class Reasons {
             case "UNHEALTHY" -> "a health check fails";
             case "OTHER_TIMING" -> "it runs with another failover profile";
             case "NO_INTERFACE" -> "the interface is not there, down or without carrier";
+            case "CUT_OFF" -> "no other machine on the segment answers it";
             case "BIND_FAILED" -> "it could not be put on the interface, see the log there";
             default -> reason;
         };

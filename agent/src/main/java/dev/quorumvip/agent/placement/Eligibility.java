@@ -2,6 +2,7 @@ package dev.quorumvip.agent.placement;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.protocol.Message.Reach;
 import dev.quorumvip.agent.model.state.Vip;
 import java.time.Duration;
 import java.util.Set;
@@ -30,6 +31,9 @@ public record Eligibility(Set<NodeId> eligible, NodeId leader, long wallMillis, 
 
         /** Whether the node's link loses many datagrams, and another node's does not. */
         boolean isLossy(NodeId node);
+
+        /** Whether the node is cut off from a segment of this VIP that another node reaches. */
+        Reach reach(NodeId node, Vip vip);
 
         /** For how long the node has been eligible and able to serve this VIP without interruption. */
         Duration eligibleFor(NodeId node, Vip vip);

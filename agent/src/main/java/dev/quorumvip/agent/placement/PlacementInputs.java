@@ -3,6 +3,7 @@ package dev.quorumvip.agent.placement;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
+import dev.quorumvip.agent.model.protocol.Message.Reach;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.placement.eligibility.PeerEligibility;
@@ -18,6 +19,9 @@ import java.util.Set;
 
 /** Collects what the placement of VIPs needs to know besides the log. */
 final class PlacementInputs {
+    /** A node that has just started reports its segments within this time, if it watches any. */
+    private static final Duration FIRST_SEGMENT_REPORT = Duration.ofSeconds(3);
+
     private final NodeId self;
     private final PeerView peers;
     private final PeerEligibility abilities;
@@ -56,7 +60,7 @@ final class PlacementInputs {
         eligible.removeAll(levels.tooOld(state));
         eligibleSince.keySet().retainAll(eligible);
         eligible.forEach(node -> eligibleSince.putIfAbsent(node, now));
-        return new Eligibility(eligible, self, wallClock.millis(), new DoubtsAt(now));
+        return new Eligibility(eligible, self, wallClock.millis(), new DoubtsAt(state, now));
     }
 
     /** Whether the holder has reported that the VIP is on its interface. */
@@ -79,9 +83,11 @@ final class PlacementInputs {
     }
 
     private final class DoubtsAt implements Eligibility.Doubts {
+        private final ClusterState state;
         private final long now;
 
-        private DoubtsAt(long now) {
+        private DoubtsAt(ClusterState state, long now) {
+            this.state = state;
             this.now = now;
         }
 
@@ -112,6 +118,16 @@ final class PlacementInputs {
         @Override
         public boolean isLossy(NodeId node) {
             return losses.isLossy(node);
+        }
+
+        @Override
+        public Reach reach(NodeId node, Vip vip) {
+            return abilities.segments().reach(node, vip, state, unreported(node), now);
+        }
+
+        private Reach unreported(NodeId node) {
+            boolean started = now - eligibleSince.getOrDefault(node, now) < FIRST_SEGMENT_REPORT.toNanos();
+            return started ? Reach.UNSURE : Reach.CONNECTED;
         }
 
         @Override

@@ -4,6 +4,7 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.definition.Preemption;
 import dev.quorumvip.agent.model.definition.VipDefinition.NoneHealthyPolicy;
+import dev.quorumvip.agent.model.protocol.Message.Reach;
 import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
@@ -28,7 +29,7 @@ import java.util.function.Predicate;
  *
  * <p>A candidate is an eligible member that is neither leaving nor drained, has the labels that the VIP asks for, has
  * not reported that it cannot serve the VIP, and has not just failed to hold it. Candidates are preferred in this
- * order: the one that a user asked for; those that neither lose many datagrams nor have lost the VIP several times
+ * order: those that are not cut off from the VIP's segment; the one that a user asked for; those that neither lose many datagrams nor have lost the VIP several times
  * recently; the former holder, which saves a move, unless it is about to stop or had too many VIPs; the highest
  * priority (if the VIP preempts, this comes before the former holder); the fewest VIPs; after a stop or a drain, the
  * agent that started last, because a rolling upgrade is least likely to restart it next; those that do not lead, so
@@ -172,7 +173,7 @@ public final class PlacementPlanner {
             return Optional.empty();
         }
         SortedSet<NodeId> others = candidates(vip);
-        others.remove(holder.id());
+        others.removeIf(node -> node.equals(holder.id()) || reach(node, vip) == Reach.CUT_OFF);
         if (vip.target().filter(node -> others.contains(node)).isPresent()) {
             return Optional.of(TransitionReason.MOVED);
         }
@@ -189,6 +190,9 @@ public final class PlacementPlanner {
         }
         if (others.isEmpty()) {
             return Optional.empty();
+        }
+        if (reach(holder.id(), vip) == Reach.CUT_OFF && others.stream().anyMatch(node -> isConnected(node, vip))) {
+            return Optional.of(TransitionReason.INTERFACE_LOST);
         }
         if (holder.drained()) {
             return draining++ < DRAINED_TOGETHER ? Optional.of(TransitionReason.DRAINED) : Optional.empty();
@@ -215,6 +219,7 @@ public final class PlacementPlanner {
                 && !holder.leaving()
                 && !holder.drained()
                 && !outlook.doubts().isLossy(holder.id())
+                && reach(holder.id(), vip) != Reach.CUT_OFF
                 && state.rebalancing() == 0
                 && state.keptEven() == 0
                 && vip.definition().preemption() instanceof Preemption.Never
@@ -270,7 +275,10 @@ public final class PlacementPlanner {
         // The former holder may have stopped being eligible without the leader knowing it yet.
         Comparator<NodeId> notTakenAway =
                 first(node -> !(takenAway && former.filter(node::equals).isPresent()));
-        Comparator<NodeId> trusted = first(node -> isReliable(node, vip));
+        Comparator<NodeId> notCutOff = first(node -> reach(node, vip) != Reach.CUT_OFF);
+        // Nodes begin to watch the segment of a new VIP one after the other, which says nothing against the last.
+        Comparator<NodeId> connected = first(node -> former.isEmpty() || isConnected(node, vip));
+        Comparator<NodeId> trusted = first(node -> isTrusted(node, vip));
         Comparator<NodeId> hadIt = first(node -> former.filter(node::equals).isPresent());
         Comparator<NodeId> preferred = Comparator.comparing(node -> -priority(vip, node));
         boolean maintained = vip.unassignedBecause()
@@ -280,7 +288,10 @@ public final class PlacementPlanner {
                 Comparator.comparing(node -> maintained ? outlook.doubts().openFor(session(node)) : Duration.ZERO);
         boolean preempts = !(vip.definition().preemption() instanceof Preemption.Never);
         candidates(vip).stream()
-                .min(askedFor.thenComparing(notTakenAway)
+                .min(notCutOff
+                        .thenComparing(askedFor)
+                        .thenComparing(notTakenAway)
+                        .thenComparing(connected)
                         .thenComparing(trusted)
                         .thenComparing(preempts ? preferred.thenComparing(hadIt) : hadIt.thenComparing(preferred))
                         .thenComparing(this::load)
@@ -302,7 +313,20 @@ public final class PlacementPlanner {
                                 isSelected(vip, node) && outlook.doubts().ability(node, vip) == Ability.UNKNOWN);
     }
 
+    private Reach reach(NodeId node, Vip vip) {
+        return outlook.doubts().reach(node, vip);
+    }
+
+    private boolean isConnected(NodeId node, Vip vip) {
+        return reach(node, vip) == Reach.CONNECTED;
+    }
+
+    /** Whether a VIP that is served may be moved to the node. */
     private boolean isReliable(NodeId node, Vip vip) {
+        return isTrusted(node, vip) && isConnected(node, vip);
+    }
+
+    private boolean isTrusted(NodeId node, Vip vip) {
         return outlook.doubts().trust(node, vip) == Trust.FULL
                 && !outlook.doubts().isLossy(node);
     }

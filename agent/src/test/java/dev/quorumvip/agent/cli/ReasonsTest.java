@@ -27,7 +27,7 @@ class ReasonsTest {
             String words = new String(in.readAllBytes(), StandardCharsets.UTF_8);
             assertThat(Arrays.stream(TransitionReason.values()).map(Enum::name))
                     .allSatisfy(reason -> assertThat(words).contains(reason + ": '" + Reasons.ofMove(reason) + "'"));
-            assertThat(List.of("UNCHECKED", "UNHEALTHY", "OTHER_TIMING", "NO_INTERFACE", "BIND_FAILED"))
+            assertThat(List.of("UNCHECKED", "UNHEALTHY", "OTHER_TIMING", "NO_INTERFACE", "CUT_OFF", "BIND_FAILED"))
                     .allSatisfy(
                             reason -> assertThat(words).contains(reason + ": '" + Reasons.ofInability(reason) + "'"));
         }

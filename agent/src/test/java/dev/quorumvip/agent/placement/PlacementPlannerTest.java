@@ -11,6 +11,7 @@ import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.definition.Preemption;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.NoneHealthyPolicy;
+import dev.quorumvip.agent.model.protocol.Message.Reach;
 import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
@@ -46,6 +47,7 @@ class PlacementPlannerTest {
     private final Set<NodeId> unsuited = new HashSet<>();
     private final Set<NodeId> unchecked = new HashSet<>();
     private final Set<NodeId> lossy = new HashSet<>();
+    private final Map<NodeId, Reach> reach = new HashMap<>();
     private final Map<NodeId, Integer> lowered = new HashMap<>();
     private final Map<NodeId, Duration> openFor = new HashMap<>();
     private Duration eligibleFor = Duration.ZERO;
@@ -97,6 +99,42 @@ class PlacementPlannerTest {
         assertThat(plan(ALL, A)).isEmpty();
         lossy.clear();
         assertThat(plan(ALL, A)).containsExactly(revocation("web", 1, TransitionReason.PREEMPTED));
+    }
+
+    @Test
+    void movesAVipOffANodeThatIsCutOffOnlyToOneThatIsConnected() {
+        vip("web", 10);
+        assign("web", A);
+        reach.putAll(Map.of(A, Reach.UNSURE, B, Reach.UNSURE));
+        assertThat(plan(ALL, A)).as("not yet").isEmpty();
+        reach.put(A, Reach.CUT_OFF);
+        assertThat(plan(Set.of(A, B), A)).as("no better node").isEmpty();
+        assertThat(plan(ALL, A)).containsExactly(revocation("web", 1, TransitionReason.INTERFACE_LOST));
+
+        release("web", A, TransitionReason.INTERFACE_LOST);
+        assertThat(plan(ALL, C)).map(PlacementPlannerTest::to).containsExactly(C);
+    }
+
+    @Test
+    void movesNoVipToANodeThatIsCutOff() {
+        define("web", placed(Map.of(), Map.of("b", 200), new Preemption.Always()));
+        reach.put(B, Reach.CUT_OFF);
+        assertThat(plan(ALL, A)).containsExactly(assignment("web", C));
+        assign("web", C);
+        assertThat(plan(ALL, A)).as("by preemption").isEmpty();
+
+        commit(new Command.MoveVip("web", B));
+        commit(new Command.DrainMember(C, true));
+        assertThat(plan(Set.of(B, C), A)).as("by a move or a drain").isEmpty();
+    }
+
+    @Test
+    void aNodeThatIsUnsureOfTheSegmentGetsANewVipButDoesNotPreempt() {
+        define("web", placed(Map.of(), Map.of("b", 200), new Preemption.Always()));
+        reach.put(B, Reach.UNSURE);
+        assertThat(plan(ALL, A)).containsExactly(assignment("web", B));
+        assign("web", C);
+        assertThat(plan(ALL, A)).isEmpty();
     }
 
     @Test
@@ -687,6 +725,11 @@ class PlacementPlannerTest {
         @Override
         public Eligibility.Trust trust(NodeId node, Vip vip) {
             return memory.trust(node, vip, now);
+        }
+
+        @Override
+        public Reach reach(NodeId node, Vip vip) {
+            return reach.getOrDefault(node, Reach.CONNECTED);
         }
 
         @Override

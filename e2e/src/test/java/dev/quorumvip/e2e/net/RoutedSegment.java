@@ -1,5 +1,7 @@
 package dev.quorumvip.e2e.net;
 
+import java.util.List;
+
 /**
  * A second segment, on which every node has an interface {@code eth1} without an address, and a router that serves both
  * segments and the clients behind it. It checks sources: a packet that comes from the wrong side is dropped. The nodes'
@@ -16,10 +18,14 @@ public final class RoutedSegment implements AutoCloseable {
 
     private static final String BRIDGE = "second";
 
+    private static final String ISLAND = "island";
+
+    private final NetworkNamespace hub;
     private final NetworkNamespace router;
     private final NetworkNamespace client;
 
-    private RoutedSegment(NetworkNamespace router, NetworkNamespace client) {
+    private RoutedSegment(NetworkNamespace hub, NetworkNamespace router, NetworkNamespace client) {
+        this.hub = hub;
         this.router = router;
         this.client = client;
     }
@@ -28,18 +34,20 @@ public final class RoutedSegment implements AutoCloseable {
     public static RoutedSegment beside(TestNetwork network) {
         NetworkNamespace hub = network.hub();
         RoutedSegment segment = new RoutedSegment(
-                NetworkNamespace.create(hub.name() + "-router"), NetworkNamespace.create(hub.name() + "-far"));
-        hub.ip("link", "add", BRIDGE, "type", "bridge", "forward_delay", "0", "mcast_snooping", "0");
-        hub.ip("link", "set", BRIDGE, "up");
+                hub, NetworkNamespace.create(hub.name() + "-router"), NetworkNamespace.create(hub.name() + "-far"));
+        for (String bridge : List.of(BRIDGE, ISLAND)) {
+            hub.ip("link", "add", bridge, "type", "bridge", "forward_delay", "0", "mcast_snooping", "0");
+            hub.ip("link", "set", bridge, "up");
+        }
         for (Node node : network.nodes()) {
             plug(hub, node.port() + "b", BRIDGE, node.namespace(), INTERFACE);
             node.namespace().ip("route", "add", "default", "via", TestNetwork.SUBNET + "254");
         }
-        segment.build(hub);
+        segment.build();
         return segment;
     }
 
-    private void build(NetworkNamespace hub) {
+    private void build() {
         plug(hub, "router1", "segment", router, "first");
         plug(hub, "router2", BRIDGE, router, "second");
         router.ip("address", "add", TestNetwork.SUBNET + "254/24", "dev", "first");
@@ -64,6 +72,21 @@ public final class RoutedSegment implements AutoCloseable {
         hub.ip("link", "add", port, "type", "veth", "peer", "name", name, "netns", namespace.name());
         hub.ip("link", "set", port, "master", bridge, "up");
         namespace.ip("link", "set", name, "up");
+    }
+
+    /** The node's switch port stops forwarding, and keeps its carrier. */
+    public void block(Node node) {
+        hub.ip("link", "set", node.port() + "b", "nomaster");
+    }
+
+    /** Puts the nodes on a switch of their own, on which they reach only each other. */
+    public void splitOff(List<Node> nodes) {
+        nodes.forEach(node -> hub.ip("link", "set", node.port() + "b", "master", ISLAND));
+    }
+
+    /** Undoes {@link #block} and {@link #splitOff}. */
+    public void reconnect(Node node) {
+        hub.ip("link", "set", node.port() + "b", "master", BRIDGE);
     }
 
     /** On the segment itself. */

@@ -223,6 +223,11 @@ public final class ClusterMember implements SessionClient.Events {
             when leader.leading() -> leader.timings().took(sender, timings);
             case Message.Timings late -> {}
             case Message.Conflict conflict -> leader.conflictSeen(sender, conflict);
+            case Message.Segments said -> {
+                if (peerAbilities.segments().heard(sender, said, parts.loop().now()) && leader.leading()) {
+                    leader.tick();
+                }
+            }
             case Message.Strays strays ->
                 peers.heard(sender, strays, parts.loop().now());
             case Message.Settle settle -> parts.leaseVoter().settle(settle, reply -> messenger.send(from, reply));

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.model.definition.DefinitionWriter;
 import dev.quorumvip.agent.model.events.ClusterEvents;
 import dev.quorumvip.agent.model.protocol.Message.Holding;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
+import dev.quorumvip.agent.model.protocol.Message.Reach;
 import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ClusterState;
@@ -226,23 +227,24 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
     }
 
     private static List<InabilityStatus> unable(Vip vip, ClusterState state, ClusterMember cluster, long now) {
-        if (!vip.definition().needsEligibility() && vip.assignment().isPresent()) {
-            return List.of();
-        }
         return state.members().values().stream()
-                .flatMap(member -> whyUnable(member.id(), vip, cluster, now).stream()
+                .flatMap(member -> whyUnable(member.id(), vip, state, cluster, now).stream()
                         .map(why -> new InabilityStatus(member.name(), why)))
                 .toList();
     }
 
     /** By the node's own report; or, if no node has the VIP, because this one has just failed to hold it. */
-    private static Optional<String> whyUnable(NodeId node, Vip vip, ClusterMember cluster, long now) {
+    private static Optional<String> whyUnable(
+            NodeId node, Vip vip, ClusterState state, ClusterMember cluster, long now) {
         Optional<String> reported = vip.definition().needsEligibility()
                 ? cluster.peerAbilities().inability(node, vip.number()).map(Enum::name)
                 : Optional.empty();
-        return reported.or(() -> vip.assignment().isPresent()
-                ? Optional.empty()
-                : cluster.failures().passedOverFor(node, vip, now).flatMap(ClusterStatusReport::inability));
+        return reported.or(() -> Optional.of(cluster.peerAbilities().segments().reach(node, vip, state, now))
+                        .filter(Reach.CUT_OFF::equals)
+                        .map(Enum::name))
+                .or(() -> vip.assignment().isPresent()
+                        ? Optional.empty()
+                        : cluster.failures().passedOverFor(node, vip, now).flatMap(ClusterStatusReport::inability));
     }
 
     private static Optional<String> inability(TransitionReason failure) {

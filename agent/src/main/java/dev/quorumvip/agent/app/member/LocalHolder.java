@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Claimant;
+import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
 import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.ConflictKind;
@@ -133,6 +134,9 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
 
     /** What this node says about itself in a renewal. */
     SessionClient.NodeReport report(long round, FeatureLevel level) {
+        if (level.covers(FeatureLevel.THIRD)) {
+            segment.watchReach(parts.address().ip());
+        }
         return new SessionClient.NodeReport(
                 usable && !stopping && !lateRounds.lasting(),
                 owner.raftIncarnation(),
@@ -446,6 +450,11 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
     @Override
     public void tellLeader(String vip, Optional<Claimant> claimant) {
         messenger.tellLeader(vip, claimant);
+    }
+
+    @Override
+    public void tellSegments(List<SegmentReach> segments) {
+        messenger.tellSegments(segments);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Claimant;
 import dev.quorumvip.agent.model.protocol.Message.GivenBack;
 import dev.quorumvip.agent.model.protocol.Message.Inability;
+import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
 import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.protocol.Message.Timing;
 import dev.quorumvip.agent.model.protocol.MessagePages;
@@ -145,6 +146,11 @@ final class MemberMessenger {
 
     void tellLeader(String vip, Optional<Claimant> claimant) {
         inSession(open -> toLeader(new Message.Conflict(clusterId, open, vip, claimant)));
+    }
+
+    void tellSegments(List<SegmentReach> segments) {
+        inSession(open ->
+                MessagePages.segments(clusterId, open, segments).forEach(said -> toVoters(said, voter -> true)));
     }
 
     void tellVoters(List<Stray> strays) {

@@ -2,7 +2,9 @@ package dev.quorumvip.agent.linux.netlink;
 
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LinkTable;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,6 +44,15 @@ public final class RtnlLinkTable implements LinkTable, AutoCloseable {
     @Override
     public List<Link> list() throws NetlinkException {
         return links(LinkMessage.writeQuery(NetlinkWriter.dump(Rtnetlink.RTM_GETLINK)), "list interfaces");
+    }
+
+    @Override
+    public List<InetAddress> neighbours(int interfaceIndex) throws NetlinkException {
+        return channel.exchange(NeighbourEntry.dump(), "list neighbours", NeighbourEntry::parse).stream()
+                .filter(entry -> entry.interfaceIndex() == interfaceIndex && entry.isResolved())
+                .sorted(Comparator.comparing(NeighbourEntry::isStale))
+                .flatMap(entry -> entry.ip().filter(ip -> entry.isRouter() || !ip.isLinkLocalAddress()).stream())
+                .toList();
     }
 
     /** Closes the socket. Later calls fail with EBADF. */

@@ -310,6 +310,10 @@ final class FieldReader {
         return new Stray(vipAddress(), name("interface name"));
     }
 
+    Message.SegmentReach segment() throws PacketFormatException {
+        return new Message.SegmentReach(name("segment"), code(WireCodes.REACH));
+    }
+
     Claimant claimant() throws PacketFormatException {
         return new Claimant(ip("claimed address"), mac(), code(WireCodes.CONFLICT_KIND));
     }

@@ -246,6 +246,10 @@ final class FieldWriter {
         return vipAddress(stray.address()).name(stray.interfaceName(), "interface name");
     }
 
+    FieldWriter segment(Message.SegmentReach segment) {
+        return name(segment.segment(), "segment").code(WireCodes.REACH, segment.reach());
+    }
+
     FieldWriter claimant(Claimant claimant) {
         return ip(claimant.address()).mac(claimant.mac()).code(WireCodes.CONFLICT_KIND, claimant.kind());
     }

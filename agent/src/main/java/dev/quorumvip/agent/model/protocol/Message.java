@@ -368,6 +368,41 @@ public sealed interface Message {
      */
     record Stray(VipAddress address, String interfaceName) {}
 
+    /**
+     * A node tells the voters whether it reaches the segments of VIPs, for their placement. It is repeated several times a
+     * second. From feature level 3.
+     */
+    record Segments(UUID clusterId, SessionId session, List<SegmentReach> segments) implements InCluster {
+        public Segments {
+            segments = List.copyOf(segments);
+        }
+    }
+
+    /**
+     * Whether a node reaches a segment.
+     *
+     * @param segment names it alike on all nodes: by the text of an interface choice, or by a subnet
+     */
+    record SegmentReach(String segment, Reach reach) {
+        /** The segment of each address of a VIP. */
+        public static List<String> segmentsOf(InterfaceChoice choice, List<VipAddress> addresses) {
+            return addresses.stream()
+                    .map(address -> choice instanceof InterfaceChoice.BySubnet
+                            ? new VipAddress(address.subnet(), address.prefixLength()).toString()
+                            : choice.text())
+                    .toList();
+        }
+    }
+
+    /** Whether other machines answer a node on a segment. */
+    enum Reach {
+        CONNECTED,
+        /** None has answered for a moment, or none yet. */
+        UNSURE,
+        /** None has answered for so long that all nodes which were cut off together with this one have noticed. */
+        CUT_OFF
+    }
+
     /** A member tells a node that sends no renewals where the cluster is. */
     record Beacon(UUID clusterId, VoterSet voters) implements InCluster {}
 

@@ -130,6 +130,7 @@ public final class MessageCodec {
             case Message.AskLevel m -> out.level(m.level());
             case Message.LevelReply m ->
                 out.i64(m.epoch()).level(m.told()).level(m.readable()).flag(m.restarted());
+            case Message.Segments m -> out.session(m.session()).list(m.segments(), out::segment, "segments");
             case Message.Strays m -> out.session(m.session()).list(m.strays(), out::stray, "strays");
             case Founding.Hello m -> out.node(m.node()).address(m.address());
             case Founding.Prepare m -> out.ballot(m.ballot());
@@ -213,6 +214,8 @@ public final class MessageCodec {
                         in.session(),
                         in.name("VIP name"),
                         in.optional("claimant", in::claimant));
+            case SEGMENTS ->
+                new Message.Segments(in.uuid("cluster id"), in.session(), in.list("segments", in::segment));
             case STRAYS -> new Message.Strays(in.uuid("cluster id"), in.session(), in.list("strays", in::stray));
             case TIMINGS -> new Message.Timings(in.uuid("cluster id"), in.session(), in.list("timings", in::timing));
             case ASK_LEVEL -> new Message.AskLevel(in.uuid("cluster id"), in.level());

@@ -8,6 +8,8 @@ import dev.quorumvip.agent.model.protocol.Message.Holding;
 import dev.quorumvip.agent.model.protocol.Message.Inability;
 import dev.quorumvip.agent.model.protocol.Message.Knowledge;
 import dev.quorumvip.agent.model.protocol.Message.Released;
+import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
+import dev.quorumvip.agent.model.protocol.Message.Segments;
 import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.protocol.Message.Strays;
 import dev.quorumvip.agent.model.protocol.Message.Timing;
@@ -108,6 +110,13 @@ public final class MessagePages {
     public static List<Strays> strays(UUID clusterId, SessionId session, List<Stray> all) {
         return cut(all, FieldWriter::stray, MessageCodec.MAX_BYTES - LIST_BYTES).stream()
                 .map(page -> new Strays(clusterId, session, page))
+                .toList();
+    }
+
+    /** Whether a node reaches segments, in as many messages as needed. */
+    public static List<Segments> segments(UUID clusterId, SessionId session, List<SegmentReach> all) {
+        return cut(all, FieldWriter::segment, MessageCodec.MAX_BYTES - LIST_BYTES).stream()
+                .map(page -> new Segments(clusterId, session, page))
                 .toList();
     }
 

@@ -22,6 +22,7 @@ public enum MessageType {
     ASK_LEVEL(16),
     LEVEL_REPLY(17),
     STRAYS(18),
+    SEGMENTS(23),
     HELLO(32),
     PREPARE(33),
     PROMISE(34),
@@ -64,6 +65,7 @@ public enum MessageType {
             case Message.AskLevel m -> ASK_LEVEL;
             case Message.LevelReply m -> LEVEL_REPLY;
             case Message.Strays m -> STRAYS;
+            case Message.Segments m -> SEGMENTS;
             case Message.Founding.Hello m -> HELLO;
             case Message.Founding.Prepare m -> PREPARE;
             case Message.Founding.Promise m -> PROMISE;

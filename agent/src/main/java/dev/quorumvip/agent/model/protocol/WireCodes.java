@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.protocol.Message.CloseVerdict;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.model.protocol.Message.JoinVerdict;
 import dev.quorumvip.agent.model.protocol.Message.MemberState;
+import dev.quorumvip.agent.model.protocol.Message.Reach;
 import dev.quorumvip.agent.model.protocol.Message.RefusalReason;
 import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.model.state.TransitionReason;
@@ -37,6 +38,8 @@ record WireCodes<E extends Enum<E>>(String what, List<E> byCode) {
                     InabilityReason.NO_INTERFACE,
                     InabilityReason.LOWERED));
 
+    static final WireCodes<Reach> REACH =
+            new WireCodes<>("reach", List.of(Reach.CONNECTED, Reach.UNSURE, Reach.CUT_OFF));
     static final WireCodes<ConflictPolicy> CONFLICT_POLICY =
             new WireCodes<>("conflict policy", List.of(ConflictPolicy.REFUSE, ConflictPolicy.REPORT));
 

@@ -25,6 +25,8 @@ public final class PeerEligibility {
 
     private final Map<NodeId, Statements> byNode = new HashMap<>();
 
+    private final PeerSegments segments = new PeerSegments();
+
     private static final class Statements {
         private SessionId session;
         private Optional<Statement> complete = Optional.empty();
@@ -57,6 +59,11 @@ public final class PeerEligibility {
             former.inabilities.keySet().forEach(definition -> ableSince.put(definition, nowNanos));
             ableSince.keySet().removeAll(inabilities.keySet());
         }
+    }
+
+    /** Which nodes reach the segments of VIPs. */
+    public PeerSegments segments() {
+        return segments;
     }
 
     /** Stores a report. Returns true if the valid statement has changed. */

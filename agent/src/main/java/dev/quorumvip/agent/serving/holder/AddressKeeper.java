@@ -132,6 +132,11 @@ public final class AddressKeeper {
         return places.of(vips);
     }
 
+    /** The interfaces on which a VIP could be bound now, one for each address; none if it could be bound nowhere. */
+    public List<Link> interfacesFor(VipDefinition vip) {
+        return interfaces.chosenFor(vip.interfaceChoice(), vip.addresses());
+    }
+
     /** The interfaces of this node on which VIPs are, or could be now if they are defined like these. */
     public List<Link> interfacesOf(Collection<VipDefinition> vips) {
         List<Link> all = interfaces.all(vips);

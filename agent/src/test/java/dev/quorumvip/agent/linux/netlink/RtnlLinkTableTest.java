@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.testkit.VethPair;
+import java.net.InetAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,19 @@ class RtnlLinkTableTest {
         assertThat(table.byName("eth0").orElseThrow())
                 .matches(link -> !link.up())
                 .matches(link -> !link.carrier());
+    }
+
+    @Test
+    void listsResolvedNeighboursWithTheStaleOnesLast() throws Exception {
+        String mac = " lladdr 02:00:5e:10:00:09 dev eth0 nud ";
+        net.ipNear("neighbour add 192.0.2.7" + mac + "stale");
+        net.ipNear("neighbour add 192.0.2.8 dev eth0 nud failed");
+        net.ipNear("neighbour add fe80::1" + mac + "reachable router");
+        net.ipNear("neighbour add fe80::2" + mac + "reachable");
+
+        assertThat(table.neighbours(table.byName("eth0").orElseThrow().index()))
+                .containsExactly(InetAddress.ofLiteral("fe80::1"), InetAddress.ofLiteral("192.0.2.7"));
+        assertThat(table.neighbours(table.byName("lo").orElseThrow().index())).isEmpty();
     }
 
     @Test

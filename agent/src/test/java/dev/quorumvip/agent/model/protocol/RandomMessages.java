@@ -89,6 +89,12 @@ public final class RandomMessages {
                         uuid(), session(), some(20, this::givenBack).toList());
             case ABILITIES -> abilities();
             case CONFLICT -> new Message.Conflict(uuid(), session(), text(12), maybe(this::claimant));
+            case SEGMENTS ->
+                new Message.Segments(
+                        uuid(),
+                        session(),
+                        some(20, () -> new Message.SegmentReach(text(3), one(Message.Reach.values())))
+                                .toList());
             case STRAYS ->
                 new Message.Strays(
                         uuid(),

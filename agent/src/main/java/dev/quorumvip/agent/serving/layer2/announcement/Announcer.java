@@ -185,7 +185,9 @@ public final class Announcer implements Advertiser, AutoCloseable {
         try {
             port(link).send(question.toBytes());
         } catch (FramePortException e) {
-            forget(link.index());
+            if (e.reason() == FramePortException.Reason.CLOSED) {
+                forget(link.index());
+            }
             LOG.atDebug()
                     .addKeyValue("interface", link.name())
                     .addKeyValue("reason", e.getMessage())

@@ -67,6 +67,10 @@ public record ArpPacket(
         return new ArpPacket(MacAddress.BROADCAST, mac, Operation.REQUEST, mac, UNSPECIFIED, MacAddress.ZERO, ip);
     }
 
+    ArpPacket withTargetMac(MacAddress mac) {
+        return new ArpPacket(destination, source, operation, senderMac, senderIp, mac, targetIp);
+    }
+
     /**
      * Reads an Ethernet frame and ignores padding after the packet.
      *

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.serving.layer2.announcement;
 
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
+import java.net.Inet4Address;
 import java.net.InetAddress;
 
 /** What another machine says about an IP address, by ARP or by IPv6 neighbour discovery. */
@@ -25,6 +26,9 @@ public sealed interface NeighbourMessage {
     }
 
     private static NeighbourMessage of(ArpPacket arp) {
+        if (arp.isProbe() && arp.targetIp().equals(Presence.ADDRESS)) {
+            return new Presence(arp.senderMac(), arp.targetMac());
+        }
         return arp.isProbe()
                 ? new NeighbourProbe(arp.targetIp(), arp.senderMac())
                 : new NeighbourClaim(arp.senderIp(), arp.senderMac(), kind(arp));
@@ -56,6 +60,26 @@ public sealed interface NeighbourMessage {
      * @param mac the hardware address of the machine that asks
      */
     record NeighbourProbe(InetAddress address, MacAddress mac) implements NeighbourMessage {}
+
+    /**
+     * An agent shows that it is on the segment. The frame is an ARP probe for an address that no machine has, so it needs no
+     * address on the interface and changes no neighbour table.
+     *
+     * @param heard a machine whose presence the sender has just noticed, in the otherwise unused target field; zero for none
+     */
+    record Presence(MacAddress mac, MacAddress heard) implements NeighbourMessage {
+        /** The IPv4 dummy address of RFC 7600. */
+        public static final Inet4Address ADDRESS = Inet4Address.ofLiteral("192.0.0.8");
+
+        @Override
+        public InetAddress address() {
+            return ADDRESS;
+        }
+
+        public ArpPacket toPacket() {
+            return ArpPacket.probe(mac, ADDRESS).withTargetMac(heard);
+        }
+    }
 
     /** Another machine says that it has {@code address}, and that its hardware address is {@code mac}. */
     record NeighbourClaim(InetAddress address, MacAddress mac, Kind kind) implements NeighbourMessage {

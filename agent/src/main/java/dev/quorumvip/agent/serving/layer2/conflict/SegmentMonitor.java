@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Claimant;
+import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
 import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.ConflictKind;
@@ -27,6 +28,7 @@ import dev.quorumvip.agent.serving.layer2.announcement.Interest;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourPacket;
+import dev.quorumvip.agent.serving.layer2.reach.ReachMonitor;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -50,12 +52,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Gets the ARP and neighbour discovery messages of other machines about the cluster's addresses, passes them to {@link
- * ConflictDetector} and {@link ObserverMonitor}, and does what these decide.
+ * ConflictDetector}, {@link ObserverMonitor} and {@link ReachMonitor}, and does what these decide.
  *
- * <p>Call it on the loop's thread. Only {@link #listensFor} can be called on any thread: it reads three sets that are
+ * <p>Call it on the loop's thread. Only {@link #listensFor} can be called on any thread: it reads sets that are
  * replaced and never changed.
  */
-public final class SegmentMonitor implements ConflictDetector.Surroundings {
+public final class SegmentMonitor implements ConflictDetector.Surroundings, ReachMonitor.Surroundings {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentMonitor.class);
 
     /** How often reports of conflicts are repeated, so that the leader does not forget them. */
@@ -114,6 +116,9 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
         /** Tells the voters where addresses of VIPs are that no agent has added. The status shows it. */
         void tellVoters(List<Stray> strays);
 
+        /** Tells the voters which segments this node reaches. */
+        void tellSegments(List<SegmentReach> segments);
+
         /** A conflict was found. Its kind is for the metrics. */
         void noticed(ConflictKind kind);
     }
@@ -128,6 +133,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
     private final ConflictDetector conflicts;
     private final ObserverMonitor witness;
     private final StrayWatch strays;
+    private final ReachMonitor reach;
     private final Alarm retarget;
     private final Alarm tell;
     private final Alarm takeBack;
@@ -139,6 +145,8 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
     private volatile Set<InetAddress> held = Set.of();
     private volatile Set<InetAddress> askedFor = Set.of();
     private volatile Set<InetAddress> witnessed = Set.of();
+    private volatile Set<InetAddress> called = Set.of();
+    private KnownMacs known = new KnownMacs(Set.of(), Set.of());
     private Interest filter = Interest.NONE;
     private ClusterState state = ClusterState.unfounded();
     private @Nullable Set<MacAddress> members;
@@ -166,6 +174,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
         this.conflicts = new ConflictDetector(loop, new SplittableRandom(self.value()), this);
         this.witness = new ObserverMonitor(loop, this);
         this.strays = new StrayWatch(loop, keeper.strays(), this);
+        this.reach = new ReachMonitor(loop, addresses, links, keeper, this);
         this.retarget = new Alarm(loop, this::retarget);
         this.tell = new Alarm(loop, this::tellOthers);
         this.takeBack = new Alarm(loop, () -> tell(chooseMacs()));
@@ -180,10 +189,16 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
         return List.copyOf(told);
     }
 
+    /** Begins to find out whether this node reaches the segments of VIPs. Later calls do nothing. */
+    public void watchReach(InetAddress clusterAddress) {
+        reach.start(clusterAddress);
+    }
+
     /** Interfaces have changed. */
     public void interfacesChanged() {
         readLinks();
         know();
+        reach.interfacesChanged();
         List<Link> ofHeld =
                 keeper.held().stream().flatMap(held -> held.links().stream()).toList();
         tell.within(told.containsAll(macs(ofHeld)) ? TELL_WITHIN : Duration.ZERO);
@@ -204,6 +219,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
     /** Sets the definitions of all VIPs. */
     public void learn(Map<String, VipDefinition> all) {
         strays.learn(all);
+        reach.defined(all.values());
     }
 
     /** A new session has begun. */
@@ -270,11 +286,15 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
 
     /** Whether messages about {@code ip} concern this node. Any thread may call it. */
     public boolean listensFor(InetAddress ip) {
-        return held.contains(ip) || askedFor.contains(ip) || witnessed.contains(ip);
+        return held.contains(ip) || askedFor.contains(ip) || witnessed.contains(ip) || called.contains(ip);
     }
 
     /** Another machine has sent an ARP or neighbour discovery message. */
     public void heard(int interfaceIndex, NeighbourMessage message) {
+        KnownMacs.Whose sender = known.whose(message.mac());
+        if (sender != KnownMacs.Whose.OWN) {
+            reach.heard(interfaceIndex, message, sender == KnownMacs.Whose.MEMBER);
+        }
         conflicts.heard(interfaceIndex, message);
         if (message instanceof NeighbourClaim claim) {
             witness.heard(interfaceIndex, claim);
@@ -327,8 +347,14 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
         announcer.ask(link, question);
     }
 
-    /** Asks on this interface which machine has the address. Call {@link #listen} before. */
-    void askWho(Link link, InetAddress ip) {
+    @Override
+    public void tellSegments(List<SegmentReach> segments) {
+        owner.tellSegments(segments);
+    }
+
+    /** Call {@link #listen} before. */
+    @Override
+    public void askWho(Link link, InetAddress ip) {
         Optional<Inet6Address> from = ip instanceof Inet6Address ? linkLocalOf(link) : Optional.empty();
         announcer.ask(link, NeighbourPacket.question(link.mac(), from, ip));
     }
@@ -434,12 +460,16 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
         held = conflicts.held();
         askedFor = conflicts.askedFor();
         witnessed = witness.addresses();
+        called = reach.addresses();
         if (!passed
                 || !filter.probes().containsAll(askedFor)
+                || !filter.probes().containsAll(called)
                 || !filter.claims().containsAll(witnessed)) {
-            Set<InetAddress> claims = HashSet.newHashSet(held.size() + askedFor.size() + witnessed.size());
-            List.of(held, askedFor, witnessed).forEach(claims::addAll);
-            filter = new Interest(claims, askedFor);
+            Set<InetAddress> probes = new HashSet<>(askedFor);
+            probes.addAll(called);
+            Set<InetAddress> claims = HashSet.newHashSet(held.size() + probes.size() + witnessed.size());
+            List.of(held, probes, witnessed).forEach(claims::addAll);
+            filter = new Interest(claims, probes);
             announcer.listenFor(filter);
         }
     }
@@ -447,7 +477,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings {
     /** Passes on the known hardware addresses. Before the members are known, no machine counts as a stranger. */
     private void know() {
         if (members != null) {
-            KnownMacs known = new KnownMacs(macs(links), members);
+            known = new KnownMacs(macs(links), members);
             conflicts.knows(known);
             witness.knows(known);
         }

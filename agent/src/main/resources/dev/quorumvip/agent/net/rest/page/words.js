@@ -23,6 +23,7 @@ const OF_INABILITY = {
     UNCHECKED: 'its health checks have not said yet',
     UNHEALTHY: 'a health check fails',
     OTHER_TIMING: 'it runs with another failover profile',
+    CUT_OFF: 'no other machine on the segment answers it',
     NO_INTERFACE: 'the interface is not there, down or without carrier',
     BIND_FAILED: 'it could not be put on the interface, see the log there',
 };
