@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param ports the only ports that other machines reach, such as {@code 443/TCP}; default: all. Left out as the gateway is
  * @param egress what leaves with it as its source, of all that others send through its holder; default: nothing. Left out as the
  *     gateway is
+ * @param nodes the names of the only nodes that may hold it; default: all. Left out as the gateway is
  */
 @JsonInclude(Include.NON_NULL)
 public record VipSpec(
@@ -65,8 +66,10 @@ public record VipSpec(
         @Nullable Long ownerGeneration,
         @Nullable String gateway,
         @Nullable List<String> ports,
-        @Nullable EgressSpec egress) {
+        @Nullable EgressSpec egress,
+        @Nullable List<String> nodes) {
     public VipSpec {
+        nodes = nodes == null ? null : List.copyOf(nodes);
         addresses = addresses == null ? null : List.copyOf(addresses);
         healthChecks = healthChecks == null ? null : List.copyOf(healthChecks);
         ports = ports == null ? null : List.copyOf(ports);
@@ -116,6 +119,52 @@ public record VipSpec(
                 null);
     }
 
+    /** As in 0.2.0. */
+    public VipSpec(
+            @Nullable String address,
+            @Nullable List<String> addresses,
+            @Nullable String interfaceName,
+            @Nullable Boolean interfaceBySubnet,
+            @Nullable Map<String, String> nodeSelector,
+            @Nullable Map<String, Integer> priorities,
+            @Nullable PreemptionSpec preemption,
+            @Nullable List<Object> healthChecks,
+            @Nullable String ifNoneHealthy,
+            @Nullable AnnouncementSpec announcement,
+            @Nullable String conflictPolicy,
+            @Nullable String failoverProfile,
+            @Nullable String onQuorumLoss,
+            @Nullable Boolean paused,
+            @Nullable String lockDelay,
+            @Nullable String owner,
+            @Nullable Long ownerGeneration,
+            @Nullable String gateway,
+            @Nullable List<String> ports,
+            @Nullable EgressSpec egress) {
+        this(
+                address,
+                addresses,
+                interfaceName,
+                interfaceBySubnet,
+                nodeSelector,
+                priorities,
+                preemption,
+                healthChecks,
+                ifNoneHealthy,
+                announcement,
+                conflictPolicy,
+                failoverProfile,
+                onQuorumLoss,
+                paused,
+                lockDelay,
+                owner,
+                ownerGeneration,
+                gateway,
+                ports,
+                egress,
+                null);
+    }
+
     /** A builder in which every field has its default. */
     public static Builder builder() {
         return new Builder();
@@ -143,6 +192,7 @@ public record VipSpec(
         private @Nullable String gateway;
         private @Nullable List<String> ports;
         private @Nullable EgressSpec egress;
+        private @Nullable List<String> nodes;
 
         private Builder() {}
 
@@ -163,6 +213,11 @@ public record VipSpec(
 
         public Builder interfaceBySubnet(@Nullable Boolean value) {
             interfaceBySubnet = value;
+            return this;
+        }
+
+        public Builder nodes(@Nullable List<String> value) {
+            nodes = value;
             return this;
         }
 
@@ -267,7 +322,8 @@ public record VipSpec(
                     ownerGeneration,
                     gateway,
                     ports,
-                    egress);
+                    egress,
+                    nodes);
         }
     }
 }

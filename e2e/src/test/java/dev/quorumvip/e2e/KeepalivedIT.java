@@ -46,7 +46,8 @@ class KeepalivedIT extends ClusterFixture {
                     node,
                     cluster.optionsAlone(node)
                             .foundedBy(nodes())
-                            .with("--config", imported.resolve(node + ".yaml").toString()));
+                            .with("--config", imported.resolve(node + ".yaml").toString())
+                            .with(node.equals(node(3)) ? new String[] {"--allow-exec-checks"} : new String[0]));
         }
     }
 
@@ -150,6 +151,47 @@ class KeepalivedIT extends ClusterFixture {
         assertThat(hasAddress(node(2), SECOND)).isTrue();
         begin(node(3), CACHE);
         awaitTrue("n3 has it again", MOVED, () -> holder("vi-2").equals("n3"));
+    }
+
+    /** Machines 1 and 2 have what the import wrote; machine 3 was also started with {@code --allow-exec-checks}. */
+    @Test
+    void runsOnlyTheCommandsThatAMachinesOwnFileLists() throws IOException {
+        Path ran = Files.createDirectories(cluster.directory().resolve("ran"));
+        String command = "touch " + ran + "/$(cat /sys/class/net/eth0/address)";
+        assertThat(rest(node(1))
+                        .request("PUT", "/v1/vips/other", """
+                        {"address": "10.77.0.52/24", "healthChecks": [
+                          {"name": "unlisted", "exec": {"command": ["/bin/sh", "-c", "%s"]}, "timeout": "1s"}]}
+                        """.formatted(command))
+                        .status())
+                .isEqualTo(202);
+        try {
+            awaitTrue("a machine has it", MOVED, () -> !holder("other").isEmpty());
+            for (Node node : allBut(node(3))) {
+                awaitTrue(
+                        node + " refuses the command",
+                        MOVED,
+                        () -> rest(node).get("/v1/health").json().toString().contains("FAILING")
+                                && rest(node)
+                                        .get("/v1/health")
+                                        .json()
+                                        .toString()
+                                        .contains("to allowed-check-commands"));
+            }
+            assertThat(holder("other")).isEqualTo("n3");
+            assertThat(ran.toFile().list()).containsExactly(node(3).mac().toString());
+
+            assertThat(cluster.cli(node(3), "status").output())
+                    .contains(
+                            "allow-exec-checks lets anyone",
+                            "allowed-check-commands: [",
+                            "[\"/usr/bin/test\", \"-e\", \"/sys/class/net/app0\"]");
+            assertThat(rest(node(1)).status().path("warnings").toString()).doesNotContain("allow-exec-checks");
+            assertThat(cluster.cli(node(3), "doctor", "--allow-exec-checks").output())
+                    .containsPattern("WARN +configuration +allow-exec-checks .* allowed-check-commands: ");
+        } finally {
+            rest(node(1)).request("DELETE", "/v1/vips/other", "");
+        }
     }
 
     private void run(String... arguments) {

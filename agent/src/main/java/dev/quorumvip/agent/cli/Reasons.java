@@ -28,7 +28,7 @@ final class Reasons {
             case "MEMBER_LEAVING" -> "its machine was removed from the cluster";
             case "MOVED" -> "somebody asked for it";
             case "DRAINED" -> "its machine was drained";
-            case "NOT_SELECTED" -> "its machine lacks a label that it asks for";
+            case "NOT_SELECTED" -> "its nodes or nodeSelector exclude its machine";
             case "PREEMPTED" -> "a machine with a higher priority could have it";
             case "REBALANCED" -> "its machine had more than others";
             case "UNHEALTHY" -> "its health checks failed there";
@@ -95,6 +95,10 @@ final class Reasons {
         }
         if (member.drained()) {
             return "drained";
+        }
+        List<String> nodes = vip.spec().nodes();
+        if (nodes != null && !nodes.contains(member.name())) {
+            return "not among its nodes (" + String.join(", ", nodes) + ")";
         }
         Map<String, String> asked = Objects.requireNonNullElse(vip.spec().nodeSelector(), Map.of());
         return member.labels().entrySet().containsAll(asked.entrySet())

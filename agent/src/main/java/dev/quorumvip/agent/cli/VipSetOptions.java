@@ -24,6 +24,13 @@ final class VipSetOptions {
     private boolean interfaceBySubnet;
 
     @Option(
+            names = "--node",
+            paramLabel = "NODE",
+            split = ",",
+            description = "only these nodes may hold it; may be repeated")
+    private @Nullable List<String> nodes;
+
+    @Option(
             names = "--select",
             paramLabel = "KEY=VALUE",
             description = "only nodes with this label may have it; may be repeated")
@@ -144,6 +151,7 @@ final class VipSetOptions {
                 .addresses(addresses)
                 .interfaceName(interfaceName)
                 .interfaceBySubnet(interfaceBySubnet ? Boolean.TRUE : null)
+                .nodes(nodes)
                 .nodeSelector(nodeSelector)
                 .priorities(priorities)
                 .preemption(preemption())

@@ -177,7 +177,7 @@ public final class PlacementPlanner {
         if (vip.target().filter(node -> others.contains(node)).isPresent()) {
             return Optional.of(TransitionReason.MOVED);
         }
-        if (!vip.definition().selects(holder.labels())) {
+        if (!vip.definition().selects(holder.name(), holder.labels())) {
             return Optional.of(TransitionReason.NOT_SELECTED);
         }
         Ability ability = outlook.doubts().ability(holder.id(), vip);
@@ -223,7 +223,7 @@ public final class PlacementPlanner {
                 && state.rebalancing() == 0
                 && state.keptEven() == 0
                 && vip.definition().preemption() instanceof Preemption.Never
-                && vip.definition().selects(holder.labels())
+                && vip.definition().selects(holder.name(), holder.labels())
                 && ability != Ability.UNABLE
                 && ability != Ability.UNSUITED;
     }
@@ -333,7 +333,7 @@ public final class PlacementPlanner {
 
     private boolean isSelected(Vip vip, NodeId node) {
         return state.member(node)
-                .filter(member -> vip.definition().selects(member.labels()))
+                .filter(member -> vip.definition().selects(member.name(), member.labels()))
                 .isPresent();
     }
 

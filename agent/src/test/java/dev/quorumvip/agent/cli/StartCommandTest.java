@@ -43,7 +43,7 @@ class StartCommandTest {
         assertThat(config.join()).hasSize(3);
         assertThat(config.nodeName()).isEqualTo("node1");
         assertThat(config.labels()).isEqualTo(Map.of("zone", "a", "rack", "7"));
-        assertThat(config.allowExecChecks()).isTrue();
+        assertThat(config.allowedCommands().any()).isTrue();
     }
 
     @Test

@@ -222,7 +222,8 @@ class FailureMemoryTest {
                         usual.owner(),
                         usual.gateways(),
                         usual.ports(),
-                        usual.egress())));
+                        usual.egress(),
+                        List.of())));
         assign(A);
         end(TransitionReason.UNHEALTHY);
         pass(delay.minusNanos(1));

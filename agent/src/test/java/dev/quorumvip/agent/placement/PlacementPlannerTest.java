@@ -787,7 +787,8 @@ class PlacementPlannerTest {
                         definition.owner(),
                         definition.gateways(),
                         definition.ports(),
-                        definition.egress())));
+                        definition.egress(),
+                        List.of())));
     }
 
     private void pause(String vip) {

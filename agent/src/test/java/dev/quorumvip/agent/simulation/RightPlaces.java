@@ -119,7 +119,7 @@ final class RightPlaces {
         if (vip.definition().paused()) {
             return Optional.empty();
         }
-        if (!vip.definition().selects(member.labels())) {
+        if (!vip.definition().selects(member.name(), member.labels())) {
             return Optional.of("is on " + holder + ", which lacks a label");
         }
         boolean others = candidates(vip).stream().anyMatch(node -> !node.equals(holder));
@@ -138,7 +138,7 @@ final class RightPlaces {
                 .filter(member -> !member.leaving()
                         && !member.drained()
                         && member.open()
-                        && vip.definition().selects(member.labels())
+                        && vip.definition().selects(member.name(), member.labels())
                         && works(vip, member.id()))
                 .map(Member::id)
                 .toList();

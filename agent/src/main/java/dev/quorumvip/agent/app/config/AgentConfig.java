@@ -1,5 +1,7 @@
 package dev.quorumvip.agent.app.config;
 
+import dev.quorumvip.agent.model.check.AllowedCommands;
+import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
@@ -35,7 +37,7 @@ import org.slf4j.event.Level;
  * @param maxVoters how many members vote at most, while this one leads; odd, 1 to 7
  * @param downgradeWindow until so long after a restart of any member the cluster can go back to the former release, while
  *     this one leads
- * @param allowExecChecks whether health checks may run programs
+ * @param allowedCommands what health checks may run
  * @param foundingVips what a cluster begins with that this agent founds
  * @param hooks what this machine runs when VIPs come and go, by name of VIP
  * @param clusterSecret what the agents of a cluster share; without one, anybody may speak for an agent
@@ -61,7 +63,7 @@ public record AgentConfig(
         String zoneLabel,
         int maxVoters,
         Duration downgradeWindow,
-        boolean allowExecChecks,
+        AllowedCommands allowedCommands,
         SortedMap<String, VipDefinition> foundingVips,
         SortedMap<String, Hook> hooks,
         Optional<ClusterSecret> clusterSecret,
@@ -82,6 +84,11 @@ public record AgentConfig(
         foundingVips = Collections.unmodifiableSortedMap(new TreeMap<>(foundingVips));
         hooks = Collections.unmodifiableSortedMap(new TreeMap<>(hooks));
         labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
+    }
+
+    /** Which health checks this node runs. */
+    public CheckPolicy checkPolicy() {
+        return new CheckPolicy(nodeName, allowedCommands);
     }
 
     /** Whether every client of the REST port may make changes. */

@@ -8,6 +8,9 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorumvip.agent.model.definition.DefinitionReader;
 import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
 import dev.quorumvip.agent.model.definition.FieldProblem;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
@@ -29,6 +32,15 @@ public final class ConfigDraft {
             case Reading.Wrong(List<FieldProblem> problems) -> problems;
             case Reading.Read(var taken) -> List.of();
         };
+    }
+
+    /** What an agent, or {@code apply}, would find wrong with the text of a file; settings that are missing do not count. */
+    public static List<String> problemsOf(String name, String text) {
+        List<ConfigProblem> problems = new ArrayList<>();
+        new YamlSettings(Path.of(name), new EnumMap<>(ConfigKey.class), problems).read(text);
+        return problems.stream()
+                .map(problem -> name + ": " + problem.key() + ": " + problem.reason())
+                .toList();
     }
 
     /** The text of the file, in the order of the map. */

@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param bindHttp the default if not given
  * @param iface empty for a witness as well
  * @param witness whether it has no interface, and so holds nothing
+ * @param checkCommands the commands that the file allows for health checks
  * @param peers the entries of {@code join} and {@code initial-peers} without this agent itself
  * @param missing required settings that nobody gave
  * @param problems everything wrong with what was given
@@ -32,6 +33,7 @@ public record ConfigInspection(
         boolean witness,
         Optional<TlsFiles> tls,
         SortedMap<String, Hook> hooks,
+        List<List<String>> checkCommands,
         List<ClusterAddress> peers,
         List<ConfigKey> missing,
         List<ConfigProblem> problems,
@@ -40,6 +42,7 @@ public record ConfigInspection(
 
     public ConfigInspection {
         hooks = Collections.unmodifiableSortedMap(new TreeMap<>(hooks));
+        checkCommands = List.copyOf(checkCommands);
         peers = List.copyOf(peers);
         missing = List.copyOf(missing);
         problems = inOrderOfKeys(problems);

@@ -62,8 +62,8 @@ public enum ConfigKey {
                     + "New features work only afterwards. Give all agents the same. Default: 5m"),
     ALLOW_EXEC_CHECKS(
             "true|false",
-            "Let health checks run programs as the agent's user. Anybody who may set a VIP can then run "
-                    + "programs on this machine. Default: false"),
+            "Let health checks run any program as the agent's user, so that anyone who may set a VIP can. Prefer listing "
+                    + "the commands under allowed-check-commands in the YAML file. Default: false"),
     CLUSTER_SECRET_FILE(
             "FILE",
             "File with the secret that all agents of the cluster share, at least 16 bytes; white space "

@@ -31,6 +31,7 @@ final class SettingReader {
     private final List<ConfigProblem> warnings = new ArrayList<>();
     private SortedMap<String, VipDefinition> vips = new TreeMap<>();
     private SortedMap<String, Hook> hooks = new TreeMap<>();
+    private List<List<String>> checkCommands = List.of();
 
     private SettingReader() {}
 
@@ -69,6 +70,7 @@ final class SettingReader {
             yaml.read();
             vips = yaml.vips();
             hooks = yaml.hooks();
+            checkCommands = yaml.checkCommands();
         } catch (InvalidPathException e) {
             problems.add(new ConfigProblem("config", source, "is not a path: " + e.getMessage()));
         }
@@ -121,6 +123,11 @@ final class SettingReader {
     /** Only a file has them. */
     SortedMap<String, Hook> hooks() {
         return hooks;
+    }
+
+    /** Only a file has them. */
+    List<List<String>> checkCommands() {
+        return checkCommands;
     }
 
     /** Where the value came from; {@code Default} if nobody gave one. */

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.app.config;
 
 import dev.quorumvip.agent.linux.host.PeerNames;
+import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
@@ -55,7 +56,7 @@ final class Values {
         int maxVoters = reader.one(ConfigKey.MAX_VOTERS, ValueSyntax::voters, VoterRules.USUAL_VOTERS);
         Duration downgradeWindow =
                 reader.one(ConfigKey.DOWNGRADE_WINDOW, DurationText::parse, LevelWatch.DEFAULT_DOWNGRADE_WINDOW);
-        boolean allowExecChecks = reader.one(ConfigKey.ALLOW_EXEC_CHECKS, ValueSyntax::flag, false);
+        AllowedCommands allowedCommands = allowedCommands(reader);
         Optional<ClusterSecret> secret = clusterSecret(reader);
         Optional<TlsFiles> tls = TlsRules.read(reader);
         KernelFenceMode kernelFence = reader.word(ConfigKey.KERNEL_FENCE, KernelFenceMode.AUTO);
@@ -84,7 +85,7 @@ final class Values {
                                 zoneLabel,
                                 maxVoters,
                                 downgradeWindow,
-                                allowExecChecks,
+                                allowedCommands,
                                 reader.vips(),
                                 reader.hooks(),
                                 secret,
@@ -103,6 +104,7 @@ final class Values {
                 iface.filter(DefaultInterface::isNone).isPresent(),
                 tls,
                 reader.hooks(),
+                reader.checkCommands(),
                 Stream.concat(join.stream(), initialPeers.stream())
                         .filter(peer -> !bindCluster.filter(peer::equals).isPresent())
                         .distinct()
@@ -111,6 +113,18 @@ final class Values {
                 reader.problems(),
                 reader.warnings(),
                 complete);
+    }
+
+    private static AllowedCommands allowedCommands(SettingReader reader) {
+        boolean any = reader.one(ConfigKey.ALLOW_EXEC_CHECKS, ValueSyntax::flag, false);
+        if (any) {
+            reader.warn(
+                    ConfigKey.ALLOW_EXEC_CHECKS,
+                    "lets anyone who may change a virtual IP run any program on this machine: replace it in the agent's file with "
+                            + AllowedCommands.KEY
+                            + ": [[/path/of/program, argument]]; 'quorumvip status' prints that line for the checks in use");
+        }
+        return new AllowedCommands(any, reader.checkCommands());
     }
 
     private static Optional<String> nodeName(SettingReader reader, Supplier<String> otherwise) {

@@ -1,6 +1,9 @@
 package dev.quorumvip.agent.app.config;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.quorumvip.agent.linux.host.LocalSubnets;
+import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionReader;
 import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
@@ -10,6 +13,7 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipName;
 import dev.quorumvip.agent.serving.hook.Hook;
 import dev.quorumvip.agent.serving.hook.HookState;
+import dev.quorumvip.api.Json;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -27,10 +31,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /**
  * The settings of a YAML file: one mapping from kebab-case keys to scalars or, for the list settings, to lists of
- * scalars; the VIPs to begin with; and hooks.
+ * scalars; the VIPs to begin with; hooks; and the commands that checks may run.
  */
 final class YamlSettings {
     /** The VIPs that a new cluster begins with: a mapping from names to definitions as REST takes them. */
@@ -49,6 +54,7 @@ final class YamlSettings {
     private final Map<ConfigKey, RawSetting> settings;
     private final List<ConfigProblem> problems;
     private final SortedMap<String, VipDefinition> vips = new TreeMap<>();
+    private final List<List<String>> checkCommands = new ArrayList<>();
     private final SortedMap<String, Hook> hooks = new TreeMap<>();
     private final Map<InetAddress, String> taken = new HashMap<>();
 
@@ -70,11 +76,25 @@ final class YamlSettings {
         return hooks;
     }
 
+    List<List<String>> checkCommands() {
+        return checkCommands;
+    }
+
     void read() {
+        try {
+            read(SavedText.read(file));
+        } catch (UnreadableTextException e) {
+            problem("config", e.line(), e.reason());
+        } catch (IOException e) {
+            problems.add(new ConfigProblem("config", new ConfigSource.YamlFile(file), "cannot be read: " + e));
+        }
+    }
+
+    void read(String text) {
         try {
             // Several documents count as one.
             Set<String> seen = new HashSet<>();
-            for (YamlValue document : YamlFile.documents(SavedText.read(file))) {
+            for (YamlValue document : YamlFile.documents(text)) {
                 if (!(document instanceof YamlValue.Mapping(int line, Map<String, YamlValue> fields))) {
                     problem("config", document.line(), "must be a mapping, with lines such as 'iface: eth0'");
                     continue;
@@ -89,8 +109,6 @@ final class YamlSettings {
             }
         } catch (UnreadableTextException e) {
             problem("config", e.line(), e.reason());
-        } catch (IOException e) {
-            problems.add(new ConfigProblem("config", new ConfigSource.YamlFile(file), "cannot be read: " + e));
         }
     }
 
@@ -104,9 +122,13 @@ final class YamlSettings {
             readNamed(HOOKS, value, "what is run for them", this::addHook);
             return;
         }
+        if (name.equals(AllowedCommands.KEY)) {
+            readCheckCommands(value);
+            return;
+        }
         Optional<ConfigKey> key = ConfigKey.ofFlag("--" + name);
         if (key.isEmpty()) {
-            problem(written, value.line(), "is not a known key" + NearestName.suggestion(name, ConfigKey.yamlNames()));
+            problem(written, value.line(), "is not a known key" + NearestName.suggestion(name, keys()));
             return;
         }
         ConfigSource source = new ConfigSource.YamlLine(file, value.line());
@@ -122,6 +144,42 @@ final class YamlSettings {
                 ? texts(name, entries).map(texts -> new RawSetting(texts, true, source))
                 : text(name, value).map(text -> RawSetting.of(text, source));
         setting.ifPresent(given -> settings.put(key.get(), given));
+    }
+
+    private static List<String> keys() {
+        return Stream.concat(ConfigKey.yamlNames().stream(), Stream.of(VIPS, HOOKS, AllowedCommands.KEY))
+                .toList();
+    }
+
+    /** Each entry is a list of a program and its arguments, as in a check; or one line of them, if that has no quotes. */
+    private void readCheckCommands(YamlValue value) {
+        if (!(value instanceof YamlValue.Sequence(int line, List<YamlValue> entries))) {
+            problem(
+                    AllowedCommands.KEY,
+                    value.line(),
+                    "must be a list of commands, such as [[/usr/bin/pgrep, -x, haproxy]]");
+            return;
+        }
+        for (int i = 0; i < entries.size(); i++) {
+            YamlValue entry = entries.get(i);
+            String key = AllowedCommands.KEY + "[" + i + "]";
+            JsonNode command = entry.json();
+            if (entry instanceof YamlValue.Scalar words) {
+                if (words.text().matches("(?s).*[\"'\\\\].*")) {
+                    problem(
+                            key,
+                            entry.line(),
+                            "has quotes or backslashes: write it as a list, such as [/bin/sh, -c, \"exit 0\"]");
+                    continue;
+                }
+                command = Json.tree(List.of(words.text().strip().split("\\s+", -1)));
+            }
+            List<FieldProblem> wrong = new ArrayList<>();
+            JsonNode named = JsonNodeFactory.instance.objectNode().set(key, command);
+            checkCommands.add(ObjectFields.of(named, "", Set.of(key), wrong).program(key));
+            wrong.forEach(problem -> problem(problem.field(), entry.line(), problem.message()));
+        }
+        checkCommands.removeIf(List::isEmpty);
     }
 
     private void readNamed(String key, YamlValue value, String what, BiConsumer<String, YamlValue> add) {

@@ -14,6 +14,7 @@ import dev.quorumvip.agent.placement.eligibility.EligibilityReporter.Defined;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.api.Json;
+import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.VipStatus;
 import java.io.IOException;
 import java.time.Duration;
@@ -63,6 +64,7 @@ final class DefinitionsFeed {
     private long seen = -1;
     private int seenVips;
     private Map<String, String> seenLabels = Map.of();
+    private String seenName = "";
     private boolean asking;
     private volatile Consumer<View> leaderViews = view -> {};
 
@@ -105,13 +107,18 @@ final class DefinitionsFeed {
     void observe(ClusterState state) {
         SortedMap<String, String> labels =
                 state.member(self).map(Member::labels).orElseGet(TreeMap::new);
+        String name = state.member(self).map(Member::name).orElse("");
         if (!state.founded()
-                || (state.lastDefinition() == seen && state.vips().size() == seenVips && labels.equals(seenLabels))) {
+                || (state.lastDefinition() == seen
+                        && state.vips().size() == seenVips
+                        && labels.equals(seenLabels)
+                        && name.equals(seenName))) {
             return;
         }
         answerIndex = 0;
         fromLeader = null;
         seenLabels = labels;
+        seenName = name;
         seen = state.lastDefinition();
         seenVips = state.vips().size();
         SortedMap<String, Defined> known = new TreeMap<>();
@@ -119,7 +126,7 @@ final class DefinitionsFeed {
         for (Vip vip : state.vips().values()) {
             if (!vip.deleted()) {
                 all.put(vip.name(), vip.definition());
-                if (vip.definition().selects(labels)) {
+                if (vip.definition().selects(name, labels)) {
                     known.put(vip.name(), new Defined(vip.number(), vip.definition()));
                 }
             }
@@ -171,11 +178,12 @@ final class DefinitionsFeed {
     }
 
     private Definitions definitions(View view) {
-        SortedMap<String, String> labels = view.members().stream()
+        Optional<MemberStatus> own = view.members().stream()
                 .filter(member -> member.id() == self.value())
-                .findFirst()
-                .map(member -> new TreeMap<>(member.labels()))
-                .orElseGet(TreeMap::new);
+                .findFirst();
+        String name = own.map(MemberStatus::name).orElse("");
+        SortedMap<String, String> labels =
+                own.map(member -> new TreeMap<>(member.labels())).orElseGet(TreeMap::new);
         SortedMap<String, Defined> known = new TreeMap<>();
         SortedMap<String, VipDefinition> all = new TreeMap<>();
         long upTo = 0;
@@ -183,7 +191,7 @@ final class DefinitionsFeed {
             upTo = Math.max(upTo, vip.revision());
             if (DefinitionReader.read(Json.tree(vip.spec())) instanceof Reading.Read(var definition)) {
                 all.put(vip.name(), definition);
-                if (definition.selects(labels)) {
+                if (definition.selects(name, labels)) {
                     known.put(vip.name(), new Defined(new DefinitionNumber(vip.revision()), definition));
                 }
             }

@@ -215,7 +215,7 @@ public final class Agent implements AutoCloseable {
             SourceNat sourceNat = closing(inKernel(NftSourceNat::open, SourceNat.NONE));
             fence.layers().forEach(layer -> metrics.fenceLayer(layer.layer(), layer.armed()));
             HealthMonitor health = closing(new HealthMonitor(
-                    config.allowExecChecks(),
+                    config.checkPolicy(),
                     closing(new CheckProbes(address.ip(), clock))::probe,
                     change -> owner.deliver(() -> member().ifPresent(in -> in.healthChanged(change))),
                     (kind, outcome, took) -> metrics.healthChecked(

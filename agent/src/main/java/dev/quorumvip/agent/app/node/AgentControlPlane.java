@@ -215,7 +215,8 @@ abstract class AgentControlPlane implements ControlPlane {
             case MEMBER_DRAINED -> throw refused("'" + idOrName + "' is drained; 'quorumvip node undrain' ends that");
             case MEMBER_LEAVING -> throw refused("'" + idOrName + "' is leaving the cluster");
             case NOT_SELECTED ->
-                throw refused("'" + idOrName + "' lacks a label that the virtual IP's nodeSelector asks for");
+                throw refused("'" + idOrName
+                        + "' lacks a label that the virtual IP's nodeSelector asks for, or is not among its nodes");
             default -> throw new NoQuorumException("the cluster is not founded yet");
         }
     }

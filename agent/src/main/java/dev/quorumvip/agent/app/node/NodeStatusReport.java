@@ -248,6 +248,7 @@ final class NodeStatusReport {
         if (config.clusterSecret().isEmpty()) {
             warnings.add("there is no cluster secret: give every node the same --cluster-secret-file");
         }
+        warnings.addAll(ExecWarnings.of(config.checkPolicy(), view.vips()));
         if (config.restIsOpen()) {
             warnings.add(HttpAccess.OPEN + ": " + HttpAccess.REMEDY);
         }

@@ -51,6 +51,7 @@ public final class Checks {
         config.hooks()
                 .forEach((vip, hook) ->
                         hook.files().forEach(file -> checks.add(new HookCheck(vip, file, config.dataDir()))));
+        checks.addAll(CommandChecks.of(config));
         config.tls().ifPresent(files -> checks.add(new CertificateCheck(files, InstantSource.system())));
         addPorts(config, checks);
         config.peers().forEach(peer -> checks.add(new PeerCheck(peer, PEER_PATIENCE)));

@@ -1,41 +1,92 @@
 package dev.quorumvip.agent.cli.keepalived;
 
+import dev.quorumvip.agent.app.config.ServiceSandbox;
+import dev.quorumvip.agent.cli.keepalived.Words.Word;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A command as keepalived has it, a text that it gives to a shell if need be, as a program with its arguments. */
+/** Converts the text of a script to a program with its arguments. */
 final class CommandText {
     /** The kernel knows a process by so many characters of its name. */
     private static final int LONGEST_PROCESS_NAME = 15;
 
-    private static final Pattern FOR_A_SHELL = Pattern.compile("[|&;<>()$`*?\\[\\]~\\n]");
-    private static final Pattern FOR_BASH = Pattern.compile("\\[\\[|/dev/tcp/|/dev/udp/");
-    private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
+    /** An unquoted word that makes sense only to a shell. The {@code ?} and {@code &} of a URL are not among them. */
+    private static final Pattern FOR_A_SHELL =
+            Pattern.compile("\\[\\[?|!|if|exit|[0-9]?[|&;<>(].*|.*;|.*(?:\\$\\(|`|&&|\\||>/).*", Pattern.DOTALL);
+
+    private static final Pattern FOR_BASH = Pattern.compile("\\[\\[|/dev/tcp/|/dev/udp/|&>");
 
     /** It asks whether it may send a signal, which only root may to others' processes. */
-    private static final Pattern KILLALL = Pattern.compile("(?:\\S*/)?killall\\s+(?:-q\\s+)?-(?:0|s\\s*0)\\s+(\\S+)");
+    private static final Pattern KILLALL =
+            Pattern.compile("(?:\\S*/)?killall\\s+(?:-q\\s+)?-(?:0|s\\s*0)\\s+([\\w./:+-]+)");
 
     private CommandText() {}
+
+    /** The command of a {@code script} or {@code notify} line; empty if it has none. */
+    static List<String> of(Directive line, Notes notes) {
+        String text = line.word(1);
+        List<String> command = split(text);
+        if (command.isEmpty()) {
+            line.explain("names no program");
+            return command;
+        }
+        line.translated(0, 2);
+        line.explain(
+                line.keyword().equals("script")
+                        ? "keepalived passes on only arguments within the quotes"
+                        : Counterparts.USER);
+        if (KILLALL.matcher(text.strip()).matches()) {
+            notes.add(line, "'" + text + "' needs root, and has become '" + String.join(" ", command) + "'");
+        } else if (needsShell(text)) {
+            notes.add(line, "a shell runs '" + text + "', as in keepalived 1; later versions run it without one");
+        }
+        warnOfHiddenPath(line, command, notes);
+        return command;
+    }
+
+    static void warnOfHiddenPath(Directive line, List<String> command, Notes notes) {
+        ServiceSandbox.hiddenPath(command)
+                .ifPresent(path -> notes.warn(line, path + " " + ServiceSandbox.HIDDEN + ": " + ServiceSandbox.REMEDY));
+    }
 
     static List<String> split(String text) {
         Matcher killall = KILLALL.matcher(text.strip());
         if (killall.matches()) {
-            String name = killall.group(1);
-            return List.of("/usr/bin/pgrep", "-x", name.substring(0, Math.min(name.length(), LONGEST_PROCESS_NAME)));
+            return processRuns(killall.group(1));
         }
-        if (FOR_A_SHELL.matcher(text).find()) {
+        if (needsShell(text)) {
             return List.of(FOR_BASH.matcher(text).find() ? "/bin/bash" : "/bin/sh", "-c", text.strip());
         }
-        List<String> words = new ArrayList<>();
-        Matcher word = WORD.matcher(text);
-        while (word.find()) {
-            words.add(word.group(1) != null ? word.group(1) : word.group(2) != null ? word.group(2) : word.group(3));
-        }
+        List<String> words =
+                new ArrayList<>(Words.split(text, "").stream().map(Word::text).toList());
         if (!words.isEmpty() && !words.getFirst().startsWith("/")) {
             words.addFirst("/usr/bin/env");
         }
         return words;
+    }
+
+    /** Succeeds if a process has this name. */
+    static List<String> processRuns(String program) {
+        String name = program.substring(program.lastIndexOf('/') + 1);
+        String known = name.substring(0, Math.min(name.length(), LONGEST_PROCESS_NAME));
+        return List.of("/usr/bin/pgrep", "-x", known.replaceAll("[\\[\\]\\\\(){}*+?^$|]", "\\\\$0"));
+    }
+
+    /** Succeeds if the command fails. */
+    static List<String> inverted(List<String> command) {
+        List<String> inverted = new ArrayList<>(List.of("/bin/sh", "-c", "! \"$@\"", "not"));
+        inverted.addAll(command);
+        return inverted;
+    }
+
+    private static boolean needsShell(String text) {
+        List<Word> words = Words.split(text, "");
+        // As arguments, '!' and the like mean something to programs such as test.
+        return words.stream()
+                .filter(word -> word.equals(words.getFirst()) || !word.text().matches("!|if|exit|\\[|\\("))
+                .anyMatch(
+                        word -> word.plain() && FOR_A_SHELL.matcher(word.text()).matches());
     }
 }

@@ -2,232 +2,264 @@ package dev.quorumvip.agent.cli.keepalived;
 
 import dev.quorumvip.agent.app.config.SavedText;
 import dev.quorumvip.agent.app.config.UnreadableTextException;
+import dev.quorumvip.agent.cli.keepalived.Words.Word;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the grammar of keepalived.conf(5): blocks, comments after {@code #} and {@code !}, quotes, {@code include}, {@code
- * $NAME=value}, and lines for one machine alone ({@code @name}). Also takes blocks on one line, as people write them.
+ * Reads the grammar of keepalived.conf(5): blocks, {@code include}, {@code $NAME=value}, {@code ~SEQ}, and lines for one
+ * machine ({@code @name}). Also takes blocks on one line, as people write them. Any input gives a tree or an {@link
+ * IOException}, in bounded time and memory.
  */
 final class ConfigReader {
-    /** Of files within files, and of parameters within parameters. */
-    private static final int DEEPEST = 20;
+    /** Of blocks; and of files, parameters and sequences within each other. */
+    private static final int DEEPEST = 100;
 
-    private static final Pattern CONDITION = Pattern.compile("@(\\^?)(\\S+)\\s+(.*)", Pattern.DOTALL);
-    private static final Pattern DEFINITION = Pattern.compile("\\s*\\$([A-Za-z_][A-Za-z0-9_]*)=(.*)", Pattern.DOTALL);
-    private static final Pattern PARAMETER =
-            Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)}|\\$([A-Za-z_][A-Za-z0-9_]*)(?=\\s|$)");
+    /** The characters that a configuration may expand to. */
+    private static final int LARGEST = 4 * 1024 * 1024;
+
+    /** What a line or a file costs of {@link #LARGEST} beside its characters. */
+    private static final int OVERHEAD = 16;
+
+    private static final String NAME = "([A-Za-z_][A-Za-z0-9_]*)";
+    private static final String NUMBER = "\\s*,\\s*(-?(?:0[xX][0-9a-fA-F]{1,7}|[0-9]{1,9}))";
+    private static final Pattern CONDITION = Pattern.compile("@(\\^?)(\\S++)\\s*+(.*)", Pattern.DOTALL);
+    private static final Pattern DEFINITION = Pattern.compile("\\$" + NAME + "=(.*)", Pattern.DOTALL);
+    private static final Pattern PARAMETER = Pattern.compile("\\$\\{" + NAME + "}|\\$" + NAME + "(?=\\s|$)");
+    private static final Pattern SEQUENCE = Pattern.compile(
+            "~SEQ(x?)\\(\\s*" + NAME + "(?:" + NUMBER + ")?(?:" + NUMBER + ")?" + NUMBER + "\\s*\\)(.*)",
+            Pattern.DOTALL);
+    private static final Pattern INCLUDE = Pattern.compile("include[rmwba]?\\s++(.+)");
 
     private final String machine;
-    private final List<Directive> all = new ArrayList<>();
+    private final Set<String> machines;
+    private final Notes notes;
+    private final Directive root;
     private final Deque<Directive> open = new ArrayDeque<>();
     private final Map<String, String> parameters = new HashMap<>();
-    private final List<String> words = new ArrayList<>();
 
-    private ConfigReader(String machine) {
+    /** The place of each parameter that nothing has referred to yet. */
+    private final Map<String, String> unused = new LinkedHashMap<>();
+
+    private int size;
+
+    private ConfigReader(String machine, Set<String> machines, Path file, Notes notes) {
         this.machine = machine;
+        this.machines = machines;
+        this.notes = notes;
+        this.root = new Directive(file.toString(), List.of(""), false);
+        parameters.putAll(Map.of("_INSTANCE", machine, "_HASH", "\\#", "_BANG", "\\!"));
     }
 
     /**
-     * The whole of a machine's configuration.
+     * A machine's configuration, as the block of a directive without a name.
      *
      * @param machine its name, for lines that only some machines heed
+     * @param machines the names of all machines that are imported
      * @throws IOException if a file cannot be read, or its braces do not match
      */
-    static List<Directive> read(String machine, Path file) throws IOException {
-        ConfigReader reader = new ConfigReader(machine);
+    static Directive read(String machine, Set<String> machines, Path file, Notes notes) throws IOException {
+        ConfigReader reader = new ConfigReader(machine, machines, file, notes);
         reader.read(file, 0);
         Directive unclosed = reader.open.peek();
         if (unclosed != null) {
             throw new IOException(unclosed.place() + ": the block of '" + unclosed.keyword() + "' has no '}'");
         }
-        return reader.all;
+        reader.unused.forEach((name, place) ->
+                notes.add(place, "$" + name, "no line uses this parameter: " + reader.parameters.get(name)));
+        return reader.root;
     }
 
     private void read(Path file, int depth) throws IOException {
-        if (depth > DEEPEST) {
-            throw new IOException(file + ": is included by itself");
-        }
         List<String> lines = lines(file);
         for (int i = 0; i < lines.size(); i++) {
             String place = file + " line " + (i + 1);
-            StringBuilder line = new StringBuilder(lines.get(i));
-            while (line.toString().endsWith("\\") && i + 1 < lines.size()) {
-                line.setLength(line.length() - 1);
-                line.append('\n').append(lines.get(++i));
+            StringBuilder line = new StringBuilder(Words.withoutComment(lines.get(i)));
+            while (!line.isEmpty() && line.charAt(line.length() - 1) == '\\' && i + 1 < lines.size()) {
+                line.setCharAt(line.length() - 1, '\n');
+                line.append(Words.withoutComment(lines.get(++i)));
             }
             take(line.toString(), place, file, depth);
         }
     }
 
-    private static List<String> lines(Path file) throws IOException {
-        try {
-            return SavedText.read(file).lines().toList();
+    private List<String> lines(Path file) throws IOException {
+        if (!Files.exists(file) || Files.isDirectory(file)) {
+            throw new IOException("there is no file " + file);
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            byte[] content = in.readNBytes(LARGEST + 1);
+            spend(content.length / 2, file.toString());
+            if (content.length > LARGEST) {
+                throw new IOException(file + " is larger than " + LARGEST + " bytes");
+            }
+            return SavedText.decodeAnyEncoding(content).lines().toList();
         } catch (UnreadableTextException e) {
             throw new IOException(file + " line " + e.line() + ": " + e.reason(), e);
-        } catch (NoSuchFileException e) {
-            throw new IOException("there is no file " + file, e);
+        } catch (AccessDeniedException e) {
+            throw new IOException(file + " cannot be read: permission denied", e);
         }
     }
 
-    private void take(String line, String place, Path file, int depth) throws IOException {
+    private void spend(int characters, String place) throws IOException {
+        size += characters + OVERHEAD;
+        if (size > LARGEST) {
+            throw new IOException(place + ": the configuration expands to more than " + LARGEST + " characters");
+        }
+    }
+
+    private void take(String text, String place, Path file, int depth) throws IOException {
+        spend(text.length(), place);
+        if (depth > DEEPEST) {
+            throw new IOException(place + ": a file includes itself, or a parameter refers to itself");
+        }
+        String line = text.strip();
         Matcher condition = CONDITION.matcher(line);
-        if (condition.matches()) {
-            boolean named = condition.group(2).equals(machine);
-            if (named == condition.group(1).isEmpty()) {
-                take(condition.group(3), place, file, depth);
-            }
-            return;
-        }
         Matcher definition = DEFINITION.matcher(line);
-        if (definition.matches()) {
-            parameters.put(definition.group(1), definition.group(2).strip());
-            return;
-        }
-        for (String part : substituted(line).lines().toList()) {
-            if (part.startsWith("@") && !part.equals(line)) {
-                take(part, place, file, depth);
+        Matcher sequence = SEQUENCE.matcher(line);
+        if (condition.matches()) {
+            conditional(condition, place, file, depth);
+        } else if (definition.matches()) {
+            if (parameters.put(definition.group(1), definition.group(2).strip()) == null) {
+                unused.put(definition.group(1), place);
+            }
+        } else if (sequence.matches()) {
+            repeat(sequence, place, file, depth);
+        } else {
+            String expanded = expand(line, place, file);
+            Matcher include = INCLUDE.matcher(line);
+            if (!expanded.equals(line) || line.contains("\n")) {
+                for (String part : expanded.split("\n", -1)) {
+                    take(part, place, file, depth + 1);
+                }
+            } else if (include.matches()) {
+                include(include.group(1).replaceAll("^[\"']|[\"']$", ""), place, file, depth);
             } else {
-                split(part, place);
-                include(file, depth);
+                parse(line, place);
             }
         }
     }
 
-    private String substituted(String line) {
-        String text = line;
-        for (int depth = 0; depth < DEEPEST; depth++) {
-            String next = PARAMETER.matcher(text).replaceAll(this::valueOf);
-            if (next.equals(text)) {
-                break;
+    private void conditional(Matcher condition, String place, Path file, int depth) throws IOException {
+        String name = condition.group(2);
+        if (name.equalsIgnoreCase(machine) == condition.group(1).isEmpty()) {
+            take(condition.group(3), place, file, depth + 1);
+        } else if (machines.size() == 1 || machines.stream().noneMatch(name::equalsIgnoreCase)) {
+            Directive skipped = new Directive(
+                    place,
+                    Words.split(condition.group(), "").stream().map(Word::text).toList(),
+                    false);
+            skipped.explain("is for another machine: to import that one too, add NAME=" + file);
+            notes.leftOut(skipped, machine);
+        }
+    }
+
+    /** {@code ~SEQ(name, start, step, end)}, where the step, or start and step, may be left out. */
+    private void repeat(Matcher sequence, String place, Path file, int depth) throws IOException {
+        long end = number(sequence.group(5));
+        long start = sequence.group(3) != null ? number(sequence.group(3)) : end < 0 ? -1 : 1;
+        long step = sequence.group(4) != null ? number(sequence.group(4)) : end < start ? -1 : 1;
+        if (step == 0) {
+            throw new IOException(place + ": the step of ~SEQ is 0");
+        }
+        for (long value = start; step > 0 ? value <= end : value >= end; value += step) {
+            parameters.put(
+                    sequence.group(2), Long.toString(value, sequence.group(1).isEmpty() ? 10 : 16));
+            take(sequence.group(6), place, file, depth + 1);
+        }
+    }
+
+    private static long number(String text) {
+        return text.contains("x") || text.contains("X") ? Long.decode(text) : Long.parseLong(text);
+    }
+
+    /** Replaces parameters once. One that is not defined stays, as keepalived leaves it. */
+    private String expand(String line, String place, Path file) throws IOException {
+        if (line.contains("\n")) {
+            return line; // Its lines may define parameters for each other.
+        }
+        StringBuilder expanded = new StringBuilder();
+        Matcher parameter = PARAMETER.matcher(line);
+        while (parameter.find()) {
+            String name = parameter.group(parameter.group(1) == null ? 2 : 1);
+            String value = name.equals("_PWD")
+                    ? String.valueOf(file.toAbsolutePath().getParent())
+                    : parameters.getOrDefault(name, parameter.group());
+            if (name.equals("_PWD")) {
+                notes.add(place, "${_PWD}", "stands for " + value + ", where the file is now");
             }
-            text = next;
+            unused.remove(name);
+            spend(value.length(), place);
+            parameter.appendReplacement(expanded, Matcher.quoteReplacement(value));
         }
-        return text;
+        return parameter.appendTail(expanded).toString();
     }
 
-    /** What is defined nowhere stays, as a shell may know it. */
-    private String valueOf(MatchResult found) {
-        String name = found.group(1) == null ? found.group(2) : found.group(1);
-        return Matcher.quoteReplacement(parameters.getOrDefault(name, found.group()));
-    }
-
-    private void include(Path from, int depth) throws IOException {
-        List<Directive> here = here();
-        if (here.isEmpty() || !here.getLast().keyword().startsWith("include")) {
-            return;
-        }
-        Directive include = here.removeLast();
-        Path pattern = from.toAbsolutePath().resolveSibling(include.value());
-        Path directory = pattern.getParent();
-        if (directory == null || !Files.isDirectory(directory)) {
-            throw new IOException(include.place() + ": there is no directory " + directory);
-        }
-        List<Path> files = new ArrayList<>();
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(directory, String.valueOf(pattern.getFileName()))) {
-            found.forEach(files::add);
-        }
+    private void include(String pattern, String place, Path from, int depth) throws IOException {
+        List<Path> files = Glob.files(from, pattern, place);
         if (files.isEmpty()) {
-            throw new IOException(include.place() + ": there is no file " + pattern);
+            notes.add(place, "include", "no file on this machine matches " + pattern);
+        } else if (pattern.startsWith("/") && machines.size() > 1) {
+            notes.add(place, "include", pattern + " was read on this machine, for " + machine);
         }
-        files.sort(null);
         for (Path file : files) {
             read(file, depth + 1);
         }
     }
 
-    /** Goes through the words of a line, up to a comment. */
-    private void split(String line, String place) throws IOException {
-        StringBuilder word = new StringBuilder();
-        for (int i = 0; i < line.length(); i++) {
-            char c = line.charAt(i);
-            if (c == '#' || c == '!') {
-                break;
-            } else if (c == '"' || c == '\'') {
-                endWord(word);
-                int end = endOfQuote(line, i);
-                words.add(line.substring(i + 1, end).replace("\\" + c, String.valueOf(c)));
-                i = end;
-            } else if (c == '\\' && i + 1 < line.length()) {
-                word.append(line.charAt(++i));
-            } else if (c == '{' && !word.toString().endsWith("$")) {
-                endWord(word);
+    private void parse(String line, String place) throws IOException {
+        List<String> words = new ArrayList<>();
+        boolean inline = false;
+        for (Word word : Words.split(line, "{};")) {
+            if (!word.is("{") && !word.is("}") && !word.is(";")) {
+                words.add(word.text());
+                continue;
+            }
+            add(words, place, inline);
+            if (word.is("{")) {
                 begin(place);
-            } else if (c == '}' && word.indexOf("${") < 0) {
-                endWord(word);
-                endLine(place);
-                end(place);
-            } else if (Character.isWhitespace(c) || Character.isSpaceChar(c)) {
-                endWord(word);
-            } else if (c == ';') {
-                endWord(word);
-                endLine(place);
-            } else {
-                word.append(c);
+                inline = true;
+            } else if (word.is("}") && open.poll() == null) {
+                throw new IOException(place + ": there is a '}' too many");
             }
         }
-        endWord(word);
-        endLine(place);
+        add(words, place, inline);
     }
 
-    private static int endOfQuote(String line, int begin) {
-        for (int i = begin + 1; i < line.length(); i++) {
-            if (line.charAt(i) == '\\') {
-                i++;
-            } else if (line.charAt(i) == line.charAt(begin)) {
-                return i;
-            }
-        }
-        return line.length();
-    }
-
-    private void endWord(StringBuilder word) {
-        if (!word.isEmpty()) {
-            words.add(word.toString());
-            word.setLength(0);
-        }
-    }
-
-    private void endLine(String place) {
+    private void add(List<String> words, String place, boolean inline) {
         if (!words.isEmpty()) {
-            here().add(new Directive(place, words));
+            here().add(new Directive(place, words, inline));
             words.clear();
         }
     }
 
     /** The lines of the block that is open. */
     private List<Directive> here() {
-        return open.isEmpty() ? all : open.element().block();
+        return (open.isEmpty() ? root : open.element()).block();
     }
 
     /** A brace may stand on a line of its own, and belongs to what is before it then. */
     private void begin(String place) throws IOException {
-        endLine(place);
         List<Directive> here = here();
-        @Nullable Directive last = here.isEmpty() ? null : here.getLast();
-        if (last == null || !last.block().isEmpty()) {
+        if (here.isEmpty() || !here.getLast().block().isEmpty()) {
             throw new IOException(place + ": there is nothing before the '{'");
         }
-        open.push(last);
-    }
-
-    private void end(String place) throws IOException {
-        if (open.isEmpty()) {
-            throw new IOException(place + ": there is a '}' too many");
+        if (open.size() == DEEPEST) {
+            throw new IOException(place + ": more than " + DEEPEST + " blocks are open");
         }
-        open.pop();
+        open.push(here.getLast());
     }
 }

@@ -6,9 +6,9 @@ import dev.quorumvip.agent.model.cluster.NodeName;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -25,19 +25,16 @@ import picocli.CommandLine.Spec;
         name = "import",
         sortOptions = false,
         description =
-                "Say what a keepalived.conf says in files of quorumvip: the virtual IPs for 'quorumvip apply', and"
-                        + " for each machine what goes into its agent's configuration. Comments name everything that has no"
-                        + " counterpart, with its line. Changes nothing on this machine.")
+                "Convert keepalived.conf files: the virtual IPs for 'quorumvip apply', and for each machine the settings for its"
+                        + " agent. Every word that is not converted is named in a comment, with its line. Exits with 1 if 'apply'"
+                        + " or the agent would refuse the result. Changes nothing on this machine.")
 public final class ImportCommand implements Callable<Integer> {
-    /** With fewer, the loss of one leaves no majority. */
-    private static final int FEWEST_VOTERS = 3;
-
     @Parameters(
             paramLabel = "[NAME=]FILE",
             arity = "1..*",
             description =
-                    "keepalived.conf of a machine, and the machine's name; of each machine one. Without a name it is"
-                            + " this machine's.")
+                    "the keepalived.conf of each machine, with the machine's node name (default: this machine's). If several are"
+                            + " given, only machines that have an instance can hold its virtual IP.")
     private List<String> files = List.of();
 
     @Option(
@@ -51,15 +48,19 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        PrintWriter err = spec.commandLine().getErr();
         try {
+            Import result = Import.of(named());
             ManifestFile.put(
-                    translate(named()), outputDir, "---\n", spec.commandLine().getOut());
-            return ExitCode.OK;
+                    result.files(), outputDir, "---\n", spec.commandLine().getOut());
+            result.warnings().forEach(warning -> err.println("warning: " + warning));
+            result.problems().forEach(problem -> err.println("error: " + problem));
+            return result.problems().isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
         } catch (IOException e) {
-            PrintWriter err = spec.commandLine().getErr();
-            err.println("error: " + e.getMessage());
-            err.flush();
+            err.println("error: " + Notes.printable(String.valueOf(e.getMessage())));
             return ExitCode.SOFTWARE;
+        } finally {
+            err.flush();
         }
     }
 
@@ -67,8 +68,9 @@ public final class ImportCommand implements Callable<Integer> {
         Map<String, Path> named = new LinkedHashMap<>();
         for (String given : files) {
             int equals = given.indexOf('=');
-            boolean hasName = equals > 0 && NodeName.isOne(given.substring(0, equals));
-            String name = hasName ? given.substring(0, equals) : AgentConfigLoader.nameOfThisMachine();
+            String prefix = given.substring(0, Math.max(equals, 0)).toLowerCase(Locale.ROOT);
+            boolean hasName = NodeName.isOne(prefix);
+            String name = hasName ? prefix : AgentConfigLoader.nameOfThisMachine();
             if (named.put(name, Path.of(hasName ? given.substring(equals + 1) : given)) != null) {
                 throw new ParameterException(
                         spec.commandLine(),
@@ -76,33 +78,5 @@ public final class ImportCommand implements Callable<Integer> {
             }
         }
         return named;
-    }
-
-    private static List<ManifestFile> translate(Map<String, Path> files) throws IOException {
-        Notes notes = new Notes();
-        Map<String, List<MachineVip>> machines = new LinkedHashMap<>();
-        for (Map.Entry<String, Path> file : files.entrySet()) {
-            machines.put(file.getKey(), MachineReader.read(file.getKey(), file.getValue(), notes));
-        }
-        Translation translation = new Translation(machines, notes);
-        String definitions = translation.definitions();
-        String voters = files.size() < FEWEST_VOTERS
-                ? "# Give the cluster three machines: of two, the one that is left cannot know that the other is dead. The third"
-                        + " may only vote: 'quorumvip join --witness'.\n"
-                : "";
-        List<ManifestFile> made = new ArrayList<>();
-        made.add(new ManifestFile(
-                "vips.yaml", "for 'quorumvip apply -f vips.yaml'", voters + notes.text() + definitions));
-        for (String machine : files.keySet()) {
-            String settings = translation.settings(machine);
-            if (!settings.isEmpty()) {
-                made.add(new ManifestFile(
-                        machine + ".yaml",
-                        "add this to /etc/quorumvip/quorumvip.yaml on " + machine
-                                + ", and restart the service. Programs run" + " as the user quorumvip",
-                        settings));
-            }
-        }
-        return made;
     }
 }

@@ -1,127 +1,210 @@
 package dev.quorumvip.agent.cli.keepalived;
 
-import dev.quorumvip.agent.app.config.ConfigDraft;
+import dev.quorumvip.agent.cli.keepalived.MachineVip.Address;
+import dev.quorumvip.agent.cli.keepalived.MachineVip.Check;
+import dev.quorumvip.agent.model.check.AllowedCommands;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Makes of what each machine has one definition for each virtual IP, and of each machine's programs its hooks. Instances
- * of several machines are one virtual IP if they share an address.
+ * Merges the machines' virtual IPs into one definition each, and collects each machine's programs. Instances of several
+ * machines are one virtual IP if they share an address.
  */
 final class Translation {
     private final Notes notes;
 
-    /** The same virtual IP on each machine that has it. */
+    /** With one machine's file alone it is not known which others have the instance. */
+    private final boolean knowsAllMachines;
+
+    /** By the virtual IP's name, what each machine has of it. */
     private final Map<String, Map<String, MachineVip>> vips = new LinkedHashMap<>();
+
+    /** The name of the virtual IP that has an address. */
+    private final Map<String, String> names = new HashMap<>();
 
     /** @param notes takes what the machines do not agree on */
     Translation(Map<String, List<MachineVip>> byMachine, Notes notes) {
         this.notes = notes;
-        byMachine.forEach((machine, all) -> all.forEach(vip -> named(vip).put(machine, vip)));
+        this.knowsAllMachines = byMachine.size() > 1;
+        byMachine.forEach((machine, all) -> all.forEach(vip -> add(machine, vip)));
     }
 
-    private Map<String, MachineVip> named(MachineVip vip) {
-        for (Map<String, MachineVip> known : vips.values()) {
-            if (known.values().stream().anyMatch(other -> !disjoint(other.devices.keySet(), vip.devices.keySet()))) {
-                return known;
-            }
+    private void add(String machine, MachineVip vip) {
+        Optional<String> known = vip.addresses.stream()
+                .map(address -> names.get(address.key()))
+                .filter(Objects::nonNull)
+                .findFirst();
+        String name = known.orElseGet(() -> MachineVip.name(vip.at.word(1), vips::containsKey));
+        if (known.isEmpty()) {
+            vip.addresses.forEach(address -> names.put(address.key(), name));
+        } else if (!name.equals(MachineVip.name(vip.at.word(1), taken -> false))) {
+            notes.add(vip.at, vip.at.word(1) + " is called " + name + ", as on the first machine with its address");
         }
-        String name = vip.name;
-        for (int i = 2; vips.containsKey(name); i++) {
-            name = vip.name + "-" + i;
+        if (vips.computeIfAbsent(name, first -> new LinkedHashMap<>()).putIfAbsent(machine, vip) != null) {
+            notes.warn(
+                    vip.at,
+                    vip.at.word(1) + " is not imported: another machine has its addresses together with others, as "
+                            + name);
+            vip.at.discard("is not imported");
         }
-        Map<String, MachineVip> machines = new LinkedHashMap<>();
-        vips.put(name, machines);
-        return machines;
     }
 
-    private static boolean disjoint(Set<String> some, Set<String> others) {
-        Set<String> ips = new LinkedHashSet<>();
-        some.forEach(address -> ips.add(address.replaceFirst("/.*", "")));
-        return others.stream().noneMatch(address -> ips.contains(address.replaceFirst("/.*", "")));
-    }
-
-    /** A file for {@code quorumvip apply}. */
-    String definitions() {
+    /** The content of a file for {@code quorumvip apply}. */
+    Map<String, Object> definitions() {
         Map<String, Object> all = new LinkedHashMap<>();
         vips.forEach((name, machines) -> all.put(name, definition(name, machines)));
-        return ConfigDraft.text(Map.of("vips", all));
+        return Map.of("vips", all);
     }
 
     private Map<String, Object> definition(String name, Map<String, MachineVip> machines) {
-        MachineVip first = machines.values().iterator().next();
         Map<String, Object> definition = new LinkedHashMap<>();
-        definition.put("addresses", List.copyOf(first.devices.keySet()));
-        Set<String> devices = new LinkedHashSet<>();
-        Map<String, Integer> priorities = new TreeMap<>();
-        Map<String, Map<String, Object>> checks = new LinkedHashMap<>();
-        MachineVip preferred = first;
-        for (Map.Entry<String, MachineVip> each : machines.entrySet()) {
-            MachineVip vip = each.getValue();
-            devices.addAll(vip.devices.values());
-            priorities.put(each.getKey(), vip.priority);
-            vip.checks.forEach(checks::putIfAbsent);
-            preferred = vip.priority > preferred.priority ? vip : preferred;
-            if (!vip.devices.keySet().equals(first.devices.keySet())) {
-                notes.add(
-                        vip.at,
-                        each.getKey() + " has other addresses: those of "
-                                + machines.keySet().iterator().next() + " count");
-            }
+        addresses(name, machines, definition);
+        if (knowsAllMachines) {
+            definition.put("nodes", List.copyOf(machines.keySet()));
         }
+        definition.put("priorities", priorities(name, machines));
+        // The machine that comes back decides whether it preempts, and that is the one with the highest priority.
+        List<MachineVip> byPriority = machines.values().stream()
+                .sorted((a, b) -> b.priority - a.priority)
+                .toList();
+        for (MachineVip vip : byPriority) {
+            vip.fields.forEach((field, value) -> {
+                Object chosen = definition.putIfAbsent(field, value);
+                if (chosen != null && !chosen.equals(value)) {
+                    notes.add(
+                            vip.at,
+                            "has " + field + " " + value + ", but " + name + " has " + chosen + " on all machines");
+                }
+            });
+        }
+        List<Object> checks = checks(machines);
+        if (!checks.isEmpty()) {
+            definition.put("healthChecks", checks);
+        }
+        return definition;
+    }
+
+    private void addresses(String name, Map<String, MachineVip> machines, Map<String, Object> definition) {
+        MachineVip first = machines.values().iterator().next();
+        definition.put("addresses", texts(first));
+        Set<String> devices = new LinkedHashSet<>();
         machines.forEach((machine, vip) -> {
-            if (!vip.checks.equals(checks)) {
-                notes.add(
+            vip.addresses.stream()
+                    .map(Address::device)
+                    .filter(device -> !device.isEmpty())
+                    .forEach(devices::add);
+            if (!Set.copyOf(texts(vip)).equals(Set.copyOf(texts(first)))) {
+                notes.warn(
                         vip.at,
-                        "the health checks of " + name + " run on every machine, and " + machine
-                                + " has others or none");
+                        machine + " has the addresses " + texts(vip) + ", but " + name + " has " + texts(first)
+                                + " on all machines");
             }
         });
-        if (devices.size() == 1 && !devices.contains("")) {
+        if (devices.size() == 1) {
             definition.put("interface", devices.iterator().next());
-        } else {
+        } else if (devices.size() > 1) {
             definition.put("interfaceBySubnet", true);
             notes.add(
                     first.at,
                     name + " is on " + String.join(" and ", devices)
-                            + ": each address goes to the interface with an address"
-                            + " in its subnet, which every machine must have");
+                            + ": each address goes to the interface with an address in its subnet, which every machine must have");
         }
-        first.gateway.ifPresent(gateway -> definition.put("gateway", gateway));
-        definition.put("priorities", priorities);
-        // The one that comes back is asked whether it takes the virtual IP, and that is the one with the highest
-        // priority.
-        definition.put("preemption", preferred.preemption);
-        if (!checks.isEmpty()) {
-            definition.put("healthChecks", new ArrayList<>(checks.values()));
-        }
-        ConfigDraft.problemsOf(definition).forEach(problem -> notes.add(first.at, "WRONG: " + problem.message()));
-        return definition;
     }
 
-    /** What goes into the agent's configuration on that machine; empty if nothing does. */
-    String settings(String machine) {
-        Map<String, Object> settings = new LinkedHashMap<>();
-        if (vips.values().stream()
-                .flatMap(machines -> machines.values().stream())
-                .anyMatch(vip -> !vip.checks.isEmpty())) {
-            settings.put("allow-exec-checks", true);
-        }
+    private static List<String> texts(MachineVip vip) {
+        return vip.addresses.stream()
+                .map(address -> address.address().toString())
+                .toList();
+    }
+
+    /** keepalived keeps all but the owner's priority within 1 and 254. Here there is no such limit, so the owner stays ahead. */
+    private Map<String, Integer> priorities(String name, Map<String, MachineVip> machines) {
+        int highest = machines.values().stream()
+                .filter(vip -> vip.priority != MachineVip.OWNER)
+                .mapToInt(MachineVip::bestPriority)
+                .max()
+                .orElse(0);
+        Map<String, Integer> priorities = new TreeMap<>();
+        machines.forEach((machine, vip) -> {
+            boolean owner = vip.priority == MachineVip.OWNER;
+            priorities.put(machine, owner ? Math.max(MachineVip.OWNER, highest + 1) : vip.bestPriority());
+            if (!owner && (vip.bestPriority() >= MachineVip.OWNER || vip.worstPriority() < 1)) {
+                notes.add(
+                        vip.at,
+                        "the priority of " + name + " on " + machine + " ranges from " + vip.worstPriority() + " to "
+                                + vip.bestPriority()
+                                + ". keepalived limits it to 1 and 254, so machines that are equal there can differ here");
+            }
+        });
+        return priorities;
+    }
+
+    /** A check that only some of the machines have, or have in this form, runs on those alone. */
+    private static List<Object> checks(Map<String, MachineVip> machines) {
+        Map<Check, Set<String>> where = new LinkedHashMap<>();
+        machines.forEach((machine, vip) -> vip.checks.forEach(check ->
+                where.computeIfAbsent(check, first -> new LinkedHashSet<>()).add(machine)));
+        Set<String> taken = new HashSet<>();
+        List<Object> checks = new ArrayList<>();
+        where.forEach((check, nodes) -> {
+            String name = MachineVip.name(check.name(), taken::contains);
+            taken.add(name);
+            Map<String, Object> fields = new LinkedHashMap<>(Map.of("name", name));
+            if (nodes.size() < machines.size()) {
+                fields.put("nodes", List.copyOf(nodes));
+            }
+            fields.putAll(check.fields());
+            checks.add(fields);
+        });
+        return checks;
+    }
+
+    /** What goes into the agent's configuration on that machine. */
+    Map<String, Object> settings(String machine) {
+        Set<Object> commands = new LinkedHashSet<>();
         Map<String, Object> hooks = new LinkedHashMap<>();
         vips.forEach((name, machines) -> {
             MachineVip vip = machines.get(machine);
-            if (vip != null && !vip.hooks.isEmpty()) {
-                hooks.put(name, vip.hooks);
+            if (vip != null) {
+                commands.addAll(vip.checks.stream().map(Check::command).toList());
+                Map<String, List<String>> programs = hooks(name, vip);
+                if (!programs.isEmpty()) {
+                    hooks.put(name, programs);
+                }
             }
         });
+        Map<String, Object> settings = new LinkedHashMap<>();
+        if (!commands.isEmpty()) {
+            settings.put(AllowedCommands.KEY, List.copyOf(commands));
+        }
         if (!hooks.isEmpty()) {
             settings.put("hooks", hooks);
         }
-        return settings.isEmpty() ? "" : ConfigDraft.text(settings);
+        return settings;
+    }
+
+    private Map<String, List<String>> hooks(String name, MachineVip vip) {
+        Map<String, List<String>> programs = new LinkedHashMap<>();
+        vip.hooks.forEach((kind, line) -> {
+            List<String> command = CommandText.of(line, notes);
+            if (command.isEmpty()) {
+                return;
+            }
+            programs.put(kind, command);
+            String before = (vip.at.keyword().equals("vrrp_instance") ? "INSTANCE " : "GROUP ") + vip.at.word(1);
+            if (kind.equals("notify") && !before.equals("INSTANCE " + name)) {
+                notes.add(line, "its first arguments are 'INSTANCE " + name + "' here, in place of '" + before + "'");
+            }
+        });
+        return programs;
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.linux.probe;
 
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.placement.health.CheckRun;
 import dev.quorumvip.agent.placement.health.CheckScheduler;
@@ -50,7 +51,7 @@ public final class HealthMonitor implements AutoCloseable {
     private boolean closed;
 
     /**
-     * @param execAllowed whether programs may be run. If not, exec checks always fail
+     * @param policy which checks this node runs
      * @param factory creates the probe for each check, which must not connect or load anything before it runs
      * @param listener gets changes in order on the monitor's thread, which starts no checks meanwhile
      * @param clock measures all times
@@ -59,7 +60,7 @@ public final class HealthMonitor implements AutoCloseable {
      * @param faults gets any exception of the listener or the monitor itself. No check runs after that
      */
     public HealthMonitor(
-            boolean execAllowed,
+            CheckPolicy policy,
             Function<HealthCheck, Probe> factory,
             Consumer<VipChange> listener,
             HealthMetrics metrics,
@@ -67,7 +68,7 @@ public final class HealthMonitor implements AutoCloseable {
             InstantSource wall,
             RandomGenerator random,
             Consumer<Throwable> faults) {
-        this.scheduler = new CheckScheduler(execAllowed, metrics, random);
+        this.scheduler = new CheckScheduler(policy, metrics, random);
         this.factory = factory;
         this.listener = listener;
         this.clock = clock;

@@ -1,17 +1,19 @@
 package dev.quorumvip.agent.model.check;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
- * When a check runs, how many results in a row change its state, and the effect of a failure.
+ * When and where a check runs, how many results in a row change its state, and the effect of a failure.
  *
  * @param interval the time from the start of one run to the start of the next
- * @param timeout a run without an answer after this time has failed; at most the interval
+ * @param timeout a run without an answer after this time has failed. Only a program may take longer than the interval
  * @param failureThreshold after this many failures in a row, the check fails
  * @param successThreshold after this many successes in a row, the check passes
  * @param startDelay the waiting time before the first run
  * @param weight the change of a node's priority while the check fails there, which is negative; 0 if the node cannot
  *     hold the VIP then
+ * @param nodes the names of the only nodes on which the check counts; empty for all
  */
 public record CheckTiming(
         Duration interval,
@@ -19,10 +21,26 @@ public record CheckTiming(
         int failureThreshold,
         int successThreshold,
         Duration startDelay,
-        int weight) {
+        int weight,
+        List<String> nodes) {
 
     public static final CheckTiming DEFAULT =
             new CheckTiming(Duration.ofSeconds(1), Duration.ofMillis(500), 3, 2, Duration.ZERO);
+
+    public CheckTiming {
+        nodes = List.copyOf(nodes);
+    }
+
+    /** The timing of a check that counts on every node. */
+    public CheckTiming(
+            Duration interval,
+            Duration timeout,
+            int failureThreshold,
+            int successThreshold,
+            Duration startDelay,
+            int weight) {
+        this(interval, timeout, failureThreshold, successThreshold, startDelay, weight, List.of());
+    }
 
     /** The timing of a check that must pass. */
     public CheckTiming(

@@ -16,7 +16,8 @@ package dev.quorumvip.agent.model.cluster;
  *   <li>2: release 0.2.0. The level itself is in the log ({@code raise-level}); virtual IPs have a {@code gateway}, {@code ports} and
  *       {@code egress}, and their health checks a {@code weight}; members can change their names;
  *       renewals count as Raft's heartbeats, and need not list their sender's VIPs.
- *   <li>3: release 0.3.0. Held virtual IPs change under their grant, and may share a link-local address.
+ *   <li>3: release 0.3.0. Virtual IPs have up to 64 addresses, and {@code nodes}, as their checks do; a program may take longer than
+ *       its check's interval. Held virtual IPs change under their grant, and may share a link-local address.
  * </ul>
  *
  * @param value 1 or more

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.cluster.Network;
 import dev.quorumvip.agent.model.cluster.NodeName;
+import dev.quorumvip.agent.model.cluster.PackedAddresses;
 import dev.quorumvip.agent.model.cluster.Port;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition.ConflictPolicy;
@@ -30,8 +31,8 @@ import java.util.function.Function;
  * release accepts all later ones do, since logs hold it.
  */
 public final class DefinitionReader {
-    /** As many as a dual-stack VIP with a few aliases has. */
-    static final int MOST_ADDRESSES = 8;
+    /** A grant refers to its addresses by the bits of a long. */
+    static final int MOST_ADDRESSES = 64;
 
     static final int MOST_LABELS = 16;
     static final int MOST_PRIORITIES = 128;
@@ -47,6 +48,7 @@ public final class DefinitionReader {
             "addresses",
             "interface",
             "interfaceBySubnet",
+            "nodes",
             "nodeSelector",
             "priorities",
             "preemption",
@@ -108,6 +110,7 @@ public final class DefinitionReader {
         draft.addresses = addresses(draft.interfaceChoice);
         // Problems are reported in the order of the fields.
         Collections.rotate(problems.subList(first, problems.size()), -ofInterface);
+        draft.nodes = fields.nodeNames("nodes");
         draft.nodeSelector = fields.labels("nodeSelector", MOST_LABELS);
         draft.priorities = priorities();
         draft.preemption = preemption();
@@ -158,6 +161,10 @@ public final class DefinitionReader {
                             }
                             addresses.add(address);
                         }));
+        fields.check(
+                PackedAddresses.pack(addresses).length <= PackedAddresses.MOST_BYTES,
+                "addresses",
+                "these IPv6 addresses differ too much to fit one datagram: sort them by subnet, or divide them among two virtual IPs");
         return addresses;
     }
 

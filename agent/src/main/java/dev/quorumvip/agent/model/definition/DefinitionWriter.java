@@ -33,6 +33,7 @@ public final class DefinitionWriter {
                 .addresses(addresses)
                 .interfaceName(bySubnet || !definition.namesInterface() ? null : choice.text())
                 .interfaceBySubnet(bySubnet ? Boolean.TRUE : null)
+                .nodes(definition.nodes().isEmpty() ? null : definition.nodes())
                 .nodeSelector(new TreeMap<>(definition.nodeSelector()))
                 .priorities(new TreeMap<>(definition.priorities()))
                 .preemption(preemption(definition.preemption()))

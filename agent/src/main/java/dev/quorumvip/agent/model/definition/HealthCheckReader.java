@@ -43,7 +43,17 @@ final class HealthCheckReader {
     static final int MOST_CHECKS = 16;
 
     private static final Set<String> CHECK = DefinitionReader.ordered(
-            "name", "http", "tcp", "exec", "interval", "timeout", "failures", "successes", "startDelay", "weight");
+            "name",
+            "http",
+            "tcp",
+            "exec",
+            "interval",
+            "timeout",
+            "failures",
+            "successes",
+            "startDelay",
+            "weight",
+            "nodes");
     private static final Set<String> HTTP = DefinitionReader.ordered(
             "port", "scheme", "host", "path", "method", "headers", "hostHeader", "statuses", "body", "tls");
     private static final Set<String> TLS = DefinitionReader.ordered("ca", "serverName", "skipVerify");
@@ -141,7 +151,8 @@ final class HealthCheckReader {
         // A run takes one of few places, so that one which waits for long makes others late.
         Optional<Duration> timeout = millis(fields, "timeout", Duration.ofMillis(10), Duration.ofMinutes(1));
         timeout.ifPresent(given -> fields.check(
-                given.compareTo(interval) <= 0,
+                // The next run of a slow program waits for its end.
+                given.compareTo(interval) <= 0 || fields.has("exec"),
                 "timeout",
                 "is " + DurationText.of(given) + ", but must be at most the interval of " + DurationText.of(interval)));
         return new CheckTiming(
@@ -150,7 +161,8 @@ final class HealthCheckReader {
                 fields.integer("failures", 1, 100).orElse(usual.failureThreshold()),
                 fields.integer("successes", 1, 100).orElse(usual.successThreshold()),
                 millis(fields, "startDelay", Duration.ZERO, longest).orElse(usual.startDelay()),
-                fields.integer("weight", -1_000, 0).orElse(usual.weight()));
+                fields.integer("weight", -1_000, 0).orElse(usual.weight()),
+                fields.nodeNames("nodes"));
     }
 
     private static Optional<Duration> millis(ObjectFields fields, String name, Duration least, Duration most) {

@@ -45,8 +45,11 @@ final class HealthCheckWriter {
                 .put("successes", timing.successThreshold())
                 .put("startDelay", DurationText.of(timing.startDelay()));
         if (timing.weight() != 0) {
-            // Agents of the first release do not know it.
+            // Agents of 0.1.0 do not know it.
             node.put("weight", timing.weight());
+        }
+        if (!timing.nodes().isEmpty()) {
+            timing.nodes().forEach(node.putArray("nodes")::add);
         }
         return node;
     }

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.model.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorumvip.agent.model.cluster.NodeName;
 import dev.quorumvip.api.DurationText;
 import dev.quorumvip.api.ProblemReason;
 import java.math.BigInteger;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ObjectFields {
     private static final int SHOWN = 64;
+    private static final int MOST_NODES = 128;
     private static final int MOST_ARGUMENTS = 64;
     private static final int LONGEST_COMMAND = 4_096;
 
@@ -255,6 +257,22 @@ public final class ObjectFields {
             }
         }
         return texts;
+    }
+
+    /** Names of nodes, sorted. An empty list is refused: it could mean all nodes, or none. */
+    List<String> nodeNames(String name) {
+        check(!isEmptyList(name), name, "'" + name + "' is empty: name a node, or leave it out for all nodes");
+        SortedMap<Integer, String> names = scalars(name, MOST_NODES);
+        names.replaceAll((i, text) -> ScalarText.trim(text));
+        names.forEach((i, text) -> {
+            if (!NodeName.isOne(text)) {
+                problem(
+                        name + "[" + i + "]",
+                        ProblemReason.INVALID_NAME,
+                        "'" + shown(text) + "' is no node's name: " + NodeName.RULE);
+            }
+        });
+        return names.values().stream().distinct().sorted().toList();
     }
 
     /** A program with its arguments, which are given to it as they are: no shell is between. */

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.model.definition;
 
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.PackedAddresses;
 import dev.quorumvip.agent.model.cluster.Port;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import java.time.Duration;
@@ -36,6 +37,7 @@ import java.util.function.Consumer;
  * @param gateways the routers by which it answers clients beyond its subnet; none for the node's own routes
  * @param ports the only ports that other machines reach; none for all
  * @param egress what leaves with it as its source, of all that others send through the holder
+ * @param nodes the names of the only nodes that may hold it; empty for every node
  */
 public record VipDefinition(
         List<VipAddress> addresses,
@@ -54,7 +56,8 @@ public record VipDefinition(
         Optional<Owner> owner,
         Gateways gateways,
         SortedSet<Port> ports,
-        Egress egress) {
+        Egress egress,
+        List<String> nodes) {
     /** The priority of a node that is not named. */
     public static final int DEFAULT_PRIORITY = 100;
 
@@ -71,6 +74,7 @@ public record VipDefinition(
         }
         addresses = List.copyOf(addresses);
         healthChecks = List.copyOf(healthChecks);
+        nodes = List.copyOf(nodes);
         nodeSelector = Collections.unmodifiableSortedMap(new TreeMap<>(nodeSelector));
         priorities = Collections.unmodifiableSortedMap(new TreeMap<>(priorities));
         ports = Collections.unmodifiableSortedSet(new TreeSet<>(ports));
@@ -94,6 +98,20 @@ public record VipDefinition(
         }
         if (!weighted().isEmpty()) {
             later.add(new LaterField("healthChecks.weight", new FeatureLevel(2)));
+        }
+        if (addresses.size() > PackedAddresses.MOST_UNPACKED) {
+            later.add(new LaterField("addresses[" + PackedAddresses.MOST_UNPACKED + "]", FeatureLevel.THIRD));
+        }
+        if (!nodes.isEmpty()) {
+            later.add(new LaterField("nodes", FeatureLevel.THIRD));
+        }
+        if (healthChecks.stream().anyMatch(check -> !check.timing().nodes().isEmpty())) {
+            later.add(new LaterField("healthChecks.nodes", FeatureLevel.THIRD));
+        }
+        if (healthChecks.stream()
+                .map(HealthCheck::timing)
+                .anyMatch(timing -> timing.timeout().compareTo(timing.interval()) > 0)) {
+            later.add(new LaterField("healthChecks.timeout", FeatureLevel.THIRD));
         }
         return List.copyOf(later);
     }
@@ -166,10 +184,10 @@ public record VipDefinition(
         return priorities.getOrDefault(nodeName, DEFAULT_PRIORITY);
     }
 
-    /** Whether a node with these labels may hold it. */
-    public boolean selects(SortedMap<String, String> labels) {
-        return nodeSelector.isEmpty()
-                || nodeSelector.entrySet().stream()
+    /** Whether a node with this name and these labels may hold it. */
+    public boolean selects(String nodeName, SortedMap<String, String> labels) {
+        return (nodes.isEmpty() || nodes.contains(nodeName))
+                && nodeSelector.entrySet().stream()
                         .allMatch(wanted -> wanted.getValue().equals(labels.get(wanted.getKey())));
     }
 
@@ -253,6 +271,7 @@ public record VipDefinition(
         Gateways gateways = Gateways.NONE;
         SortedSet<Port> ports = new TreeSet<>();
         Egress egress = Egress.NONE;
+        List<String> nodes = List.of();
 
         Draft() {}
 
@@ -274,6 +293,7 @@ public record VipDefinition(
             this.gateways = from.gateways;
             this.ports = from.ports;
             this.egress = from.egress;
+            this.nodes = from.nodes;
         }
 
         VipDefinition done() {
@@ -294,12 +314,13 @@ public record VipDefinition(
                     owner,
                     gateways,
                     ports,
-                    egress);
+                    egress,
+                    nodes);
         }
     }
 
     /**
-     * A field of a definition that agents of the first release cannot read.
+     * A field of a definition that agents of 0.1.0 cannot read.
      *
      * @param name as clients write it
      * @param level what the cluster must have for it

@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.DefinitionNumber;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.PackedAddresses;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -215,6 +216,11 @@ final class FieldReader {
         return new VipAddress(ip("VIP address"), u8("prefix length"));
     }
 
+    private List<VipAddress> vipAddresses() throws PacketFormatException {
+        boolean packed = in.hasRemaining() && Byte.toUnsignedInt(in.get(in.position())) > PackedAddresses.MOST_UNPACKED;
+        return packed ? PackedAddresses.unpack(in, u8("number of addresses")) : list("addresses", this::vipAddress);
+    }
+
     <T> Optional<T> optional(String what, Field<T> field) throws PacketFormatException {
         return flag(what) ? Optional.of(field.read()) : Optional.empty();
     }
@@ -277,7 +283,7 @@ final class FieldReader {
     AssignedVip assignedVip() throws PacketFormatException {
         String vip = name("VIP name");
         GrantNumber grant = grant();
-        List<VipAddress> addresses = list("addresses", this::vipAddress);
+        List<VipAddress> addresses = vipAddresses();
         InterfaceChoice choice = InterfaceChoice.of(name("interface choice"));
         int flags = u8("revoked");
         if (flags > (FieldWriter.REVOKED | FieldWriter.AMENDED)) {

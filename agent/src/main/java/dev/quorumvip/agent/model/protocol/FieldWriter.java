@@ -3,6 +3,7 @@ package dev.quorumvip.agent.model.protocol;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.PackedAddresses;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -169,6 +170,15 @@ final class FieldWriter {
         return ip(address.ip()).u8(address.prefixLength(), "prefix length");
     }
 
+    private FieldWriter vipAddresses(List<VipAddress> addresses) {
+        if (addresses.size() <= PackedAddresses.MOST_UNPACKED) {
+            return list(addresses, this::vipAddress, "addresses");
+        }
+        u8(addresses.size(), "number of addresses");
+        out.put(PackedAddresses.pack(addresses));
+        return this;
+    }
+
     <T> FieldWriter optional(Optional<T> value, Consumer<T> field) {
         flag(value.isPresent());
         value.ifPresent(field);
@@ -222,7 +232,7 @@ final class FieldWriter {
     FieldWriter assignedVip(AssignedVip assigned) {
         return name(assigned.vip(), "VIP name")
                 .i64(assigned.grant().value())
-                .list(assigned.addresses(), this::vipAddress, "addresses")
+                .vipAddresses(assigned.addresses())
                 .name(assigned.interfaceChoice().text(), "interface choice")
                 .u8((assigned.revoked() ? REVOKED : 0) | (assigned.change().isPresent() ? AMENDED : 0), "flags")
                 .optional(assigned.probe(), policy -> code(WireCodes.CONFLICT_POLICY, policy))

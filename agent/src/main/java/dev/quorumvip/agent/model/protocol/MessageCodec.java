@@ -13,7 +13,7 @@ import java.util.Optional;
  * <p>Numbers are big endian and of fixed width; flags are one byte, 0 or 1; durations are nanoseconds in 8 bytes; names
  * are one byte of length and UTF-8; addresses are one byte of length, 4 or 16 bytes, and a port (2 bytes) or a prefix
  * length (1 byte); lists are one byte of count and the items; an optional field is a flag and, if that is 1, the field.
- * Each message has exactly one byte form, and nothing else is accepted.
+ * A VIP with more than eight addresses has them packed ({@code PackedAddresses}). Each message has exactly one byte form, and nothing else is accepted.
  */
 public final class MessageCodec {
     /** The first byte of every message. */

@@ -171,7 +171,7 @@ final class VipRules {
         if (member.drained()) {
             return state.refuse(RefusalCause.MEMBER_DRAINED);
         }
-        if (!vip.definition().selects(member.labels())) {
+        if (!vip.definition().selects(member.name(), member.labels())) {
             return state.refuse(RefusalCause.NOT_SELECTED);
         }
         boolean there = vip.assignment().filter(a -> !a.revoked()).isPresent()

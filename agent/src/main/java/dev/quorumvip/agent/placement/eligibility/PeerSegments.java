@@ -83,7 +83,7 @@ public final class PeerSegments {
                 .filter(each -> each.getValue().reach == Reach.CONNECTED
                         && each.getValue().isCurrent(now))
                 .filter(each -> state.member(each.getKey())
-                        .filter(member -> vip.definition().selects(member.labels()))
+                        .filter(member -> vip.definition().selects(member.name(), member.labels()))
                         .isPresent())
                 .mapToLong(each -> now - each.getValue().sinceNanos)
                 .max();

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.placement.health;
 
+import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.check.HealthCheck.CheckKind;
 import dev.quorumvip.agent.model.check.HealthCheck.ProbeOutcome;
@@ -41,10 +42,6 @@ import java.util.random.RandomGenerator;
  * <p>Not safe for use by several threads.
  */
 public final class CheckScheduler {
-    /** The result of an exec check on a node that does not allow them. */
-    public static final String EXEC_REFUSED =
-            "exec checks are not allowed on this node: start its agent with --allow-exec-checks";
-
     /** How long to wait after the timeout for the probe's own result, whose reason says more. */
     static final Duration GRACE = Duration.ofMillis(20);
 
@@ -59,7 +56,7 @@ public final class CheckScheduler {
 
     private record Alarm(long atNanos, ScheduledCheck watch, Consumer<Moment> rings) {}
 
-    private final boolean execAllowed;
+    private final CheckPolicy policy;
     private final HealthMetrics metrics;
     private final RandomGenerator random;
     private final RunQueue network;
@@ -76,16 +73,16 @@ public final class CheckScheduler {
     private long runs;
 
     /**
-     * @param execAllowed whether programs may be run. If not, exec checks always fail
+     * @param policy which checks this node runs
      * @param random spreads the first runs
      */
-    public CheckScheduler(boolean execAllowed, HealthMetrics metrics, RandomGenerator random) {
-        this(execAllowed, metrics, random, MAX_NETWORK_RUNS, MAX_EXEC_RUNS);
+    public CheckScheduler(CheckPolicy policy, HealthMetrics metrics, RandomGenerator random) {
+        this(policy, metrics, random, MAX_NETWORK_RUNS, MAX_EXEC_RUNS);
     }
 
     CheckScheduler(
-            boolean execAllowed, HealthMetrics metrics, RandomGenerator random, int maxNetworkRuns, int maxExecRuns) {
-        this.execAllowed = execAllowed;
+            CheckPolicy policy, HealthMetrics metrics, RandomGenerator random, int maxNetworkRuns, int maxExecRuns) {
+        this.policy = policy;
         this.metrics = metrics;
         this.random = random;
         this.network = new RunQueue(maxNetworkRuns);
@@ -100,6 +97,7 @@ public final class CheckScheduler {
     public void update(Map<String, List<HealthCheck>> wanted, Moment now) {
         Set<HealthCheck> needed = new LinkedHashSet<>();
         wanted.values().forEach(needed::addAll);
+        needed.removeIf(check -> !policy.appliesTo(check));
         dropAllBut(needed);
         needed.removeAll(watches.keySet());
         needed.forEach(check -> begin(check, needed.size(), now));
@@ -205,8 +203,7 @@ public final class CheckScheduler {
     }
 
     private void begin(HealthCheck check, int beginning, Moment now) {
-        boolean refused = check.kind() == CheckKind.EXEC && !execAllowed;
-        ScheduledCheck watch = new ScheduledCheck(check, refused ? Optional.of(EXEC_REFUSED) : Optional.empty(), now);
+        ScheduledCheck watch = new ScheduledCheck(check, policy.refusal(check), now);
         watches.put(check, watch);
         if (watch.runs()) {
             long spread = Math.min(
@@ -223,6 +220,7 @@ public final class CheckScheduler {
         wanted.forEach((name, checks) -> {
             WatchedVip vip = vips.computeIfAbsent(name, n -> new WatchedVip(n, now));
             vip.checks = checks.stream()
+                    .filter(policy::appliesTo)
                     .distinct()
                     .map(check -> Objects.requireNonNull(watches.get(check)))
                     .toList();

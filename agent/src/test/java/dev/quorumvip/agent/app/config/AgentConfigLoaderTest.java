@@ -46,7 +46,7 @@ class AgentConfigLoaderTest {
         assertThat(config.labels()).isEmpty();
         assertThat(config.zoneLabel()).isEqualTo("topology.kubernetes.io/zone");
         assertThat(config.maxVoters()).isEqualTo(5);
-        assertThat(config.allowExecChecks()).isFalse();
+        assertThat(config.allowedCommands().any()).isFalse();
         assertThat(config.foundingVips()).isEmpty();
         assertThat(config.clusterSecret()).isEmpty();
         assertThat(config.failoverProfile()).isEqualTo(FailoverProfile.BALANCED);
@@ -159,7 +159,7 @@ class AgentConfigLoaderTest {
         assertThat(config.labels()).isEqualTo(Map.of("zone", "a", "example.org/disk", "ssd", "bare", ""));
         assertThat(config.zoneLabel()).isEqualTo("example.org/row");
         assertThat(config.maxVoters()).isEqualTo(3);
-        assertThat(config.allowExecChecks()).isTrue();
+        assertThat(config.allowedCommands().any()).isTrue();
         assertThat(config.clusterSecret())
                 .contains(new ClusterSecret("0123456789abcdef".getBytes(StandardCharsets.UTF_8)));
         assertThat(config.failoverProfile()).isEqualTo(FailoverProfile.CONSERVATIVE);

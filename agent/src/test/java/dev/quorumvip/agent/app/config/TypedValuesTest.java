@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.agent.linux.host.LocalSubnets;
 import dev.quorumvip.agent.linux.host.PeerNames;
+import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.Subnets;
@@ -199,7 +200,7 @@ class TypedValuesTest {
                 """);
         assertThat(config.join()).map(ClusterAddress::toString).containsExactly("192.0.2.2:7000", "192.0.2.3:8800");
         assertThat(config.bindHttp()).hasToString("127.0.0.1:9900");
-        assertThat(config.allowExecChecks()).isTrue();
+        assertThat(config.allowedCommands().any()).isTrue();
         assertThat(config.awaitFounding()).isFalse();
         assertThat(config.logLevel()).isEqualTo(Level.DEBUG);
         assertThat(config.maxVoters()).isEqualTo(3);
@@ -248,6 +249,38 @@ class TypedValuesTest {
                 .hasSize(1);
         assertThat(reader.problems()).hasSize(problems);
         assertThat(reader.warnings()).hasSize(warnings);
+    }
+
+    @Test
+    void allowsExactlyTheListedCommands() throws Exception {
+        AllowedCommands allowed = load("""
+                bind-cluster: 192.0.2.1
+                allowed-check-commands:
+                - [/bin/sh, -c, "exit 0"]
+                - /bin/sleep  010
+                """).allowedCommands();
+        assertThat(allowed.allows(List.of("/bin/sh", "-c", "exit 0"))).isTrue();
+        assertThat(allowed.allows(List.of("/bin/sleep", "010"))).isTrue();
+        assertThat(allowed.allows(List.of("/bin/sh", "-c", "exit 1"))).isFalse();
+        assertThat(allowed.allows(List.of("/bin/sleep", "010", "1"))).isFalse();
+        assertThat(allowed.allows(List.of("/bin/sleep"))).isFalse();
+        assertThat(load("bind-cluster: 192.0.2.1\n" + AllowedCommands.line(allowed.commands()))
+                        .allowedCommands())
+                .isEqualTo(allowed);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
+            /bin/true                  | must be a list of commands
+            [/usr/bin/pgrep, -x, a]    | '-x' is not the absolute path
+            ["/bin/sh -c 'exit 0'"]    | write it as a list
+            [[]]                       | name the program
+            """)
+    void refusesWhatIsNoListOfCommands(String value, String message) {
+        assertThat(ConfigDraft.problemsOf("a.yaml", "allowed-check-commands: " + value))
+                .first()
+                .asString()
+                .contains(message);
     }
 
     private AgentConfig load(String text) throws Exception {

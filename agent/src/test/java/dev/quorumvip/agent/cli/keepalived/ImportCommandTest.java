@@ -2,18 +2,22 @@ package dev.quorumvip.agent.cli.keepalived;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.ConfigFlags;
 import dev.quorumvip.agent.app.config.DefinitionFiles;
+import dev.quorumvip.api.Json;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,6 +66,9 @@ class ImportCommandTest {
                     addresses:
                     - 192.0.2.5/24
                     interface: eth0
+                    nodes:
+                    - a
+                    - b
                     priorities:
                       a: 103
                       b: 102
@@ -80,7 +87,10 @@ class ImportCommandTest {
                       successes: 1
                       weight: -2
                 ---
-                allow-exec-checks: true
+                allowed-check-commands:
+                - - /usr/bin/pgrep
+                  - -x
+                  - haproxy
                 hooks:
                   vi-1:
                     master:
@@ -89,7 +99,10 @@ class ImportCommandTest {
                     notify:
                     - /etc/keepalived/all.sh
                 ---
-                allow-exec-checks: true
+                allowed-check-commands:
+                - - /usr/bin/pgrep
+                  - -x
+                  - haproxy
                 hooks:
                   vi-1:
                     master:
@@ -120,11 +133,13 @@ class ImportCommandTest {
                 include conf.d/*.conf
                 vrrp_sync_group ROUTER {
                     group { WAN LAN }
+                    sync_group_tracking_weight
                     notify_backup "/bin/sh -c 'ip route del default'" root
                 }
                 vrrp_instance LAN {
                     state MASTER
                     preempt_delay 30
+                    priority 100
                     interface eth1
                     track_interface { eth1 eth2 weight -20 }
                     virtual_ipaddress {
@@ -185,12 +200,15 @@ class ImportCommandTest {
                 .anySatisfy(line -> assertThat(line).startsWith("# Give the cluster three machines"))
                 .anySatisfy(line -> assertThat(line).startsWith("# k line 4: nopreempt: keepalived ignores it"))
                 .anySatisfy(line -> assertThat(line).startsWith("# k line 7: priorty: unknown"))
-                .anySatisfy(
-                        line -> assertThat(line).startsWith("# k line 10: track_script: there is no vrrp_script 'chk'"))
+                .anySatisfy(line -> assertThat(line).startsWith("# k line 10: chk: there is no vrrp_script 'chk'"))
                 .anySatisfy(line -> assertThat(line).startsWith("# k line 11: 10.0.0.0/8: not taken over"))
                 .anySatisfy(
                         line -> assertThat(line).startsWith("# k line 13: virtual_server: quorum-vip balances no load"))
-                .contains("#   router_id 1", "#   smtp_server 1", "#   virtual_router_id 6", "#   unicast_peer 8");
+                .contains(
+                        "#     left out: priorty 120",
+                        "#   k line 1: router_id a",
+                        "#   k line 6: virtual_router_id 51",
+                        "#   k line 8: unicast_peer { 192.0.2.12 }");
     }
 
     @Test
@@ -213,12 +231,112 @@ class ImportCommandTest {
                 "pidof haproxy               → /usr/bin/env,pidof,haproxy",
                 "killall -0 haproxy          → /usr/bin/pgrep,-x,haproxy",
                 "/usr/bin/killall -0 long-process-name → /usr/bin/pgrep,-x,long-process-na",
+                "/bin/curl http://a/b?c&d    → /bin/curl,http://a/b?c&d",
+                "/bin/test ! -f /etc/down    → /bin/test,!,-f,/etc/down",
+                "/bin/sh -c 'a | b'          → /bin/sh,-c,a | b",
+                "/bin/a >/dev/null 2>&1      → /bin/sh,-c,/bin/a >/dev/null 2>&1",
                 "[ ! -f /etc/down ]          → /bin/sh,-c,[ ! -f /etc/down ]",
                 "[[ -f /etc/down ]] && exit 1 || exit 0 → /bin/bash,-c,[[ -f /etc/down ]] && exit 1 || exit 0",
                 "</dev/tcp/127.0.0.1/80      → /bin/bash,-c,</dev/tcp/127.0.0.1/80",
             })
     void splitsCommandsAsKeepalivedOrAShellWould(String text, String words) {
         assertThat(CommandText.split(text)).isEqualTo(List.of(words.split(",", -1)));
+    }
+
+    /** The fields of the script, then those of the instance; a semicolon stands for a line end. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
+            interval 1;timeout 10    | track_script {;chk;}                   | /healthChecks/0/timeout        | "10s"
+            interval 1;timeout 10    | track_script {;chk;}                   | /healthChecks/0/interval       | "1s"
+            interval 2;interval 010  | track_script {;chk;}                   | /healthChecks/0/timeout        | "10s"
+            weight 0 reverse;fall 3  | track_script {;chk;}                   | /healthChecks/0/successes      | 3
+            timeout 1                | track_script {;chk weight 0 reverse;}  | /healthChecks/0/exec/command   | ["/bin/sh","-c","! \\"$@\\"","not","/usr/bin/timeout","-k","1","1","/bin/chk"]
+            weight 5 reverse         | track_script {;chk weight 5 noreverse;}| /healthChecks/0/exec/command   | ["/bin/chk"]
+            weight -20 reverse       | track_script {;chk;}                   | /priorities/a                  | 120
+            weight 20 reverse        | track_script {;chk;}                   | /priorities/a                  | 100
+            weight 2                 | priority 255;track_script {;chk;}      | /priorities/a                  | 255
+            weight 2                 | priority 255;track_script {;chk;}      | /healthChecks                  | []
+            rise 1                   | state MASTER                           | /priorities/a                  | 255
+            rise 1                   | priority 50;priority 010               | /priorities/a                  | 10
+            rise 1                   | nopreempt;preempt                      | /preemption/mode               | "always"
+            rise 1                   | state MASTER;priority 9;strict_mode;nopreempt | /preemption/mode        | "never"
+            rise 1                   | garp_master_refresh 60                 | /announcement/refresh          | "1m"
+            rise 1                   | virtual_ipaddress {;192.0.2.6/255.255.255.0;} | /addresses              | ["192.0.2.5/24","192.0.2.6/24"]
+            rise 1                   | virtual_ipaddress {;~SEQ(N, 11, 35) 192.0.2.$N;} | /addresses/25        | "192.0.2.35/32"
+            rise 1                   | virtual_routes {;default via 192.0.2.1;::/0 via fe80::1;} | /gateway    | "192.0.2.1,fe80::1"
+            rise 1                   | @b priority 7;  @a priority 8          | /priorities/a                  | 8
+            """)
+    void keepsTheMeaning(String script, String instance, String field, String value) throws IOException {
+        assertThat(imported("a=" + instance("a.conf", script, instance)).at(field))
+                .hasToString(value);
+    }
+
+    @Test
+    void limitsAVirtualIpAndItsChecksToTheMachinesThatHadThem() throws IOException {
+        JsonNode vip = imported(
+                "a=" + instance("a.conf", "weight 20", "priority 255;track_script {;chk;}"),
+                "B=" + instance("b.conf", "weight 20", "priority 250;track_script {;chk;}"),
+                "c=" + file("c.conf", "global_defs {\n}\n"));
+        assertThat(vip.path("nodes")).hasToString("[\"a\",\"b\"]");
+        assertThat(vip.path("priorities")).hasToString("{\"a\":271,\"b\":270}");
+        assertThat(vip.at("/healthChecks/0/nodes")).hasToString("[\"b\"]");
+        assertThat(directory.resolve("made/a.yaml")).doesNotExist();
+        assertThat(directory.resolve("made/b.yaml"))
+                .content()
+                .contains("allowed-check-commands")
+                .doesNotContain("allow-exec");
+    }
+
+    @Test
+    void namesWhatItLeavesOutAndWarnsOfHiddenScripts() throws IOException {
+        Path config = Files.writeString(directory.resolve("a.conf"), """
+                # J\u00fcrgen's
+                include conf.d/*.conf
+                vrrp_script chk {
+                    script "/root/check.sh"
+                }
+                vrrp_instance web {
+                    interface eth0
+                    authentication {
+                        auth_pass s3cret
+                    }
+                    virtual_ipaddress {
+                        192.0.2.5/24 brd 192.0.2.255 dev eth0 scope link label eth0:1
+                    }
+                    track_script {
+                        chk
+                    }
+                }
+                """, StandardCharsets.ISO_8859_1);
+        assertThat(run("a=" + config)).as(err.toString()).isZero();
+        assertThat(out.toString())
+                .contains("line 2: include: no file on this machine matches conf.d/*.conf")
+                .contains("left out: brd 192.0.2.255 scope link label eth0:1")
+                .doesNotContain("s3cret");
+        assertThat(err.toString()).startsWith("warning: ").contains("line 4: script: /root/check.sh is hidden");
+    }
+
+    @Test
+    void failsIfApplyWouldRefuseTheResult() throws IOException {
+        assertThat(run("a=" + instance("a.conf", "", "virtual_ipaddress {;~SEQ(N, 11, 74) 192.0.2.$N;}")))
+                .isEqualTo(1);
+        assertThat(err.toString())
+                .contains("error: vips.yaml: vips.web.addresses: 'addresses' has 65 entries; there may be 64");
+    }
+
+    private Path instance(String name, String script, String instance) throws IOException {
+        String text =
+                "vrrp_script chk {;script /bin/chk;%s;};vrrp_instance web {;interface eth0;virtual_ipaddress {;192.0.2.5/24;};%s;};";
+        return file(name, text.formatted(script, instance).replace(';', '\n'));
+    }
+
+    private JsonNode imported(String... machines) throws IOException {
+        Path made = directory.resolve("made");
+        assertThat(run(Stream.concat(Stream.of("--output-dir=" + made), Stream.of(machines))
+                        .toArray(String[]::new)))
+                .as(err.toString())
+                .isZero();
+        return Json.tree(DefinitionFiles.complete(DefinitionFiles.readOne(made.resolve("vips.yaml"))));
     }
 
     private Path file(String name, String text) throws IOException {

@@ -2,10 +2,11 @@ package dev.quorumvip.agent.linux.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.model.check.AllowedCommands;
+import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.agent.model.check.CheckTiming;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.check.TestChecks;
-import dev.quorumvip.agent.placement.health.CheckScheduler;
 import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.placement.health.ProbeResult;
 import dev.quorumvip.agent.placement.health.VipHealth;
@@ -141,7 +142,13 @@ class HealthMonitorTest {
         bench.update(Map.of("db", List.of(script)));
         assertThat(bench.next())
                 .isEqualTo(new VipChange(
-                        "db", VipHealth.UNKNOWN, VipHealth.FAILING, "script: " + CheckScheduler.EXEC_REFUSED));
+                        "db",
+                        VipHealth.UNKNOWN,
+                        VipHealth.FAILING,
+                        "script: "
+                                + new CheckPolicy("n1", AllowedCommands.NONE)
+                                        .refusal(script)
+                                        .orElseThrow()));
         assertThat(bench.created.get()).isZero();
     }
 

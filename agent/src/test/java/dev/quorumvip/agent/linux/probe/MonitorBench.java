@@ -2,6 +2,8 @@ package dev.quorumvip.agent.linux.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.model.check.AllowedCommands;
+import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.placement.health.Probe;
@@ -114,7 +116,7 @@ final class MonitorBench implements AutoCloseable {
 
     private HealthMonitor monitor(boolean execAllowed, Function<HealthCheck, Probe> factory) {
         return new HealthMonitor(
-                execAllowed,
+                new CheckPolicy("n1", execAllowed ? AllowedCommands.ANY : AllowedCommands.NONE),
                 factory,
                 change -> listener.accept(change),
                 (kind, outcome, took) -> counted.incrementAndGet(),

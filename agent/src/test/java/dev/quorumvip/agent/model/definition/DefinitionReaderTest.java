@@ -88,7 +88,8 @@ class DefinitionReaderTest {
                         new TreeSet<>(Set.of(new Port(443, Transport.TCP), new Port(53, Transport.UDP))),
                         new Egress(
                                 List.of(Network.parse("10.88.0.0/24"), Network.parse("2001:db8::7")),
-                                List.of(Network.parse("10.0.0.0/8")))));
+                                List.of(Network.parse("10.0.0.0/8"))),
+                        List.of()));
     }
 
     @Test
@@ -382,7 +383,7 @@ class DefinitionReaderTest {
                 .collect(Collectors.joining(","));
         assertThat(wrong("{\"addresses\":[" + addresses + "]}"))
                 .extracting(FieldProblem::message)
-                .contains("'addresses' has 9 entries; there may be 8");
+                .contains("'addresses' has 65 entries; there may be 64");
         String labels = IntStream.rangeClosed(0, DefinitionReader.MOST_LABELS)
                 .mapToObj(i -> "\"l" + i + "\":\"x\"")
                 .collect(Collectors.joining(","));

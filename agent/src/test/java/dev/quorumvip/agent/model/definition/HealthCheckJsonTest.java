@@ -134,7 +134,7 @@ class HealthCheckJsonTest {
                         ".name: the name must be 1 to 63 of a-z, 0-9 and '-', and begin and end with a letter or digit"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'intervall':'1s'}",
-                        ".intervall: unknown field 'intervall'; there are name, http, tcp, exec, interval, timeout, failures, successes, startDelay, weight"),
+                        ".intervall: unknown field 'intervall'; there are name, http, tcp, exec, interval, timeout, failures, successes, startDelay, weight, nodes"),
                 arguments("{'name':'x','tcp':8080}", ".tcp: 'tcp' must be an object with port, host"),
                 arguments("{'name':'x','http':{}}", ".http.port: 'port' is missing"),
                 arguments("{'name':'x','http':{'port':null}}", ".http.port: 'port' is missing"),

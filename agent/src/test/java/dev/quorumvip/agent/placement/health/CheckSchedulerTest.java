@@ -297,8 +297,9 @@ class CheckSchedulerTest {
         refusing.answers.put(check, GOOD);
         refusing.update(Map.of("db", List.of(check, script), "web", List.of(check)));
         assertThat(refusing.vipChanges)
-                .containsExactly("0 db UNKNOWN FAILING (script: exec checks are not allowed on this node: start its"
-                        + " agent with --allow-exec-checks)");
+                .singleElement()
+                .asString()
+                .startsWith("0 db UNKNOWN FAILING (script: the command is not allowed on this node: add [");
         refusing.advance(Duration.ofSeconds(10));
         assertThat(refusing.begun).containsOnlyKeys(check);
         assertThat(refusing.vipChanges).hasSize(2).last().asString().contains("web UNKNOWN PASSING");

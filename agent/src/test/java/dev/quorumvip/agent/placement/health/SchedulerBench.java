@@ -1,5 +1,7 @@
 package dev.quorumvip.agent.placement.health;
 
+import dev.quorumvip.agent.model.check.AllowedCommands;
+import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.check.HealthCheck.CheckKind;
 import dev.quorumvip.agent.model.check.HealthCheck.ProbeOutcome;
@@ -37,11 +39,16 @@ final class SchedulerBench implements HealthMetrics {
     }
 
     SchedulerBench(RandomGenerator random) {
-        this.scheduler = new CheckScheduler(true, this, random, 256, 2);
+        this.scheduler = new CheckScheduler(new CheckPolicy("n1", AllowedCommands.ANY), this, random, 256, 2);
     }
 
     SchedulerBench(boolean execAllowed) {
-        this.scheduler = new CheckScheduler(execAllowed, this, () -> 0L, 256, 2);
+        this.scheduler = new CheckScheduler(
+                new CheckPolicy("n1", execAllowed ? AllowedCommands.ANY : AllowedCommands.NONE),
+                this,
+                () -> 0L,
+                256,
+                2);
     }
 
     /** The time now. The nanoseconds soon overflow, as those of a monotonic clock may. */

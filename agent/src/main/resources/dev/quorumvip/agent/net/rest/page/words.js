@@ -12,7 +12,7 @@ const OF_MOVE = {
     MEMBER_LEAVING: 'its machine was removed from the cluster',
     MOVED: 'somebody asked for it',
     DRAINED: 'its machine was drained',
-    NOT_SELECTED: 'its machine lacks a label that it asks for',
+    NOT_SELECTED: 'its nodes or nodeSelector exclude its machine',
     PREEMPTED: 'a machine with a higher priority could have it',
     REBALANCED: 'its machine had more than others',
     UNHEALTHY: 'its health checks failed there',

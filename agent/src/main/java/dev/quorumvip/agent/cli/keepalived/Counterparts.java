@@ -1,0 +1,55 @@
+package dev.quorumvip.agent.cli.keepalived;
+
+import java.util.regex.Pattern;
+
+/** What to tell the user about keywords that are not translated. */
+final class Counterparts {
+    /** What only VRRP or keepalived's own processes need, and what is the same here anyway. */
+    private static final Pattern NEEDLESS = Pattern.compile(
+            "virtual_router_id|authentication|auth_hmac|(?:vrrp_)?version|accept|debug|native_ipv6|init_fail|router_id"
+                    + "|enable_script_security|dynamic_interfaces|promote_secondaries|process_names|use_pid_dir"
+                    + "|max_auto_priority|old_unicast_checksum|v3_checksum_as_v2|track_src_ip|down_timer_adverts"
+                    + "|(?:unicast|mcast)_(?:peer|src_ip|dst_ip|ttl)|vrrp_mcast_group[46]|vrrp_(?:rt_)?priority|vrrp_no_swap"
+                    + "|(?:vrrp_)?(?:skip_check_adv_addr|check_unicast_src|lower_prio_no_advert|higher_prio_send_advert)"
+                    + "|(?:vrrp_)?garp_lower_prio_(?:delay|repeat)"
+                    + "|notification_email(?:_from)?|smtp_(?:server|helo_name|connect_timeout)");
+
+    static final String ROUTES =
+            "not taken over: set it with 'ip' in a 'master' hook, and remove it in a 'backup' hook";
+    static final String USER = "programs run as the agent's user, quorumvip";
+
+    private Counterparts() {}
+
+    static boolean isNeedless(String keyword) {
+        return NEEDLESS.matcher(keyword).matches();
+    }
+
+    static String reason(String keyword) {
+        return switch (keyword.replaceFirst("^vrrp_", "")) {
+            case "virtual_server", "virtual_server_group" ->
+                "quorum-vip balances no load; keepalived can go on with that alone: 'keepalived --check'";
+            case "virtual_routes", "virtual_rules" -> ROUTES;
+            case "static_ipaddress", "static_routes", "static_rules" ->
+                "belongs in the machine's network configuration";
+            case "script", "track_file", "track_process" -> "no health check was made of it";
+            case "track_bfd", "bfd_instance" -> "not taken over: a health check can run a program that tests the same";
+            case "notify_fifo", "notify_fifo_script" ->
+                "there are no pipes: use 'hooks', or 'quorumvip events -f -o json'";
+            case "smtp_alert" -> "no mail is sent: send it from a hook, or use an alert";
+            case "use_vmac", "use_vmac_addr", "vmac_xmit_base", "use_ipvlan" ->
+                "the holder announces its own MAC address";
+            case "dont_track_primary" -> "a machine whose interface is down cannot hold the virtual IP";
+            case "advert_int" ->
+                "the agents' failover-profile sets how fast an address moves; by default in half a second";
+            case "no_accept" -> "the holder accepts traffic for the addresses: limit it with 'ports'";
+            case "user", "script_user" -> USER;
+            case "garp_master_delay",
+                    "garp_master_refresh_repeat",
+                    "garp_interval",
+                    "gna_interval",
+                    "garp_group",
+                    "min_garp" -> "announcements follow 'announcement': a burst after a move, then one at each refresh";
+            default -> "unknown, or without a counterpart";
+        };
+    }
+}

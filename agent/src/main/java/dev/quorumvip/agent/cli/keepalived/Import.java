@@ -1,0 +1,80 @@
+package dev.quorumvip.agent.cli.keepalived;
+
+import dev.quorumvip.agent.app.config.ConfigDraft;
+import dev.quorumvip.agent.cli.manifest.ManifestFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The result of converting the configurations of some machines.
+ *
+ * @param files the definitions, then the settings of each machine that needs some
+ * @param warnings what will not work until the user acts
+ * @param problems why {@code apply} or an agent would refuse the files, found by reading them as those do
+ */
+record Import(List<ManifestFile> files, List<String> warnings, List<String> problems) {
+    private static final String DEFINITIONS = "vips.yaml";
+
+    /** With fewer, the loss of one leaves no majority. */
+    private static final int FEWEST_VOTERS = 3;
+
+    /**
+     * @param configurations by the machine's name
+     * @throws IOException if one cannot be read
+     */
+    static Import of(Map<String, Path> configurations) throws IOException {
+        Notes notes = new Notes();
+        Map<String, Directive> roots = new LinkedHashMap<>();
+        Map<String, List<MachineVip>> machines = new LinkedHashMap<>();
+        for (Map.Entry<String, Path> file : configurations.entrySet()) {
+            Directive root = ConfigReader.read(file.getKey(), configurations.keySet(), file.getValue(), notes);
+            roots.put(file.getKey(), root);
+            machines.put(file.getKey(), MachineReader.read(root, notes));
+        }
+        Translation translation = new Translation(machines, notes);
+        String definitions = ConfigDraft.text(translation.definitions());
+        List<String> problems = new ArrayList<>(ConfigDraft.problemsOf(DEFINITIONS, definitions));
+        List<ManifestFile> files = new ArrayList<>();
+        for (String machine : machines.keySet()) {
+            Map<String, Object> settings = translation.settings(machine);
+            if (!settings.isEmpty()) {
+                String name = machine + (machine.equals("vips") ? "-agent.yaml" : ".yaml");
+                String text = ConfigDraft.text(settings);
+                problems.addAll(ConfigDraft.problemsOf(name, text));
+                files.add(new ManifestFile(
+                        name,
+                        "add this to /etc/quorumvip/quorumvip.yaml on " + machine
+                                + ", and restart the service. Programs run as the user quorumvip",
+                        text));
+            }
+        }
+        roots.forEach((machine, root) -> root.block().forEach(line -> notes.leftOut(line, machine)));
+        problems.replaceAll(Notes::printable);
+
+        StringBuilder comments = new StringBuilder();
+        problems.forEach(problem -> comments.append(Notes.comment("WRONG: " + problem)));
+        files.addFirst(new ManifestFile(
+                DEFINITIONS,
+                "for 'quorumvip apply -f vips.yaml'",
+                comments + advice(machines.size()) + notes.text(machines.size()) + definitions));
+        List<String> warnings = new ArrayList<>(notes.warnings());
+        if (machines.values().stream().allMatch(List::isEmpty)) {
+            warnings.add("there is no vrrp_instance with an address, so no virtual IP is defined");
+        }
+        return new Import(files, warnings, problems);
+    }
+
+    private static String advice(int machines) {
+        String voters = Notes.comment(
+                "Give the cluster three machines: of two, the one that is left cannot know that the other is dead."
+                        + " The third may only vote: 'quorumvip join --witness'.");
+        String others = Notes.comment(
+                "Only one machine's file was given, so every other member may hold these too, with priority 100"
+                        + " and the same checks. Import all files together: 'quorumvip import a=a.conf b=b.conf'.");
+        return (machines < FEWEST_VOTERS ? voters : "") + (machines == 1 ? others : "");
+    }
+}

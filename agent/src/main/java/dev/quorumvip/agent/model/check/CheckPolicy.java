@@ -1,0 +1,23 @@
+package dev.quorumvip.agent.model.check;
+
+import java.util.Optional;
+
+/**
+ * Which health checks a node runs.
+ *
+ * @param node the node's name
+ */
+public record CheckPolicy(String node, AllowedCommands allowed) {
+    /** Whether the check counts on this node. */
+    public boolean appliesTo(HealthCheck check) {
+        return check.timing().nodes().isEmpty() || check.timing().nodes().contains(node);
+    }
+
+    /** Why this node does not run a check, which then fails; empty if it does. */
+    public Optional<String> refusal(HealthCheck check) {
+        return check instanceof ExecCheck exec && !allowed.allows(exec.command())
+                ? Optional.of("the command is not allowed on this node: add " + AllowedCommands.yaml(exec.command())
+                        + " to " + AllowedCommands.KEY + " in its agent's file, and restart the agent")
+                : Optional.empty();
+    }
+}
