@@ -22,6 +22,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.proto.RaftProtos.TermIndexProto;
+import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -132,12 +133,11 @@ final class LeaderRequests {
     }
 
     private RaftRpcRequestProto.Builder header() {
-        LocalPeer peer = follower.consensus.localPeer();
         return RaftRpcRequestProto.newBuilder()
                 .setRequestorId(RaftPeers.id(LEADER, 1).toByteString())
-                .setReplyId(peer.id().toByteString())
-                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
-                        peer.division().getGroup().getGroupId()))
+                .setReplyId(
+                        RaftPeers.id(follower.id, follower.member.incarnation()).toByteString())
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(RaftGroupId.valueOf(TestPeer.CLUSTER)))
                 .setCallId(calls++);
     }
 }
