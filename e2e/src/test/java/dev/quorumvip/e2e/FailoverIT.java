@@ -83,10 +83,15 @@ class FailoverIT extends SharedClusterFixture {
         }
         for (Node node : nodes()) {
             Fault.TERMINATE.inject(cluster, node);
+            assertThat(rest(allBut(node).getFirst()).putVip(cidr()).status())
+                    .as("the other two have a quorum, whichever secrets they started with")
+                    .isEqualTo(202);
             Fault.TERMINATE.mend(cluster, node);
             awaitAllReady();
         }
-        assertThat(outageSince(at).duration()).as("outage").isLessThan(unlessBusy(LEASE));
+        Duration outage = outageSince(at).duration();
+        System.out.printf("longest outage during the change of the secret: %d ms%n", outage.toMillis());
+        assertThat(outage).as("outage").isLessThan(unlessBusy(LEASE));
     }
 
     private boolean hasNoticed(Node node) {

@@ -194,12 +194,10 @@ public final class Agent implements AutoCloseable {
                     System::nanoTime,
                     e -> faults.fault("the cluster port failed", e),
                     threads));
-            if (config.clusterSecret().isPresent()) {
-                closing(new SecretWatch(
-                                config.clusterSecret().get(),
-                                secret -> datagrams.accept(DatagramKeys.of(secret.bytes()))))
-                        .start();
-            }
+            ClusterPort port = new ClusterPort(config.clusterSecret(), tls, datagrams, data.raftDirectory());
+            config.clusterSecret()
+                    .ifPresent(secret ->
+                            closing(new SecretWatch(secret, port::accept)).start());
             // Ports are opened first: a second agent on this machine fails here, before it could remove the first one's
             // VIPs.
             listening("--bind-cluster " + address, () -> {
@@ -249,7 +247,7 @@ public final class Agent implements AutoCloseable {
                     vips -> check(health, vips),
                     hooks,
                     metrics);
-            NodeLifecycle home = new NodeLifecycle(parts, consensus, config, data, random, tls, faults, startedAt);
+            NodeLifecycle home = new NodeLifecycle(parts, consensus, config, data, random, port, faults, startedAt);
             home.resume();
             residence = home;
             restartWanted = home.restartWanted();

@@ -29,7 +29,6 @@ import dev.quorumvip.agent.storage.RecoveryRecord;
 import dev.quorumvip.agent.storage.RecoveryRecord.NextNode;
 import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.MembershipState;
-import dev.quorumvip.tls.TlsIdentity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -75,6 +74,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
     private final ClusterAddress address;
     private final EventLog events = new EventLog(EventLog.CAPACITY);
     private final RaftPeerSupervisor raft;
+    private final ClusterPort port;
     private final FaultHandler faults;
     private final NodeStatusReport status;
     private final AgentLoop loop;
@@ -95,7 +95,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
             AgentConfig config,
             DataDirectory data,
             RandomGenerator random,
-            Optional<TlsIdentity> tls,
+            ClusterPort port,
             FaultHandler faults,
             Instant startedAt) {
         this.parts = parts;
@@ -103,6 +103,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
         this.data = data;
         this.random = random;
         this.address = parts.address();
+        this.port = port;
         this.faults = faults;
         this.loop = parts.loop();
         this.recovery = new NodeRecovery(parts, config, data, this);
@@ -111,7 +112,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
                 parts,
                 config,
                 data.raftDirectory(),
-                tls,
+                port,
                 consensus,
                 faults,
                 events,
@@ -235,6 +236,10 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
             return;
         }
         Membership known = membership;
+        if (message instanceof Message.AskLevel ask
+                && (known == null || known.clusterId().equals(ask.clusterId()))) {
+            port.levelSeen(ask.level());
+        }
         if (known == null) {
             joining.received(sender, from, message);
             return;
@@ -354,6 +359,10 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
 
     Optional<ClusterMember> cluster() {
         return Optional.ofNullable(cluster);
+    }
+
+    List<String> portWarnings() {
+        return port.warnings();
     }
 
     /** Whether this node's Raft peer runs. */

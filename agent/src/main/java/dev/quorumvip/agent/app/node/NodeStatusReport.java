@@ -246,8 +246,10 @@ final class NodeStatusReport {
         }
         List<String> warnings = new ArrayList<>();
         if (config.clusterSecret().isEmpty()) {
-            warnings.add("there is no cluster secret: give every node the same --cluster-secret-file");
+            warnings.add("there is no cluster secret, so anyone who reaches the cluster port can change the cluster:"
+                    + " give every node the same --cluster-secret-file");
         }
+        warnings.addAll(residence.portWarnings());
         warnings.addAll(ExecWarnings.of(config.checkPolicy(), view.vips()));
         if (config.restIsOpen()) {
             warnings.add(HttpAccess.OPEN + ": " + HttpAccess.REMEDY);

@@ -15,7 +15,6 @@ import dev.quorumvip.agent.quorum.founding.FirstEntries;
 import dev.quorumvip.agent.raft.RatisConfig;
 import dev.quorumvip.agent.raft.RatisConsensus;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
-import dev.quorumvip.agent.raft.transport.PortSecurity;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.SharedAnswers;
@@ -24,7 +23,6 @@ import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import dev.quorumvip.agent.storage.Membership;
 import dev.quorumvip.api.ClusterEvent;
-import dev.quorumvip.tls.TlsIdentity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +56,7 @@ final class RaftPeerSupervisor {
     private final AgentParts parts;
     private final AgentConfig config;
     private final Path directory;
-    private final Optional<TlsIdentity> tls;
+    private final ClusterPort port;
     private final SwitchedConsensus consensus;
     private final AgentLoop loop;
     private final FaultHandler faults;
@@ -81,7 +79,7 @@ final class RaftPeerSupervisor {
             AgentParts parts,
             AgentConfig config,
             Path directory,
-            Optional<TlsIdentity> tls,
+            ClusterPort port,
             SwitchedConsensus consensus,
             FaultHandler faults,
             EventLog events,
@@ -91,7 +89,7 @@ final class RaftPeerSupervisor {
         this.parts = parts;
         this.config = config;
         this.directory = directory;
-        this.tls = tls;
+        this.port = port;
         this.consensus = consensus;
         this.loop = parts.loop();
         this.faults = faults;
@@ -125,7 +123,7 @@ final class RaftPeerSupervisor {
                 foundedHere(membership) ? RatisConfig.Start.FOUND : RatisConfig.Start.JOIN,
                 voters,
                 RatisConfig.Timing.forLease(config.timing().leaseDuration()),
-                tls.map(PortSecurity::of).orElseGet(PortSecurity::none),
+                port.security(),
                 SmallSegments::socket);
         starter.start(
                 () -> new RatisConsensus(
@@ -134,6 +132,7 @@ final class RaftPeerSupervisor {
     }
 
     private void use(RatisConsensus peer, Membership membership, SortedMap<String, VipDefinition> foundingVips) {
+        port.peerStarted();
         consensus.use(peer);
         consensus.useVoters(voters);
         LOG.atInfo().addKeyValue("incarnation", membership.raftIncarnation()).log("Raft peer started");
@@ -225,12 +224,14 @@ final class RaftPeerSupervisor {
         @Override
         public void applied(ClusterState before, Consensus.Applied now) {
             moved.raise();
+            port.levelSeen(now.state().level());
             events.append(now.index(), ClusterEvents.between(now.index(), before, now.state()));
         }
 
         @Override
         public void restored(Consensus.Applied now) {
             moved.raise();
+            port.levelSeen(now.state().level());
             events.restored(now.index());
         }
 

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.app.config.ConfigProblem;
 import dev.quorumvip.agent.app.config.HostPort;
 import dev.quorumvip.agent.app.config.HttpAccess;
+import dev.quorumvip.agent.app.node.ClusterPort;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -67,6 +68,9 @@ public final class Checks {
         }
         if (config.complete().filter(AgentConfig::restIsOpen).isPresent()) {
             checks.add(() -> Finding.warn("REST access", HttpAccess.OPEN, HttpAccess.REMEDY));
+        }
+        if (config.complete().filter(ClusterPort::acceptsPlaintext).isPresent()) {
+            checks.add(() -> Finding.warn("cluster port", ClusterPort.OPEN, ClusterPort.REMEDY));
         }
         if (!config.missing().isEmpty()) {
             String keys = config.missing().stream().map(ConfigKey::yaml).collect(Collectors.joining(", "));

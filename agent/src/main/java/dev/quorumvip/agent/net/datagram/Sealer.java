@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.MessageCodec;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.util.Arrays;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 
@@ -43,7 +44,18 @@ public final class Sealer {
         return seal(message, keys);
     }
 
-    /** The same for a recipient with another secret. */
+    /**
+     * A header without a message and with a tag of zeros. It is the shortest datagram, and reveals nothing about the
+     * secret. Its recipient takes it for one of another secret.
+     */
+    byte[] unsealed() {
+        synchronized (cipher) {
+            return Arrays.copyOf(
+                    new DatagramHeader(sender, boot, ++counter).toBytes(), DatagramHeader.MIN_DATAGRAM_BYTES);
+        }
+    }
+
+    /** Seals a message for a recipient with another secret. */
     byte[] seal(Message message, DatagramKeys with) {
         byte[] plain = MessageCodec.encode(message);
         SecretKey key = with == keys ? own : with.of(sender, boot);

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.model.protocol.MessageType;
 import dev.quorumvip.agent.net.datagram.Opening.Dropped;
 import dev.quorumvip.agent.net.datagram.Opening.Opened;
 import dev.quorumvip.agent.runtime.Outbox;
+import dev.quorumvip.agent.runtime.PeerProblems;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Inet4Address;
@@ -48,6 +49,9 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     /** Without a pause, a socket that always fails would keep a core busy. */
     private static final Duration PAUSE_AFTER_FAILURE = Duration.ofMillis(10);
 
+    /** The least time between two answers to senders with another secret. */
+    private static final Duration NOTICE_EACH = Duration.ofMillis(200);
+
     /** Everything that {@link #start} opened. */
     private record Open(DatagramChannel channel, Selector selector, Thread thread) {}
 
@@ -72,6 +76,8 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     private final ByteBuffer incoming = ByteBuffer.allocateDirect(DatagramHeader.MAX_DATAGRAM_BYTES + 1);
 
     private final DropLog dropLog = new DropLog(log);
+    private final PeerProblems problems;
+    private long nextNoticeNanos;
 
     /**
      * @param bind the cluster address of this node
@@ -96,6 +102,8 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
         this.clock = clock;
         this.faults = faults;
         this.threads = threads;
+        this.problems = new PeerProblems(clock::nanos);
+        this.nextNoticeNanos = clock.nanos();
     }
 
     /**
@@ -137,6 +145,11 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
         } catch (IOException e) {
             failure.addSuppressed(e);
         }
+    }
+
+    /** The machines that have another secret. */
+    public PeerProblems problems() {
+        return problems;
     }
 
     /** From now on also accepts datagrams that are sealed with this secret, and answers them with it. */
@@ -240,11 +253,35 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
         switch (opener.open(datagram, from.getAddress(), receivedNanos)) {
             case Opened opened -> {
                 counters.received(MessageType.of(opened.message()));
+                problems.resolved(from.getAddress());
                 listener.received(opened, from, receivedNanos);
             }
             case Dropped dropped -> {
                 counters.dropped(dropped.reason());
                 dropLog.dropped(dropped, from, receivedNanos);
+                if (dropped.reason() == DropReason.BAD_SEAL) {
+                    otherSecret(from, datagram.length, receivedNanos);
+                }
+            }
+        }
+    }
+
+    /**
+     * Notifies the sender, which could not tell another secret from a firewall. A notice is shorter than any message,
+     * and is never answered itself.
+     */
+    private void otherSecret(InetSocketAddress from, int length, long now) {
+        problems.report(
+                from.getAddress(),
+                "the agent at " + from.getAddress().getHostAddress() + " has another cluster secret, so the two"
+                        + " ignore each other: give all agents the same cluster-secret-file");
+        Open sockets = open;
+        if (sockets != null && length > DatagramHeader.MIN_DATAGRAM_BYTES && now - nextNoticeNanos >= 0) {
+            nextNoticeNanos = now + NOTICE_EACH.toNanos();
+            try {
+                sockets.channel().send(ByteBuffer.wrap(sealer.unsealed()), from);
+            } catch (IOException e) {
+                log.atDebug().addKeyValue("reason", e).log("cannot notify an agent with another secret");
             }
         }
     }

@@ -202,6 +202,10 @@ final class InboundConnections extends ChannelInboundHandlerAdapter {
             PendingWriteQueue settings = held;
             if (settings != null && bytes.isReadable() && !aborted) {
                 choose(context, bytes.getByte(bytes.readerIndex()) == TLS_HANDSHAKE);
+                if (aborted) {
+                    bytes.release();
+                    return;
+                }
                 held = null;
                 var unused = settings.removeAndWriteAll();
                 context.flush();
@@ -210,7 +214,7 @@ final class InboundConnections extends ChannelInboundHandlerAdapter {
                 return;
             }
             if (plaintext && !security.acceptsPlaintext()) {
-                refusePlaintext();
+                refuseMismatch();
             }
             if (aborted) {
                 bytes.release();
@@ -224,13 +228,13 @@ final class InboundConnections extends ChannelInboundHandlerAdapter {
             Optional<SslHandler> handler = tls ? security.tls(false) : Optional.empty();
             if (handler.isPresent()) {
                 context.pipeline().addFirst(handler.get());
-            } else if (tls) {
-                refuse(security.mismatch(peer.getAddress(), "it speaks TLS, and this agent does not"));
+            } else if (tls || !security.acceptsPlaintext()) {
+                refuseMismatch();
             }
         }
 
-        private void refusePlaintext() {
-            refuse(security.mismatch(peer.getAddress(), "it does not speak TLS"));
+        private void refuseMismatch() {
+            refuse(security.mismatch(peer.getAddress()));
         }
 
         @Override

@@ -274,7 +274,7 @@ public final class PeerClient implements AutoCloseable {
                 fallBack.set(true);
                 plaintextPeer = true;
             } else {
-                rejection = security.mismatch(address.getAddress(), "it does not speak TLS");
+                rejection = security.mismatch(address.getAddress());
             }
         }
 

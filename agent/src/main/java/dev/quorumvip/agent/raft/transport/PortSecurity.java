@@ -32,7 +32,9 @@ public final class PortSecurity {
     /** Creates the engine of a client (true) or of a server (false). */
     private final @Nullable Function<Boolean, SSLEngine> engines;
 
+    /** What to do after a failed handshake. */
     private final String advice;
+
     private final PeerProblems problems = new PeerProblems(System::nanoTime);
     private volatile boolean acceptsPlaintext;
 
@@ -44,7 +46,7 @@ public final class PortSecurity {
 
     /** Plaintext only. */
     public static PortSecurity none() {
-        return new PortSecurity(null, true, "give all agents the same cluster secret and TLS settings");
+        return new PortSecurity(null, true, "");
     }
 
     /** TLS only, between holders of an agent's certificate. */
@@ -103,15 +105,22 @@ public final class PortSecurity {
     Optional<String> rejection(InetAddress peer, Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SSLHandshakeException) {
-                return Optional.of(mismatch(peer, "the TLS handshake failed (" + cause.getMessage() + ")"));
+                return Optional.of(report(peer, "the TLS handshake failed (" + cause.getMessage() + "): " + advice));
             }
         }
         return Optional.empty();
     }
 
-    /** Records for the status that a peer's settings do not match. Returns the reason with advice. */
-    String mismatch(InetAddress peer, String reason) {
-        problems.report(peer, "no Raft connection with " + peer.getHostAddress() + ": " + reason + ": " + advice);
-        return reason + ": " + advice;
+    /** Records for the status that only one side speaks TLS, and returns the reason. */
+    String mismatch(InetAddress peer) {
+        return report(
+                peer,
+                (hasTls() ? "it does not speak TLS" : "it speaks TLS, and this agent does not")
+                        + ": give all agents the same release, cluster secret and TLS settings");
+    }
+
+    private String report(InetAddress peer, String reason) {
+        problems.report(peer, "no Raft connection with " + peer.getHostAddress() + ": " + reason);
+        return reason;
     }
 }

@@ -180,6 +180,7 @@ class UdpDatagramPortTest {
         other.start();
         other.send(nearAddress, message(1));
         assertThat(take(nearSeen.drops)).isEqualTo(DropReason.BAD_SEAL);
+        assertThat(take(stranger.drops)).as("the sender is notified").isEqualTo(DropReason.BAD_SEAL);
 
         byte[] datagram = new Sealer(KEYS, new NodeId(3), 1).seal(message(7));
         try (DatagramSocket socket = new DatagramSocket()) {

@@ -1,0 +1,141 @@
+package dev.quorumvip.agent.app.node;
+
+import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.config.ClusterSecret;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.net.datagram.DatagramKeys;
+import dev.quorumvip.agent.net.datagram.UdpDatagramPort;
+import dev.quorumvip.agent.raft.transport.PortSecurity;
+import dev.quorumvip.agent.storage.WholeFile;
+import dev.quorumvip.tls.SecretIdentity;
+import dev.quorumvip.tls.TlsIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Protects the cluster port. Raft uses the certificates if there are any, else keys from the secret.
+ *
+ * <p>Releases before 0.3.0 have no such keys, so plaintext is accepted below feature level 3. A restarted agent learns
+ * the level only from its peers. So that it is closed until then, a marker file records that the level was reached.
+ *
+ * <p>Safe for use by several threads.
+ */
+public final class ClusterPort {
+    /** For the status and for {@code doctor}. */
+    public static final String OPEN =
+            "anyone who reaches the cluster's TCP port can write to the Raft log in plaintext, until feature level 3";
+
+    public static final String REMEDY =
+            "run 0.3.0 or later on all members, and remove those that are gone; the level rises after downgrade-window";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterPort.class);
+
+    private static final String MARKER = "tls-required";
+
+    /** A new cluster reaches the level sooner, and needs no warning. */
+    private static final Duration WARN_AFTER = Duration.ofSeconds(10);
+
+    private final Path raftDirectory;
+    private final UdpDatagramPort datagrams;
+    private final Optional<SecretIdentity> secretKeys;
+    private final PortSecurity security;
+    private final AtomicBoolean recorded = new AtomicBoolean();
+    private volatile OptionalLong listensSince = OptionalLong.empty();
+
+    ClusterPort(
+            Optional<ClusterSecret> secret,
+            Optional<TlsIdentity> certificates,
+            UdpDatagramPort datagrams,
+            Path raftDirectory) {
+        this.raftDirectory = raftDirectory;
+        this.datagrams = datagrams;
+        this.secretKeys = secret.filter(_ -> certificates.isEmpty())
+                .map(ClusterSecret::bytes)
+                .map(SecretIdentity::new);
+        this.security = certificates
+                .map(PortSecurity::of)
+                .or(() -> secretKeys.map(PortSecurity::of))
+                .orElseGet(PortSecurity::none);
+        if (Files.exists(raftDirectory.resolve(MARKER))) {
+            recorded.set(true);
+            security.requireTls();
+        }
+    }
+
+    /** Whether a member has a secret and no certificates, and still accepts plaintext. */
+    public static boolean acceptsPlaintext(AgentConfig config) {
+        Path raftDirectory = config.dataDir().resolve("raft");
+        return config.clusterSecret().isPresent()
+                && config.tls().isEmpty()
+                && Files.isDirectory(raftDirectory)
+                && Files.notExists(raftDirectory.resolve(MARKER));
+    }
+
+    PortSecurity security() {
+        return security;
+    }
+
+    /** Accepts a second secret, for datagrams and for Raft. */
+    void accept(ClusterSecret second) {
+        datagrams.accept(DatagramKeys.of(second.bytes()));
+        secretKeys.ifPresent(keys -> keys.accept(second.bytes()));
+    }
+
+    /** The cluster has at least this level. */
+    void levelSeen(FeatureLevel level) {
+        if (level.covers(FeatureLevel.THIRD)) {
+            security.requireTls();
+            record();
+        }
+    }
+
+    /** A Raft peer has started, so its directory exists. */
+    void peerStarted() {
+        if (listensSince.isEmpty()) {
+            listensSince = OptionalLong.of(System.nanoTime());
+        }
+        record();
+    }
+
+    private void record() {
+        if (secretKeys.isPresent()
+                && !security.acceptsPlaintext()
+                && listensSince.isPresent()
+                && recorded.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("tls-marker").start(this::writeMarker);
+        }
+    }
+
+    private void writeMarker() {
+        try {
+            WholeFile.replace(raftDirectory.resolve(MARKER), new byte[0]);
+            WholeFile.sync(raftDirectory);
+            LOG.info("the cluster port accepts only TLS from now on");
+        } catch (IOException e) {
+            LOG.atWarn()
+                    .addKeyValue("reason", e)
+                    .log("cannot record that TLS is required: the next start accepts plaintext for a moment");
+        }
+    }
+
+    /** What is open, and which machines are refused. */
+    List<String> warnings() {
+        List<String> warnings = new ArrayList<>(datagrams.problems().warnings());
+        warnings.addAll(security.problems().warnings());
+        if (security.hasTls()
+                && security.acceptsPlaintext()
+                && listensSince.stream().anyMatch(since -> System.nanoTime() - since > WARN_AFTER.toNanos())) {
+            warnings.add(OPEN + ": " + REMEDY);
+        }
+        return warnings;
+    }
+}

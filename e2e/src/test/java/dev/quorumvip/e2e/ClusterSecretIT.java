@@ -1,0 +1,148 @@
+package dev.quorumvip.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorumvip.e2e.agent.AgentOptions;
+import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.probe.FrameTap;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+
+/** With a secret and no certificates, Raft's connections are TLS. */
+class ClusterSecretIT extends SharedClusterFixture {
+    private static final String NAME = "confidential-name";
+    private static final String DEFINITION = "{\"addresses\":[\"10.77.0.61/24\"]}";
+
+    /** By then the leader has replaced its connection to a silent follower, and waits in the handshake. */
+    private static final Duration RECONNECTED = Duration.ofSeconds(4);
+
+    @Override
+    void prepare() {
+        awaitTrue(
+                "the feature level has risen",
+                READY,
+                () -> nodes().stream().allMatch(node -> rest(node).hasNewestFeatureLevel()));
+    }
+
+    @Test
+    void aCaptureOfTheClusterPortDoesNotContainAVipsName() throws Exception {
+        Node follower = allBut(cluster.leader().orElseThrow()).getFirst();
+        List<String> frames = new CopyOnWriteArrayList<>();
+        try (FrameTap _ = FrameTap.open(
+                network.hub(),
+                follower.port(),
+                "tcp port " + AgentOptions.CLUSTER_PORT + " and greater 200",
+                (frame, at) -> frames.add(new String(frame, StandardCharsets.ISO_8859_1)))) {
+            assertThat(rest(follower)
+                            .request("PUT", "/v1/vips/" + NAME, DEFINITION)
+                            .status())
+                    .isEqualTo(202);
+            assertThat(rest(follower).request("DELETE", "/v1/vips/" + NAME, "").status())
+                    .isEqualTo(202);
+            awaitTrue("the requests and the entries are captured", READY, () -> frames.size() >= 4);
+        }
+        assertThat(frames).noneMatch(frame -> frame.contains(NAME));
+    }
+
+    @Test
+    void plaintextIsRefused() throws Exception {
+        for (Node node : nodes()) {
+            assertThat(answersPlaintext(node)).as("%s answers", node).isFalse();
+        }
+    }
+
+    /** The node hears nobody, so it also shows that a restarted agent is closed before it has learnt the feature level. */
+    @Test
+    void anAgentWithAnotherSecretGetsNothingThroughAndBothSidesSayWhy() throws Exception {
+        Node leader = cluster.leader().orElseThrow();
+        Node odd = allBut(leader, holder()).getFirst();
+        AgentOptions usual = cluster.optionsAlone(odd).foundedBy(nodes());
+        Path other = Files.writeString(cluster.directory().resolve("other.secret"), "the secret of another cluster");
+        cluster.agent(odd).kill();
+        cluster.start(odd, usual.withSecret(other));
+
+        awaitTrue(leader + " says why", READY, () -> warnsOfSecret(leader, odd));
+        awaitTrue(odd + " says why", READY, () -> warnsOfSecret(odd, leader));
+        assertThat(rest(odd).request("PUT", "/v1/vips/" + NAME, DEFINITION).status())
+                .isEqualTo(503);
+        assertThat(rest(leader).get("/v1/vips/" + NAME).status()).isEqualTo(404);
+        assertThat(answersPlaintext(odd)).isFalse();
+
+        cluster.agent(odd).kill();
+        cluster.start(odd, usual);
+        awaitAllReady();
+        awaitTrue("the warning has gone", READY, () -> !warnsOfSecret(leader, odd));
+    }
+
+    /** A leader that holds a VIP hands leadership over. */
+    @Test
+    void aStoppedFollowerDoesNotHoldUpALeadershipTransfer() throws Exception {
+        awaitTrue(
+                "the leader holds no VIP",
+                READY,
+                () -> cluster.leader().filter(n -> !n.equals(holder())).isPresent());
+        Node successor = holder();
+        Node leader = cluster.leader().orElseThrow();
+        Node stopped = allBut(leader, successor).getFirst();
+        Duration longest = Duration.ZERO;
+        cluster.agent(stopped).pause();
+        try {
+            Thread.sleep(RECONNECTED);
+            assertThat(rest(leader)
+                            .request("POST", "/v1/vips/default/move", "{\"to\":\"" + leader + "\"}")
+                            .status())
+                    .isEqualTo(202);
+            Instant end = Instant.now().plus(READY);
+            boolean transferred;
+            do {
+                transferred = leaderSeenBy(successor).equals(Optional.of(successor));
+                Instant sent = Instant.now();
+                assertThat(rest(successor).putVip(cidr()).status()).isEqualTo(202);
+                Duration took = Duration.between(sent, Instant.now());
+                longest = took.compareTo(longest) > 0 ? took : longest;
+                assertThat(sent).as("the transfer comes").isBefore(end);
+            } while (!transferred);
+        } finally {
+            cluster.agent(stopped).resume();
+        }
+        System.out.printf("the log stood still for at most %d ms%n", longest.toMillis());
+        assertThat(longest).isLessThan(unlessBusy(Duration.ofSeconds(1)));
+        awaitAllReady();
+    }
+
+    private boolean warnsOfSecret(Node node, Node peer) {
+        return rest(node)
+                .tryGet("/v1/status")
+                .filter(status -> status.json()
+                        .path("warnings")
+                        .toString()
+                        .contains(peer.address() + " has another cluster secret"))
+                .isPresent();
+    }
+
+    private boolean answersPlaintext(Node node) throws Exception {
+        return network.client().call(() -> {
+            try (Socket socket = new Socket()) {
+                socket.connect(
+                        new InetSocketAddress(node.address(), AgentOptions.CLUSTER_PORT), (int) READY.toMillis());
+                socket.setSoTimeout((int) READY.toMillis());
+                try {
+                    socket.getOutputStream().write(Http2Frames.greeting());
+                    return socket.getInputStream().read() >= 0;
+                } catch (SocketException reset) {
+                    return false;
+                }
+            }
+        });
+    }
+}
