@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * The fence in the kernel: armed, seen by everybody, there again when somebody took it away, gone after a clean stop; and
+ * The fence in the kernel: armed, seen by everybody, there again when somebody took it away, kept after the agent has ended; and
  * what befalls machines that must not matter to it.
  */
 class KernelFenceIT extends ClusterFixture {
@@ -195,7 +195,7 @@ class KernelFenceIT extends ClusterFixture {
     }
 
     @Test
-    void isGoneAfterACleanStopAndStaysAfterAKill() {
+    void staysAfterAKillAndAfterACleanStop() {
         Node holder = holder();
         Fault.KILL.inject(cluster, holder);
         assertThat(nft(holder, "list", "tables").output()).contains(TABLE);
@@ -209,7 +209,8 @@ class KernelFenceIT extends ClusterFixture {
         awaitAllReady();
         Fault.TERMINATE.inject(cluster, holder);
         assertThat(cluster.agent(holder).awaitEnd(Duration.ofSeconds(15))).hasValue(0);
-        assertThat(nft(holder, "list", "tables").output()).doesNotContain(TABLE);
+        assertThat(nft(holder, "list", "set", "ip", TABLE, "guarded").output()).doesNotContain(VIP);
+        assertThat(nft(holder, "list", "set", "ip", TABLE, "fenced").output()).contains(VIP);
         Fault.TERMINATE.mend(cluster, holder);
         awaitAllReady();
     }

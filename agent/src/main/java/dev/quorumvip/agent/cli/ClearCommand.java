@@ -3,9 +3,13 @@ package dev.quorumvip.agent.cli;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.ConfigFlags;
 import dev.quorumvip.agent.app.config.ConfigInspection;
+import dev.quorumvip.agent.app.member.OtherAgents;
+import dev.quorumvip.agent.linux.Errno;
+import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
 import dev.quorumvip.agent.linux.netlink.RtnlLinkTable;
 import dev.quorumvip.agent.linux.netlink.RtnlRouteTable;
+import dev.quorumvip.agent.linux.nftables.AgentTables;
 import dev.quorumvip.agent.linux.nftables.NftFence;
 import dev.quorumvip.agent.linux.nftables.NftPortFilter;
 import dev.quorumvip.agent.linux.nftables.NftSourceNat;
@@ -20,8 +24,8 @@ import picocli.CommandLine.Command;
 /** {@code quorumvip clear}. */
 @Command(
         name = "clear",
-        description = "Remove what a killed agent has left on this machine: addresses, routes and nftables "
-                + "tables. Only needed if no agent is to start here again, since its start does the same.")
+        description = "Remove the addresses, routes and nftables tables that a stopped or killed agent has left. "
+                + "The machine is no longer fenced afterwards: use it only if no agent will start here again.")
 final class ClearCommand extends PrintingCommand {
     private static final int USUAL_PORT = 8800;
 
@@ -33,23 +37,36 @@ final class ClearCommand extends PrintingCommand {
         config.dataDir()
                 .map(DataDirectory::holder)
                 .ifPresent(holder -> holder.ifPresent(process -> {
-                    throw new CommandFailedException(
-                            "an agent runs here, process " + process + ": stop it, and it takes everything off");
+                    throw new CommandFailedException("an agent runs here, process " + process + ": stop it first");
                 }));
         try (RtnlAddressTable addresses = RtnlAddressTable.open();
                 RtnlLinkTable links = RtnlLinkTable.open();
                 RtnlRouteTable routes = RtnlRouteTable.open()) {
+            String table = config.bindCluster().map(OtherAgents::table).orElse(OtherAgents.table(USUAL_PORT));
+            StaleAddresses.clear(addresses, links, List.of(), OtherAgents.addresses(addresses, table, List.of()));
             routes.removeOurs();
-            StaleAddresses.clear(addresses, links, List.of());
-            // An agent's table has the name of its cluster port.
-            String table =
-                    "quorumvip_" + config.bindCluster().map(own -> own.port()).orElse(USUAL_PORT);
             NftFence.removeLeftover(table);
             NftPortFilter.open(table).close();
             NftSourceNat.open(table).close();
+            removeTablesOfStoppedElectors();
         } catch (IOException e) {
             throw new CommandFailedException(
                     "not everything could be taken off: " + e.getMessage() + "; is this run as root?");
+        }
+    }
+
+    private static void removeTablesOfStoppedElectors() throws NetlinkException {
+        try (AgentTables tables = AgentTables.open()) {
+            for (String table : tables.names()) {
+                if (table.startsWith(AgentTables.ELECTOR_PREFIX) && tables.isAbandoned(table)) {
+                    NftFence.removeLeftover(table);
+                }
+            }
+        } catch (NetlinkException e) {
+            // A kernel without nf_tables has no tables.
+            if (e.errno() != Errno.EINVAL && e.errno() != Errno.EOPNOTSUPP) {
+                throw e;
+            }
         }
     }
 }

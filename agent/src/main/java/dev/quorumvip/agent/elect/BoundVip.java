@@ -12,6 +12,7 @@ import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
 import dev.quorumvip.agent.linux.netlink.RtnlLinkTable;
 import dev.quorumvip.agent.linux.netlink.RtnlNetworkEvents;
 import dev.quorumvip.agent.linux.netlink.RtnlRouteTable;
+import dev.quorumvip.agent.linux.nftables.AgentTables;
 import dev.quorumvip.agent.linux.nftables.NftFence;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
@@ -29,6 +30,7 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +60,7 @@ final class BoundVip implements AutoCloseable {
                             "there is no interface '" + bind.interfaceName() + "' on this machine (interface)"));
             refuseOwnAddress();
             clearLeftover();
-            VipHold.clearLeftoverRoute(routes, link, bind.vip());
+            routes.removeOurs();
             Optional<KernelFence> fence = fence(clock);
             this.timing = timing(config, fence.isPresent());
             PcapFramePorts frames = new PcapFramePorts();
@@ -128,10 +130,13 @@ final class BoundVip implements AutoCloseable {
 
     private Optional<KernelFence> fence(MonotonicClock clock) throws ElectStartException, NetlinkException {
         // Each VIP has a table of its own, which the next run finds by its name.
-        String table = "quorumvip_elect_" + bind.vip().ip().getHostAddress().replaceAll("[^0-9a-f]", "_");
+        String table =
+                AgentTables.ELECTOR_PREFIX + AgentTables.nameOf(bind.vip().ip());
         if (bind.kernelFence() != KernelFenceMode.OFF) {
             try {
-                return Optional.of(resources.add(NftFence.open(table, clock)));
+                KernelFence fence = resources.add(NftFence.watched(table, Optional.empty(), clock));
+                fence.cover(new KernelFence.Coverage(Set.of(bind.vip().ip()), Set.of()));
+                return Optional.of(fence);
             } catch (NetlinkException e) {
                 if (bind.kernelFence() == KernelFenceMode.REQUIRED) {
                     throw new ElectStartException(

@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Fence.class);
 
-    /** A fence without the packet filter. It is as safe, but failover takes longer. */
+    /** A fence without the packet filter. Failover takes longer, and what this machine translates is not fenced. */
     public static Fence byAddressLifetime(LeaseTiming timing, String why) {
         return new Fence(new NoKernelFence(), FencePlan.byAddressLifetime(timing), Optional.of(why));
     }
@@ -50,7 +50,10 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
             return byAddressLifetime(config.timing(), "switched off by --kernel-fence off");
         }
         try {
-            return byKernelFence(NftFence.open(tableOf(config), clock), config.timing());
+            return byKernelFence(
+                    NftFence.watched(
+                            tableOf(config), Optional.of(config.bindCluster().ip()), clock),
+                    config.timing());
         } catch (NetlinkException e) {
             if (config.kernelFence() == KernelFenceMode.REQUIRED) {
                 throw new AgentStartException(
@@ -63,7 +66,8 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())
                     .addKeyValue("promise_ms", fence.plan.promise().toMillis())
-                    .log("the kernel fence cannot be armed: failover takes longer");
+                    .log(
+                            "the kernel fence cannot be armed: failover takes longer, and containers behind DNAT are not fenced");
             return fence;
         }
     }
@@ -94,12 +98,9 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
         }
     }
 
-    /**
-     * Names the table after the cluster port, which no other agent on this machine has and which stays the same after a
-     * restart.
-     */
+    /** The name of this agent's nftables tables, which stays the same after a restart. */
     public static String tableOf(AgentConfig config) {
-        return "quorumvip_" + config.bindCluster().port();
+        return OtherAgents.table(config.bindCluster());
     }
 
     /** The layers of the fence; the fastest comes first. */
@@ -121,7 +122,7 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
                 new FenceLayer("start", true, "the agent removes what is left when it starts again"));
     }
 
-    /** Removes the packet filter's rules, except those for addresses that could not be removed. */
+    /** Removes the packet filter's rules, unless they still fence a VIP. */
     @Override
     public void close() {
         gates.close();

@@ -271,6 +271,9 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
         lateRounds.confirmed(roundTrip, parts.loop().now());
         parts.metrics().renewalAcknowledged(roundTrip);
         parts.metrics().leaseExtended(marginLeft);
+        if (followsLog()) {
+            parts.fence().gates().coverageIsCurrent();
+        }
         if (marginLeft.isZero()) {
             observeLease(false); // the ack may have overtaken the deadline's timer
         }
@@ -348,6 +351,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
         abilities.learn(known, upTo);
         parts.metrics().healths(abilities.passing());
         keeper.rulesChanged();
+        parts.fence().gates().cover(FenceCoverage.of(all));
         parts.ports().limit(DefinitionRules.openPorts(all.values()));
         parts.sourceNat().translate(rules.egress(keeper.held()));
         announce();

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.app.config.HttpAccess;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.member.Fence;
+import dev.quorumvip.agent.app.member.OtherAgents;
 import dev.quorumvip.agent.app.warmup.WarmUp;
 import dev.quorumvip.agent.linux.clock.MonotonicRawClock;
 import dev.quorumvip.agent.linux.frames.PcapFramePorts;
@@ -358,7 +359,9 @@ public final class Agent implements AutoCloseable {
         List<StaleAddresses.Recorded> recorded = data.bound().value().orElse(BoundRecord.NONE).addresses().stream()
                 .map(b -> new StaleAddresses.Recorded(b.iface(), b.address(), b.prefixLength()))
                 .toList();
-        StaleAddresses.clear(addresses, links, recorded);
+        List<InetAddress> own =
+                recorded.stream().map(StaleAddresses.Recorded::ip).toList();
+        StaleAddresses.clear(addresses, links, recorded, OtherAgents.addresses(addresses, Fence.tableOf(config), own));
         if (config.iface().isNone()) {
             return Optional.empty();
         }

@@ -30,6 +30,7 @@ public final class Checks {
         addConfiguration(config, checks);
         KernelChecks kernel = new KernelChecks(host);
         checks.add(() -> ProcessChecks.java(Runtime.version()));
+        TranslationChecks translations = new TranslationChecks(host);
         if (!config.witness()) {
             for (KernelChecks.Capability capability : KernelChecks.Capability.values()) {
                 checks.add(() -> kernel.capability(capability));
@@ -37,6 +38,8 @@ public final class Checks {
             checks.add(kernel::version);
             checks.add(kernel::nfTables);
             checks.add(ProcessChecks::kernelFence);
+            checks.add(translations::rules);
+            checks.add(translations::flowOffload);
             checks.add(() -> ProcessChecks.libpcap(ProcessChecks.LIBPCAP));
         }
         checks.add(kernel::clocksource);
@@ -46,6 +49,7 @@ public final class Checks {
             checks.add(network::state);
             checks.add(network::arpIgnore);
             checks.add(network::reversePathFilter);
+            checks.add(() -> translations.proxyArp(iface));
             checks.add(AnswerRouteCheck.ofThisMachine(iface));
         });
         config.dataDir().ifPresent(dataDir -> checks.add(new DataDirectoryCheck(dataDir, System::nanoTime)));

@@ -17,11 +17,9 @@ import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
-import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LinkTable;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.address.RouteTable;
-import dev.quorumvip.agent.serving.address.VipRoute;
 import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.serving.holder.AddressKeeper;
 import dev.quorumvip.agent.serving.holder.HolderListener;
@@ -272,15 +270,6 @@ public final class VipHold {
      */
     public static List<AddressOnLink> clearLeftover(AddressTable addresses, VipAddress vip) throws IOException {
         return remove(addresses, find(addresses, vip, Set.of()));
-    }
-
-    /** Removes the route to the VIP's subnet, if an earlier run has left it. */
-    public static void clearLeftoverRoute(RouteTable routes, Link link, VipAddress vip) throws IOException {
-        VipRoute route = new VipRoute.OnLink(link.index(), vip.subnet(), vip.prefixLength());
-        IOException refusal = routes.removeAll(List.of(route)).get(route);
-        if (refusal != null) {
-            throw refusal;
-        }
     }
 
     private static List<AddressOnLink> find(AddressTable addresses, VipAddress vip, Set<AddressOnLink> except)

@@ -89,12 +89,6 @@ final class RouteMessage {
         return in.u8("rtm_protocol") == AddressMessage.OUR_PROTOCOL;
     }
 
-    static boolean isOurRule(PacketReader in) throws PacketFormatException {
-        in.bytes(12, "struct fib_rule_hdr");
-        PacketReader protocol = NetlinkMessage.attributes(in).get(Rtnetlink.FRA_PROTOCOL);
-        return protocol != null && protocol.u8("FRA_PROTOCOL") == AddressMessage.OUR_PROTOCOL;
-    }
-
     static NextHop parseNextHop(PacketReader in) throws PacketFormatException {
         boolean ours = isOurs(in);
         in.bytes(6, "rtm_scope to rtm_flags");

@@ -16,6 +16,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,6 +43,9 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
 
     private final RtnlChannel channel;
     private final Precedence precedence = new Precedence();
+
+    /** What this object has bound and not removed. Other addresses with our protocol number may be another agent's. */
+    private final Set<AddressOnLink> bound = ConcurrentHashMap.newKeySet();
 
     private RtnlAddressTable(RtnlChannel channel) {
         this.channel = channel;
@@ -79,6 +84,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
 
     @Override
     public Map<AddressOnLink, IOException> bindAll(Collection<AddressOnLink> all, Duration validLifetime) {
+        bound.addAll(all);
         Map<AddressOnLink, IOException> refused =
                 channel.changeAll("bind", all, addition(BIND, validLifetime), Set.of());
         List<AddressOnLink> existing = refused.entrySet().stream()
@@ -99,6 +105,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
     private Map<AddressOnLink, IOException> replace(List<AddressOnLink> existing, Duration validLifetime) {
         try {
             unbindAll(underEveryPrefix(existing));
+            bound.addAll(existing);
         } catch (IOException e) {
             return existing.stream().collect(Collectors.toMap(address -> address, address -> e));
         }
@@ -130,7 +137,14 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
         List<RtnlChannel.Change> othersRoutes = othersRoutes(all);
         Map<AddressOnLink, IOException> refused = channel.changeAll("unbind", all, RtnlAddressTable::removal, GONE);
         channel.changeAll(othersRoutes, number -> "restore a route"); // The kernel refuses those that still exist.
+        all.stream().filter(address -> !refused.containsKey(address)).forEach(bound::remove);
         return refused;
+    }
+
+    /** Removes only what this object has bound. */
+    @Override
+    public void unbindOurs(Consumer<Exception> failures) {
+        unbindAll(List.copyOf(bound)).values().forEach(failures);
     }
 
     @Override

@@ -63,17 +63,18 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
 
     @Override
     public void removeOurs() throws NetlinkException {
+        RoutesInUse inUse = RoutesInUse.of(channel);
         List<RtnlChannel.Change> removals = new ArrayList<>();
         for (int family : new int[] {Rtnetlink.AF_INET, Rtnetlink.AF_INET6}) {
             removals.addAll(removalsOf(
                     "list rules",
                     RouteMessage.dump(Rtnetlink.RTM_GETRULE, family, 0),
-                    RouteMessage::isOurRule,
+                    inUse::isUnusedRule,
                     Rtnetlink.RTM_DELRULE));
             removals.addAll(removalsOf(
                     "list routes",
                     RouteMessage.dump(Rtnetlink.RTM_GETROUTE, family, AddressMessage.OUR_PROTOCOL),
-                    RouteMessage::isOurs,
+                    inUse::isUnusedRoute,
                     Rtnetlink.RTM_DELROUTE));
         }
         for (NetlinkException refusal : channel.changeAll(removals, number -> "remove a route or rule of ours")
@@ -187,7 +188,7 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
      * own tables, the exclusive or of its four words. Numbers below 2²⁴ are left to users, since no VIP is in
      * 0.0.0.0/8.
      */
-    private static long tableOf(InetAddress vip) {
+    static long tableOf(InetAddress vip) {
         ByteBuffer octets = ByteBuffer.wrap(vip.getAddress());
         int table = 0;
         while (octets.hasRemaining()) {

@@ -52,12 +52,40 @@ final class Expressions {
     /** Goes on with the rule only if the packet belongs to a connection in one of these states. */
     static void onlyInState(NetlinkWriter rule, int states) {
         expression(rule, "ct", ct -> numbers(ct, Nft.NFT_REG_1, Nft.NFT_CT_STATE));
-        expression(rule, "bitwise", bitwise -> {
-            numbers(bitwise, Nft.NFT_REG_1, Nft.NFT_REG_1, Integer.BYTES);
-            data(bitwise, Nft.NFTA_BITWISE_MASK, Netlink.words(states));
-            data(bitwise, Nft.NFTA_BITWISE_XOR, Netlink.words(0));
-        });
+        bitwise(rule, states, 0);
         compare(rule, Nft.NFT_CMP_NEQ, Netlink.words(0));
+    }
+
+    /** Goes on with the rule only if the packet is a reply in a connection whose destination was translated. */
+    static void onlyReplyOfDnat(NetlinkWriter rule) {
+        expression(rule, "ct", ct -> numbers(ct, Nft.NFT_REG_1, Nft.NFT_CT_STATUS));
+        bitwise(rule, Nft.IPS_DST_NAT, 0);
+        compare(rule, Nft.NFT_CMP_NEQ, Netlink.words(0));
+        expression(rule, "ct", ct -> numbers(ct, Nft.NFT_REG_1, Nft.NFT_CT_DIRECTION));
+        compare(rule, Nft.NFT_CMP_EQ, new byte[] {Nft.IP_CT_DIR_REPLY});
+    }
+
+    /** Keeps the bits {@code kept} of the packet's priority, and sets the others to {@code value}. */
+    static void setPriority(NetlinkWriter rule, int kept, int value) {
+        meta(rule, Nft.NFT_META_PRIORITY);
+        bitwise(rule, kept, value);
+        expression(
+                rule,
+                "meta",
+                meta -> meta.attributeBe32(Nft.NFTA_META_KEY, Nft.NFT_META_PRIORITY)
+                        .attributeBe32(Nft.NFTA_META_SREG, Nft.NFT_REG_1));
+    }
+
+    /** Goes on with the rule only if these bits of the packet's priority compare so. */
+    static void comparePriority(NetlinkWriter rule, int mask, int operation, int value) {
+        meta(rule, Nft.NFT_META_PRIORITY);
+        bitwise(rule, mask, 0);
+        compare(rule, operation, Netlink.words(value));
+    }
+
+    /** Gives the packet's connection the destination that was loaded. */
+    static void translateDestination(NetlinkWriter rule, int family) {
+        expression(rule, "nat", nat -> numbers(nat, Nft.NFT_NAT_DNAT, family, Nft.NFT_REG_1));
     }
 
     /**
@@ -112,9 +140,22 @@ final class Expressions {
 
     /** @param route how to look the address up, with the interface */
     static void acceptIfNotLocal(NetlinkWriter rule, int route) {
+        onlyIfLocalNowhere(rule, route);
+        verdict(rule, Nft.NF_ACCEPT);
+    }
+
+    /** A local route of a VRF is only found with the interface, and any other only without. */
+    static void onlyIfLocalNowhere(NetlinkWriter rule, int route) {
         onlyIfNotLocal(rule, route & (Nft.NFTA_FIB_F_SADDR | Nft.NFTA_FIB_F_DADDR));
         onlyIfNotLocal(rule, route);
-        verdict(rule, Nft.NF_ACCEPT);
+    }
+
+    private static void bitwise(NetlinkWriter rule, int mask, int xor) {
+        expression(rule, "bitwise", bitwise -> {
+            numbers(bitwise, Nft.NFT_REG_1, Nft.NFT_REG_1, Integer.BYTES);
+            data(bitwise, Nft.NFTA_BITWISE_MASK, Netlink.words(mask));
+            data(bitwise, Nft.NFTA_BITWISE_XOR, Netlink.words(xor));
+        });
     }
 
     private static void expression(NetlinkWriter rule, String name, NetlinkWriter.Content data) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
@@ -25,12 +26,21 @@ final class FenceTable {
      */
     static final Duration WITHOUT_AGENT = Duration.ofMinutes(5);
 
+    /**
+     * {@link NatChains} stop acting this long after the agent's last sign of life. That is longer than the kernel tracks an
+     * idle connection, five days.
+     */
+    static final Duration FENCING_WITHOUT_AGENT = Duration.ofDays(7);
+
     static final String PERMITS = "permits";
     static final String SERIAL = "serial";
     static final String GUARDED = "guarded";
     static final String GRANTED = "granted";
     static final String LEASE = "lease";
     static final String AGENT = "agent";
+    static final String FENCED = "fenced";
+    static final String FENCING = "fencing";
+    static final String OWNER = "owner";
 
     /** The family of the table that has what exists only once. */
     private static final int COMMON = PacketFamily.IPV4.number();
@@ -49,6 +59,13 @@ final class FenceTable {
             new NftChange.FlushSet(family.number(), AGENT),
             new NftChange.AddElements(family.number(), AGENT, protocol(family), WITHOUT_AGENT.toMillis())));
 
+    /** Begins {@link #WITHOUT_AGENT} and {@link #FENCING_WITHOUT_AGENT} anew. */
+    static final List<NftChange> STILL_FENCING = stillFencing();
+
+    /** Records that the agent has stopped cleanly. */
+    static final List<NftChange> AGENT_HAS_LEFT =
+            forEachFamily(family -> List.of(new NftChange.FlushSet(family.number(), AGENT)));
+
     private static final List<NftChange> NO_LEASE = forEachFamily(family ->
             List.of(new NftChange.FlushSet(family.number(), LEASE), new NftChange.FlushSet(family.number(), GRANTED)));
 
@@ -59,31 +76,98 @@ final class FenceTable {
     private FenceTable() {}
 
     /**
-     * Creates the tables with their gates and sets, in place of any that exist.
+     * What the tables contain, apart from the lease and its permits.
+     *
+     * @param owner the cluster address of the agent
+     */
+    record Content(
+            String table,
+            Optional<InetAddress> owner,
+            Collection<InetAddress> guarded,
+            Collection<InetAddress> granted,
+            Collection<InetAddress> fenced) {}
+
+    /**
+     * Creates the tables, in place of any that exist.
      *
      * @param serial for the first {@link #permit}
      */
-    static List<NftChange> anew(int serial) {
+    static List<NftChange> anew(Content content, int serial) {
         List<NftChange> changes = new ArrayList<>(gone());
-        int id = 1;
-        for (PacketFamily family : PacketFamily.values()) {
-            int number = family.number();
-            changes.add(new NftChange.NewTable(number));
-            for (String set : List.of(GUARDED, GRANTED)) {
-                changes.add(new NftChange.NewSet(number, set, id++, family.addressType(), family.addressLength(), 0));
-            }
-            for (String set : List.of(LEASE, AGENT)) {
-                changes.add(new NftChange.NewSet(number, set, id++, ETHERTYPE_TYPE, Short.BYTES, Nft.NFT_SET_TIMEOUT));
-            }
-            for (PacketFamily.Gate gate : family.gates()) {
-                changes.add(new NftChange.NewChain(number, gate.chain(), "filter", gate.hook(), gate.priority()));
-                rules(family, gate).forEach(rule -> changes.add(new NftChange.NewRule(number, gate.chain(), rule)));
-            }
-        }
-        changes.add(new NftChange.NewSet(COMMON, PERMITS, id++, MARK_TYPE, Integer.BYTES, Nft.NFT_SET_TIMEOUT));
-        changes.add(new NftChange.NewSet(COMMON, SERIAL, id, MARK_TYPE, Integer.BYTES, 0));
+        changes.addAll(write(content));
+        changes.add(
+                new NftChange.NewSet(COMMON, PERMITS, changes.size(), MARK_TYPE, Integer.BYTES, Nft.NFT_SET_TIMEOUT));
+        changes.add(new NftChange.NewSet(COMMON, SERIAL, changes.size(), MARK_TYPE, Integer.BYTES, 0));
         changes.add(new NftChange.AddElements(COMMON, SERIAL, List.of(Key.of(serial)), 0));
         return changes;
+    }
+
+    /** Restores the content while the lease goes on. Fails if the tables were replaced, as a {@link #permit} does. */
+    static List<NftChange> repair(Content content, int serial) {
+        List<NftChange> changes = new ArrayList<>();
+        changes.add(new NftChange.DeleteElements(COMMON, SERIAL, List.of(Key.of(serial))));
+        changes.add(new NftChange.AddElements(COMMON, SERIAL, List.of(Key.of(serial)), 0));
+        changes.addAll(write(content));
+        return changes;
+    }
+
+    /** Creates what is missing, and replaces all rules and addresses. */
+    static List<NftChange> write(Content content) {
+        List<NftChange> changes = new ArrayList<>();
+        for (PacketFamily family : PacketFamily.values()) {
+            changes.add(new NftChange.NewTable(family.number()));
+            addressSet(changes, family, GUARDED, content.guarded());
+            addressSet(changes, family, GRANTED, content.granted());
+            timer(changes, family, LEASE);
+            timer(changes, family, AGENT);
+            for (PacketFamily.Gate gate : family.gates()) {
+                changes.addAll(chain(family, "filter", gate, rules(family, gate)));
+            }
+        }
+        for (PacketFamily family : PacketFamily.IP) {
+            addressSet(changes, family, OWNER, content.owner().stream().toList());
+            addressSet(changes, family, FENCED, content.fenced());
+            timer(changes, family, FENCING);
+            changes.addAll(NatChains.stateless(family, content.table()));
+        }
+        changes.addAll(STILL_FENCING);
+        return changes;
+    }
+
+    /** The number of changes so far serves as the set's id, which has to be unique in a transaction. */
+    private static void addressSet(
+            List<NftChange> changes, PacketFamily family, String name, Collection<InetAddress> ips) {
+        int number = family.number();
+        changes.add(
+                new NftChange.NewSet(number, name, changes.size(), family.addressType(), family.addressLength(), 0));
+        changes.add(new NftChange.FlushSet(number, name));
+        changes.addAll(NftChange.adding(number, name, keysOf(family, ips)));
+    }
+
+    /** A set whose only element has a time-out. */
+    private static void timer(List<NftChange> changes, PacketFamily family, String name) {
+        changes.add(new NftChange.NewSet(
+                family.number(), name, changes.size(), ETHERTYPE_TYPE, Short.BYTES, Nft.NFT_SET_TIMEOUT));
+    }
+
+    /** Creates a chain if it is missing, and replaces its rules. */
+    static List<NftChange> chain(
+            PacketFamily family, String type, PacketFamily.Gate gate, List<NetlinkWriter.Content> rules) {
+        List<NftChange> changes = new ArrayList<>();
+        changes.add(new NftChange.NewChain(family.number(), gate.chain(), type, gate.hook(), gate.priority()));
+        changes.add(new NftChange.FlushChain(family.number(), gate.chain()));
+        rules.forEach(rule -> changes.add(new NftChange.NewRule(family.number(), gate.chain(), rule)));
+        return changes;
+    }
+
+    private static List<NftChange> stillFencing() {
+        List<NftChange> changes = new ArrayList<>(AGENT_IS_THERE);
+        for (PacketFamily family : PacketFamily.IP) {
+            changes.add(new NftChange.FlushSet(family.number(), FENCING));
+            changes.add(new NftChange.AddElements(
+                    family.number(), FENCING, protocol(family), FENCING_WITHOUT_AGENT.toMillis()));
+        }
+        return List.copyOf(changes);
     }
 
     /**
@@ -97,8 +181,7 @@ final class FenceTable {
      * counter drop
      * </pre>
      *
-     * The last exception is for what this machine passes on to the address's next holder. A route that is this interface's own
-     * (VRF) is only found with the interface, and any other only without.
+     * The last exception is for what this machine passes on to the address's next holder.
      */
     private static List<NetlinkWriter.Content> rules(PacketFamily family, PacketFamily.Gate gate) {
         List<NetlinkWriter.Content> rules = new ArrayList<>();
@@ -107,19 +190,21 @@ final class FenceTable {
             Expressions.lookup(rule, GUARDED, Nft.NFT_LOOKUP_F_INV);
             Expressions.verdict(rule, Nft.NF_ACCEPT);
         });
-        rules.add(rule -> {
-            Expressions.loadAddress(rule, family, gate);
-            Expressions.lookup(rule, GRANTED, 0);
-            Expressions.meta(rule, Nft.NFT_META_PROTOCOL);
-            Expressions.lookup(rule, LEASE, 0);
-            Expressions.verdict(rule, Nft.NF_ACCEPT);
-        });
+        rules.add(rule -> acceptIfOpen(rule, family, gate));
         rules.add(Expressions::acceptWithoutAgent);
         if (gate.route() != 0) {
             rules.add(rule -> Expressions.acceptIfNotLocal(rule, gate.route()));
         }
         rules.add(Expressions::countAndDrop);
         return rules;
+    }
+
+    static void acceptIfOpen(NetlinkWriter rule, PacketFamily family, PacketFamily.Gate gate) {
+        Expressions.loadAddress(rule, family, gate);
+        Expressions.lookup(rule, GRANTED, 0);
+        Expressions.meta(rule, Nft.NFT_META_PROTOCOL);
+        Expressions.lookup(rule, LEASE, 0);
+        Expressions.verdict(rule, Nft.NF_ACCEPT);
     }
 
     /** Deletes the tables, if there are any. Deleting a missing table fails, so each is added first. */
@@ -185,6 +270,26 @@ final class FenceTable {
     static List<NftChange> guard(Collection<InetAddress> ips) {
         List<NftChange> changes = new ArrayList<>(AGENT_IS_THERE);
         changes.addAll(add(GUARDED, ips));
+        return changes;
+    }
+
+    static List<NftChange> fence(Collection<InetAddress> ips) {
+        List<NftChange> changes = new ArrayList<>();
+        for (PacketFamily family : PacketFamily.IP) {
+            changes.addAll(NftChange.adding(family.number(), FENCED, keysOf(family, ips)));
+        }
+        return changes;
+    }
+
+    /** Only the table itself can be missing: what is to be deleted is added first. */
+    static List<NftChange> unfence(Collection<InetAddress> ips) {
+        List<NftChange> changes = new ArrayList<>();
+        for (NftChange change : fence(ips)) {
+            if (change instanceof NftChange.AddElements added) {
+                changes.add(added);
+                changes.add(new NftChange.DeleteElements(added.family(), FENCED, added.keys()));
+            }
+        }
         return changes;
     }
 

@@ -9,9 +9,12 @@ final class Nft {
     static final int NFNETLINK_V0 = 0;
 
     // linux/netfilter.h
+    static final int NFPROTO_INET = 1;
     static final int NFPROTO_NETDEV = 5;
     static final int NF_INET_PRE_ROUTING = 0;
+    static final int NF_INET_LOCAL_IN = 1;
     static final int NF_INET_FORWARD = 2;
+    static final int NF_INET_LOCAL_OUT = 3;
     static final int NF_INET_POST_ROUTING = 4;
     static final int NF_DROP = 0;
     static final int NF_ACCEPT = 1;
@@ -21,15 +24,26 @@ final class Nft {
 
     // linux/netfilter/nf_tables.h: messages
     static final int NFT_MSG_NEWTABLE = 0;
+    static final int NFT_MSG_GETTABLE = 1;
     static final int NFT_MSG_DELTABLE = 2;
     static final int NFT_MSG_NEWCHAIN = 3;
+    static final int NFT_MSG_GETCHAIN = 4;
+    static final int NFT_MSG_DELCHAIN = 5;
     static final int NFT_MSG_NEWRULE = 6;
+    static final int NFT_MSG_GETRULE = 7;
+    static final int NFT_MSG_DELRULE = 8;
     static final int NFT_MSG_NEWSET = 9;
     static final int NFT_MSG_NEWSETELEM = 12;
+    static final int NFT_MSG_GETSETELEM = 13;
     static final int NFT_MSG_DELSETELEM = 14;
+    static final int NFT_MSG_GETGEN = 16;
+    static final int NFT_MSG_GETFLOWTABLE = 23;
+    static final int NFTA_GEN_ID = 1;
 
     // tables
     static final int NFTA_TABLE_NAME = 1;
+    static final int NFTA_TABLE_FLAGS = 2;
+    static final int NFT_TABLE_F_DORMANT = 1;
 
     // chains
     static final int NFTA_CHAIN_NAME = 3;
@@ -41,28 +55,40 @@ final class Nft {
 
     // rules and their expressions
     static final int NFTA_RULE_CHAIN = 2;
+    static final int NFTA_RULE_HANDLE = 3;
     static final int NFTA_RULE_EXPRESSIONS = 4;
     static final int NFTA_LIST_ELEM = 1;
     static final int NFTA_EXPR_NAME = 1;
     static final int NFTA_EXPR_DATA = 2;
+    static final int NFTA_DREG = 1; // of payload, meta, ct and fib
     static final int NFTA_DATA_VALUE = 1;
     static final int NFTA_DATA_VERDICT = 2;
     static final int NFTA_VERDICT_CODE = 1;
+    static final int NFTA_VERDICT_CHAIN = 2;
+    static final int NFTA_META_KEY = 2;
+    static final int NFTA_META_SREG = 3;
     static final int NFT_META_PROTOCOL = 1;
+    static final int NFT_META_PRIORITY = 2;
     static final int NFT_META_IIF = 4;
     static final int NFT_META_OIFNAME = 7;
     static final int NFT_META_L4PROTO = 16;
     static final int NFTA_CT_DIRECTION = 3;
     static final int NFT_CT_STATE = 0;
+    static final int NFT_CT_DIRECTION = 1;
+    static final int NFT_CT_STATUS = 2;
     static final int NFT_CT_SRC_IP = 19;
     static final int NFT_CT_DST_IP = 20;
     static final int NFT_CT_SRC_IP6 = 21;
     static final int NFT_CT_DST_IP6 = 22;
     static final int NFTA_BITWISE_MASK = 4;
     static final int NFTA_BITWISE_XOR = 5;
+    static final int NFTA_CMP_OP = 2;
     static final int NFTA_CMP_DATA = 3;
     static final int NFT_CMP_EQ = 0;
     static final int NFT_CMP_NEQ = 1;
+    static final int NFTA_PAYLOAD_BASE = 2;
+    static final int NFTA_PAYLOAD_OFFSET = 3;
+    static final int NFTA_PAYLOAD_LEN = 4;
     static final int NFT_PAYLOAD_NETWORK_HEADER = 1;
     static final int NFT_PAYLOAD_TRANSPORT_HEADER = 2;
     static final int NFTA_LOOKUP_SET = 1;
@@ -76,7 +102,10 @@ final class Nft {
     static final int NFTA_FIB_F_OIF = 16;
     static final int NFTA_IMMEDIATE_DATA = 2;
     static final int NFT_REJECT_TCP_RST = 1;
+    static final int NFTA_NAT_TYPE = 1;
     static final int NFT_NAT_SNAT = 0;
+    static final int NFT_NAT_DNAT = 1;
+    static final int NFTA_TARGET_NAME = 1;
     static final int NFT_REG_VERDICT = 0;
     static final int NFT_REG_1 = 1;
     static final int NFT_REG32_00 = 8;
@@ -99,6 +128,12 @@ final class Nft {
     // linux/netfilter/nf_conntrack_common.h: 1 << (enum ip_conntrack_info + 1)
     static final int ESTABLISHED = 2;
     static final int RELATED = 4;
+
+    // linux/netfilter/nf_conntrack_common.h: enum ip_conntrack_status
+    static final int IPS_DST_NAT = 1 << 5;
+
+    // linux/netlink.h
+    static final int NLA_F_NESTED = 1 << 15;
 
     // linux/netfilter/nf_conntrack_tuple_common.h
     static final int IP_CT_DIR_ORIGINAL = 0;

@@ -32,6 +32,12 @@ sealed interface NftChange {
      */
     record NewChain(int family, String name, String type, int hook, int priority) implements NftChange {}
 
+    /** Deletes a chain with its rules. Fails with ENOENT if there is none. */
+    record DeleteChain(int family, String name) implements NftChange {}
+
+    /** Deletes all rules of a chain. */
+    record FlushChain(int family, String name) implements NftChange {}
+
     /** Appends a rule to a chain. */
     record NewRule(int family, String chain, NetlinkWriter.Content expressions) implements NftChange {}
 
@@ -81,6 +87,8 @@ sealed interface NftChange {
             case DeleteTable t -> "delete the nftables table";
             case NewSet(int f, String name, int i, int k, int l, int s) -> "make nftables set " + name;
             case NewChain(int f, String name, String t, int h, int p) -> "make nftables chain " + name;
+            case DeleteChain(int f, String name) -> "delete nftables chain " + name;
+            case FlushChain(int f, String name) -> "empty nftables chain " + name;
             case NewRule(int f, String chain, var e) -> "make a rule in nftables chain " + chain;
             case AddElements(int f, String set, List<Key> keys, long t) ->
                 "add " + words(keys) + " to nftables set " + set;

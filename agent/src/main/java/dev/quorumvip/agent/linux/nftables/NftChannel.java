@@ -11,6 +11,7 @@ import java.io.ByteArrayOutputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Transactions on the tables of one name over a raw nfnetlink socket. The kernel takes a batch of messages as one transaction
@@ -24,6 +25,7 @@ final class NftChannel implements NftTransactions {
 
     private final NetlinkSocket socket;
     private final String table;
+    private final AtomicInteger commits = new AtomicInteger();
     private int lastSequence;
 
     private NftChannel(NetlinkSocket socket, String table) {
@@ -61,10 +63,18 @@ final class NftChannel implements NftTransactions {
                     }
                 }
             }
+            if (missing.isEmpty()) {
+                commits.incrementAndGet();
+            }
             return missing;
         } catch (PacketFormatException e) {
             throw new NetlinkException(WHAT, e);
         }
+    }
+
+    /** How many transactions have succeeded. Any thread may call it. */
+    int commits() {
+        return commits.get();
     }
 
     @Override
@@ -109,6 +119,10 @@ final class NftChannel implements NftTransactions {
                                 Nft.NFTA_CHAIN_HOOK,
                                 hook -> hook.attributeBe32(Nft.NFTA_HOOK_HOOKNUM, chain.hook())
                                         .attributeBe32(Nft.NFTA_HOOK_PRIORITY, chain.priority()));
+            case NftChange.DeleteChain chain ->
+                start(chain, Nft.NFT_MSG_DELCHAIN, flags).attributeText(Nft.NFTA_CHAIN_NAME, chain.name());
+            case NftChange.FlushChain chain ->
+                start(chain, Nft.NFT_MSG_DELRULE, flags).attributeText(Nft.NFTA_RULE_CHAIN, chain.name());
             case NftChange.NewRule rule ->
                 start(rule, Nft.NFT_MSG_NEWRULE, flags | Netlink.NLM_F_CREATE | Netlink.NLM_F_APPEND)
                         .attributeText(Nft.NFTA_RULE_CHAIN, rule.chain())
@@ -154,7 +168,7 @@ final class NftChannel implements NftTransactions {
     }
 
     /** {@code struct nfgenmsg} behind the netlink header. */
-    private static NetlinkWriter generic(int type, int flags, int family, int resource) {
+    static NetlinkWriter generic(int type, int flags, int family, int resource) {
         return new NetlinkWriter(type, flags)
                 .u8(family)
                 .u8(Nft.NFNETLINK_V0)

@@ -6,12 +6,15 @@ import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.serving.fence.KernelFence;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +47,9 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Other programs may delete the tables, as {@code nft flush ruleset} does, or load older ones. The next call that
  * needs a permit notices that, and creates them again with closed gates and no lease.
+ *
+ * <p>A gate guards an address while it is bound here. {@link NatChains} cover the rest of the time, for the addresses in the
+ * set {@code fenced}, which {@link FenceWatch} maintains. That takes this object's lock only to repair or remove something.
  */
 public final class NftFence implements KernelFence {
     private static final Logger LOG = LoggerFactory.getLogger(NftFence.class);
@@ -73,7 +79,11 @@ public final class NftFence implements KernelFence {
     private final NftTransactions kernel;
     private final String table;
     private final MonotonicClock clock;
-    private final Set<InetAddress> guarded = new HashSet<>();
+    private final Set<InetAddress> guarded = ConcurrentHashMap.newKeySet();
+    private final Set<InetAddress> granted = ConcurrentHashMap.newKeySet();
+    private final Set<InetAddress> fenced = ConcurrentHashMap.newKeySet();
+    private final FenceTable.Content content;
+    private @Nullable FenceWatch watch;
     private int serial;
     private boolean begun;
 
@@ -83,7 +93,8 @@ public final class NftFence implements KernelFence {
     /** How many of the next permits are long ones. */
     private int longPermits;
 
-    private NftFence(NftTransactions kernel, String table, MonotonicClock clock) {
+    private NftFence(NftTransactions kernel, String table, Optional<InetAddress> owner, MonotonicClock clock) {
+        this.content = new FenceTable.Content(table, owner, guarded, granted, fenced);
         this.kernel = kernel;
         this.table = table;
         this.clock = clock;
@@ -92,7 +103,7 @@ public final class NftFence implements KernelFence {
     }
 
     /**
-     * Creates the tables, without gates. Tables of that name that a former run has left are replaced, so remove its
+     * Creates tables for gates alone, which nothing watches. Tables of that name that a former run has left are replaced, so remove its
      * addresses first.
      *
      * @param table a name that is this agent's alone on this machine, of letters, digits and underscores
@@ -103,16 +114,47 @@ public final class NftFence implements KernelFence {
         return open(NftChannel.open(table), table, clock);
     }
 
-    static NftFence open(NftTransactions kernel, String table, MonotonicClock clock) throws NetlinkException {
-        NftFence fence = new NftFence(kernel, table, clock);
+    /**
+     * Creates the whole fence, as {@link #open} does for the gates. What the former run has fenced stays fenced without a gap.
+     *
+     * @param owner the agent's cluster address; empty for an elector
+     */
+    public static NftFence watched(String table, Optional<InetAddress> owner, MonotonicClock clock)
+            throws NetlinkException {
+        NftChannel kernel = NftChannel.open(table);
+        NftFence fence = new NftFence(kernel, table, owner, clock);
+        Ruleset ruleset = null;
         try {
-            removeNetdevTable(kernel);
-            kernel.commit(FenceTable.anew(fence.serial));
+            ruleset = new Ruleset();
+            fence.fenced.addAll(ruleset.addresses(table, FenceTable.FENCED));
+            fence.create();
+            FenceWatch watch = new FenceWatch(fence, table, kernel::commits, ruleset);
+            fence.watch = watch;
+            watch.start();
+            return fence;
+        } catch (NetlinkException e) {
+            if (ruleset != null) {
+                ruleset.close();
+            }
+            kernel.close();
+            throw e;
+        }
+    }
+
+    static NftFence open(NftTransactions kernel, String table, MonotonicClock clock) throws NetlinkException {
+        NftFence fence = new NftFence(kernel, table, Optional.empty(), clock);
+        try {
+            fence.create();
             return fence;
         } catch (NetlinkException e) {
             fence.close();
             throw e;
         }
+    }
+
+    private void create() throws NetlinkException {
+        removeNetdevTable(kernel);
+        kernel.commit(FenceTable.anew(content, serial));
     }
 
     /**
@@ -136,7 +178,7 @@ public final class NftFence implements KernelFence {
     }
 
     @Override
-    public boolean begin(long deadlineNanos) throws NetlinkException {
+    public synchronized boolean begin(long deadlineNanos) throws NetlinkException {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             long timeoutMillis = permitted(deadlineNanos);
             if (timeoutMillis < FenceTable.TICK.toMillis()) {
@@ -144,6 +186,7 @@ public final class NftFence implements KernelFence {
             }
             OptionalInt missing = kernel.commitUnlessMissing(FenceTable.begin(timeoutMillis));
             if (missing.isEmpty()) {
+                granted.clear();
                 begun = true;
                 signOfLifeWith = deadlineNanos;
                 return true;
@@ -158,7 +201,7 @@ public final class NftFence implements KernelFence {
     }
 
     @Override
-    public boolean extend(long deadlineNanos) throws NetlinkException {
+    public synchronized boolean extend(long deadlineNanos) throws NetlinkException {
         for (int attempt = 0; begun && attempt < ATTEMPTS; attempt++) {
             long timeoutMillis = permitted(deadlineNanos);
             if (!begun || timeoutMillis < FenceTable.TICK.toMillis()) {
@@ -182,42 +225,96 @@ public final class NftFence implements KernelFence {
     }
 
     @Override
-    public void guard(Collection<InetAddress> ips) throws NetlinkException {
-        if (isMissing(FenceTable::guard, ips)) {
+    public synchronized void guard(Collection<InetAddress> ips) throws NetlinkException {
+        if (isMissing(this::guarding, ips)) {
             restore();
-            guardAgain(ips);
+            if (isMissing(this::guarding, ips)) {
+                throw new NetlinkException(Errno.ENOENT, "guard addresses in nftables table " + table);
+            }
         }
         guarded.addAll(ips);
+        fenced.addAll(toBeFenced(ips));
+    }
+
+    /** An assignment may arrive before its definition, so this fences the addresses as well. */
+    private List<NftChange> guarding(List<InetAddress> ips) {
+        List<NftChange> changes = new ArrayList<>(FenceTable.guard(ips));
+        changes.addAll(FenceTable.fence(toBeFenced(ips)));
+        return changes;
+    }
+
+    private List<InetAddress> toBeFenced(Collection<InetAddress> ips) {
+        List<InetAddress> missing = new ArrayList<>();
+        for (InetAddress ip : ips) {
+            if (watch != null && !fenced.contains(ip) && watch.isToBeFenced(ip)) {
+                missing.add(ip);
+            }
+        }
+        return missing;
     }
 
     @Override
-    public boolean grant(Collection<InetAddress> ips) throws NetlinkException {
+    public synchronized boolean grant(Collection<InetAddress> ips) throws NetlinkException {
         if (begun && isMissing(FenceTable::grant, ips)) {
             begun = false;
+        }
+        if (begun) {
+            granted.addAll(ips);
+            moved(ips);
         }
         return begun;
     }
 
     @Override
-    public void shut(Collection<InetAddress> ips) throws NetlinkException {
-        var unused = isMissing(FenceTable::shut, ips);
+    public synchronized void shut(Collection<InetAddress> ips) throws NetlinkException {
+        ips.forEach(granted::remove);
+        // If only a part of the tables is missing, the rest still has the grants.
+        if (isMissing(FenceTable::shut, ips) && watch != null) {
+            restore();
+        }
     }
 
     @Override
-    public void remove(Collection<InetAddress> ips) throws NetlinkException {
+    public synchronized void remove(Collection<InetAddress> ips) throws NetlinkException {
+        ips.forEach(granted::remove);
         var unused = isMissing(FenceTable::remove, ips);
         ips.forEach(guarded::remove);
+        moved(ips);
     }
 
-    /**
-     * Removes the tables, unless an address is still guarded: then its gate must stay closed after this process has
-     * ended.
-     */
+    private void moved(Collection<InetAddress> ips) {
+        if (watch != null) {
+            watch.moved(ips);
+        }
+    }
+
+    @Override
+    public void cover(Coverage vips) {
+        if (watch != null) {
+            watch.cover(vips);
+        }
+    }
+
+    @Override
+    public void coverageIsCurrent() {
+        if (watch != null) {
+            watch.coverageIsCurrent();
+        }
+    }
+
+    /** Removes the tables, unless an address is still guarded or fenced: that must last after this process has ended. */
     @Override
     public void close() {
+        if (watch != null) {
+            watch.close();
+        }
+        leave();
+    }
+
+    private synchronized void leave() {
         try {
             if (guarded.isEmpty()) {
-                kernel.commit(FenceTable.gone());
+                kernel.commit(fenced.isEmpty() ? FenceTable.gone() : FenceTable.AGENT_HAS_LEFT);
             }
         } catch (NetlinkException e) {
             LOG.atDebug()
@@ -228,18 +325,55 @@ public final class NftFence implements KernelFence {
         }
     }
 
+    /** The addresses in the set {@code fenced}. Add an address here before adding it in the kernel. */
+    Set<InetAddress> fenced() {
+        return fenced;
+    }
+
+    boolean isGuarded(InetAddress ip) {
+        return guarded.contains(ip);
+    }
+
+    /** The changes that create what the tables should contain now. */
+    List<NftChange> content() {
+        return FenceTable.write(content);
+    }
+
+    /** @param deleted these stay fenced if they have been guarded meanwhile */
+    synchronized void unfence(Set<InetAddress> services, Set<InetAddress> deleted) throws NetlinkException {
+        List<InetAddress> ips = new ArrayList<>(services);
+        deleted.stream().filter(ip -> !guarded.contains(ip)).forEach(ips::add);
+        ips.forEach(fenced::remove);
+        var unused = isMissing(FenceTable::unfence, ips);
+    }
+
+    /** Restores what another program has changed. The gates stay open if the tables are still this process's. */
+    synchronized void repair(Ruleset ruleset) throws NetlinkException {
+        if (ruleset.has(table, content()) && !isMissing(FenceTable.STILL_FENCING)) {
+            return;
+        }
+        try {
+            if (!isMissing(FenceTable.repair(content, serial)) && ruleset.isActive(table, PacketFamily.ALL)) {
+                LOG.atWarn()
+                        .addKeyValue("table", table)
+                        .log("another program changed the nftables table that fences this node's VIPs: restored");
+                return;
+            }
+        } catch (NetlinkException e) {
+            LOG.atDebug().addKeyValue("reason", e.getMessage()).log("cannot repair the nftables table in place");
+        }
+        restore();
+    }
+
     private void restore() throws NetlinkException {
         LOG.atError()
                 .addKeyValue("table", table)
                 .log("another program removed the nftables table that fences this node's VIPs: creating it again");
         begun = false;
-        kernel.commit(FenceTable.anew(serial));
-        guardAgain(guarded);
-    }
-
-    private void guardAgain(Collection<InetAddress> ips) throws NetlinkException {
-        if (isMissing(FenceTable::guard, ips)) {
-            throw new NetlinkException(Errno.ENOENT, "guard addresses in nftables table " + table);
+        granted.clear();
+        kernel.commit(FenceTable.anew(content, serial));
+        if (watch != null) {
+            watch.wake();
         }
     }
 

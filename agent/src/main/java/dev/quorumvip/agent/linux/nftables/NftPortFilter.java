@@ -49,8 +49,8 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
     private static final int ICMP = 1;
     private static final int ICMPV6 = 58;
 
-    private NftPortFilter(NftTransactions kernel) {
-        super(kernel, "ports", "cannot limit the ports of VIPs: other machines reach all ports", Map.of());
+    private NftPortFilter(String fence) throws NetlinkException {
+        super(fence, "ports", "cannot limit the ports of VIPs: other machines reach all ports", Map.of());
     }
 
     /**
@@ -59,7 +59,7 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
      * @param fence the name of this agent's other tables
      */
     public static NftPortFilter open(String fence) throws NetlinkException {
-        NftPortFilter filter = new NftPortFilter(NftChannel.open(fence + "_ports"));
+        NftPortFilter filter = new NftPortFilter(fence);
         filter.removeLeftover();
         return filter;
     }
@@ -69,18 +69,19 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
         keep(Map.copyOf(open));
     }
 
+    /** Changes only the sets, because replacing a chain holds up the fence's transactions. */
     @Override
     void put(Map<InetAddress, Set<Port>> open) throws NetlinkException {
         if (!replace(open)) {
-            kernel.commit(anew());
-            replace(open);
+            super.put(open);
         }
     }
 
     @Override
-    boolean renew(Map<InetAddress, Set<Port>> open) throws NetlinkException {
-        InetAddress one = open.keySet().iterator().next();
-        return kernel.commitUnlessMissing(limited(Map.of(one, Set.of()))).isEmpty();
+    List<NftChange> tables(Map<InetAddress, Set<Port>> open) {
+        List<NftChange> changes = anew();
+        changes.addAll(limited(open));
+        return changes;
     }
 
     /** @return false if there are no tables */
@@ -102,7 +103,7 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
     private static List<NftChange> anew() {
         List<NftChange> changes = new ArrayList<>(gone());
         int id = 1;
-        for (PacketFamily family : FAMILIES) {
+        for (PacketFamily family : PacketFamily.IP) {
             int number = family.number();
             changes.add(new NftChange.NewTable(number));
             changes.add(new NftChange.NewSet(number, LIMITED, id++, family.addressType(), family.addressLength(), 0));
@@ -124,7 +125,7 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
     /** Removes all limits. */
     private static List<NftChange> unlimited() {
         List<NftChange> changes = new ArrayList<>();
-        for (PacketFamily family : FAMILIES) {
+        for (PacketFamily family : PacketFamily.IP) {
             changes.add(new NftChange.FlushSet(family.number(), LIMITED));
             for (Transport transport : Transport.values()) {
                 changes.add(new NftChange.FlushSet(family.number(), setOf(transport)));
@@ -136,7 +137,7 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
     /** Adds limits. An address is limited only after its ports are known. */
     private static List<NftChange> limited(Map<InetAddress, Set<Port>> open) {
         List<NftChange> changes = new ArrayList<>();
-        for (PacketFamily family : FAMILIES) {
+        for (PacketFamily family : PacketFamily.IP) {
             for (Transport transport : Transport.values()) {
                 List<Key> keys = new ArrayList<>();
                 open.forEach((ip, ports) -> ports.stream()
@@ -145,7 +146,7 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
                 changes.addAll(NftChange.adding(family.number(), setOf(transport), keys));
             }
         }
-        for (PacketFamily family : FAMILIES) {
+        for (PacketFamily family : PacketFamily.IP) {
             changes.addAll(NftChange.adding(family.number(), LIMITED, FenceTable.keysOf(family, open.keySet())));
         }
         return changes;

@@ -50,8 +50,8 @@ public final class NftSourceNat extends TableKeeper<SourceNat.Sources> implement
     private static final String FORWARD = "forward";
     private static final String ELSEWHERE = "elsewhere";
 
-    private NftSourceNat(NftTransactions kernel) {
-        super(kernel, "egress", "cannot have connections leave with VIPs as their source", Sources.NONE);
+    private NftSourceNat(String fence) throws NetlinkException {
+        super(fence, "egress", "cannot have connections leave with VIPs as their source", Sources.NONE);
     }
 
     /**
@@ -60,7 +60,7 @@ public final class NftSourceNat extends TableKeeper<SourceNat.Sources> implement
      * @param fence the name of this agent's other tables
      */
     public static NftSourceNat open(String fence) throws NetlinkException {
-        NftSourceNat nat = new NftSourceNat(NftChannel.open(fence + "_egress"));
+        NftSourceNat nat = new NftSourceNat(fence);
         nat.removeLeftover();
         return nat;
     }
@@ -71,7 +71,7 @@ public final class NftSourceNat extends TableKeeper<SourceNat.Sources> implement
     }
 
     @Override
-    void put(Sources sources) throws NetlinkException {
+    List<NftChange> tables(Sources sources) {
         List<NftChange> changes = new ArrayList<>(gone());
         int id = 1;
         for (PacketFamily family : families(sources)) {
@@ -95,7 +95,7 @@ public final class NftSourceNat extends TableKeeper<SourceNat.Sources> implement
             }
         }
         changes.addAll(agentIsThere(sources));
-        kernel.commit(changes);
+        return changes;
     }
 
     @Override
@@ -115,7 +115,7 @@ public final class NftSourceNat extends TableKeeper<SourceNat.Sources> implement
     }
 
     private static List<PacketFamily> families(Sources sources) {
-        return FAMILIES.stream()
+        return PacketFamily.IP.stream()
                 .filter(family -> Stream.concat(
                                 sources.rules().stream().map(Rule::source), sources.elsewhere().stream())
                         .anyMatch(family::has))

@@ -1,7 +1,10 @@
 package dev.quorumvip.agent.linux.nftables;
 
 import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The families of nf_tables that see packets with a VIP's address. A table belongs to one of them, so the fence has one
@@ -16,6 +19,11 @@ enum PacketFamily {
 
     /** RFC 8200 §3. Who is asked for an address by neighbour discovery answers from that address. */
     IPV6(10, Nft.ETH_P_IPV6, 16, 8, Gate.inAndOut(24, 8));
+
+    static final List<PacketFamily> ALL = List.of(values());
+
+    /** The families that have transport protocols. */
+    static final List<PacketFamily> IP = List.of(IPV4, IPV6);
 
     private final int number;
     private final int etherType;
@@ -35,10 +43,10 @@ enum PacketFamily {
      */
     record Gate(String chain, int hook, int priority, int offset, int route) {
         /** Before an address is translated (NF_IP_PRI_NAT_DST), and before connections are tracked. */
-        private static final int FIRST = -500;
+        static final int FIRST = -500;
 
         /** After it was translated back (NF_IP_PRI_NAT_SRC). */
-        private static final int LAST = 500;
+        static final int LAST = 500;
 
         private static List<Gate> inAndOut(int destination, int source) {
             return List.of(
@@ -63,6 +71,27 @@ enum PacketFamily {
     /** Whether its packets can have this address. */
     boolean has(InetAddress ip) {
         return ip.getAddress().length == addressLength;
+    }
+
+    /** Empty if there are too few octets. */
+    Optional<InetAddress> addressAtStartOf(byte[] octets) {
+        try {
+            return octets.length < addressLength
+                    ? Optional.empty()
+                    : Optional.of(InetAddress.getByAddress(Arrays.copyOf(octets, addressLength)));
+        } catch (UnknownHostException e) {
+            throw new AssertionError("an address has 4 or 16 octets", e);
+        }
+    }
+
+    /** Of IPv4 and IPv6: where the network header has the destination. */
+    int destinationOffset() {
+        return gates.getFirst().offset();
+    }
+
+    /** Where the network header has the source. */
+    int sourceOffset() {
+        return gates.getLast().offset();
     }
 
     /** The {@code NFPROTO_} number. */

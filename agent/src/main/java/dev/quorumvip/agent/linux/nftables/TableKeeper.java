@@ -23,14 +23,14 @@ import org.slf4j.LoggerFactory;
 abstract class TableKeeper<T> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TableKeeper.class);
 
-    /** How often to see whether another program has removed the tables, as {@code nft flush ruleset} does. */
+    /** How often to see whether another program has removed the tables or a part of them. */
     static final Duration LOOK = Duration.ofSeconds(5);
-
-    static final List<PacketFamily> FAMILIES = List.of(PacketFamily.IPV4, PacketFamily.IPV6);
 
     private static final Duration TO_THE_END = Duration.ofSeconds(2);
 
     final NftTransactions kernel;
+    private final Ruleset ruleset;
+    private final String table;
     private final String thread;
     private final String complaint;
     private final T nothing;
@@ -47,12 +47,20 @@ abstract class TableKeeper<T> implements AutoCloseable {
     private T there;
 
     /**
-     * @param thread what the worker is called
+     * @param fence the name of this agent's other tables
+     * @param thread what the worker is called, and how the names of the tables end
      * @param complaint logged if the tables cannot be written
      * @param nothing for which there are to be no tables
      */
-    TableKeeper(NftTransactions kernel, String thread, String complaint, T nothing) {
-        this.kernel = kernel;
+    TableKeeper(String fence, String thread, String complaint, T nothing) throws NetlinkException {
+        this.table = fence + "_" + thread;
+        this.kernel = NftChannel.open(table);
+        try {
+            this.ruleset = new Ruleset();
+        } catch (NetlinkException e) {
+            kernel.close();
+            throw e;
+        }
         this.thread = thread;
         this.complaint = complaint;
         this.nothing = nothing;
@@ -60,16 +68,23 @@ abstract class TableKeeper<T> implements AutoCloseable {
         this.there = nothing;
     }
 
-    /** Writes the tables, in place of any that exist. */
-    abstract void put(T content) throws NetlinkException;
+    /** The changes that create the tables with all their content, in place of any that exist. */
+    abstract List<NftChange> tables(T content);
 
-    /** Has the tables last until the next {@link #LOOK}; false if they are not there. */
-    abstract boolean renew(T content) throws NetlinkException;
+    /** Writes the tables. */
+    void put(T content) throws NetlinkException {
+        kernel.commit(tables(content));
+    }
+
+    /** Makes tables that expire last until the next {@link #LOOK}; false if they are not there. */
+    boolean renew(T content) throws NetlinkException {
+        return true;
+    }
 
     /** Deletes the tables, if there are any. Deleting a missing table fails, so each is added first. */
     static List<NftChange> gone() {
         List<NftChange> changes = new ArrayList<>();
-        for (PacketFamily family : FAMILIES) {
+        for (PacketFamily family : PacketFamily.IP) {
             changes.add(new NftChange.NewTable(family.number()));
             changes.add(new NftChange.DeleteTable(family.number()));
         }
@@ -82,7 +97,7 @@ abstract class TableKeeper<T> implements AutoCloseable {
             kernel.commit(gone());
         } catch (NetlinkException e) {
             if (e.errno() != Errno.EOPNOTSUPP) {
-                kernel.close();
+                close();
                 throw e;
             }
         }
@@ -125,6 +140,7 @@ abstract class TableKeeper<T> implements AutoCloseable {
             }
         }
         kernel.close();
+        ruleset.close();
     }
 
     private synchronized @Nullable ScheduledExecutorService worker() {
@@ -132,10 +148,16 @@ abstract class TableKeeper<T> implements AutoCloseable {
     }
 
     final void write(T content) {
+        write(content, false);
+    }
+
+    private void write(T content, boolean damaged) {
         there = content;
         try {
             if (content.equals(nothing)) {
                 kernel.commit(gone());
+            } else if (damaged) {
+                kernel.commit(tables(content));
             } else {
                 put(content);
             }
@@ -149,16 +171,16 @@ abstract class TableKeeper<T> implements AutoCloseable {
         }
     }
 
-    /** Writes the tables again if they are gone, or could not be written before. */
+    /** Writes the tables again if a part of them is gone, or they could not be written before. */
     final void look() {
         if (!there.equals(nothing) && (problem.isPresent() || !lasts())) {
-            write(there);
+            write(there, true);
         }
     }
 
     private boolean lasts() {
         try {
-            return renew(there);
+            return renew(there) && ruleset.has(table, tables(there));
         } catch (NetlinkException e) {
             return false;
         }

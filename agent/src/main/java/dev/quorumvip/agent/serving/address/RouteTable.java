@@ -26,7 +26,7 @@ public interface RouteTable {
      */
     Map<VipRoute, IOException> removeAll(Collection<VipRoute> routes);
 
-    /** Removes all routes that an agent has added, in this run or an earlier one. */
+    /** Removes all routes that an agent has added, except those of VIPs that an agent still has bound. */
     void removeOurs() throws IOException;
 
     /**

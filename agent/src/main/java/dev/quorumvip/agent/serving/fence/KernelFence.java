@@ -3,6 +3,7 @@ package dev.quorumvip.agent.serving.fence;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Collection;
+import java.util.Set;
 
 /**
  * Gates in the kernel, one for each guarded address. Packets to and from the address pass only while its gate is open.
@@ -17,6 +18,9 @@ import java.util.Collection;
  *   <li>shut: closes the gate at once.
  *   <li>remove: deletes the gate, because the address was removed or is to be kept without a lease.
  * </ul>
+ *
+ * <p>An address that is covered is not served without an open gate even while it is on no interface: packets for it may
+ * be forwarded, but not translated or intercepted. That lasts after the agent has ended.
  *
  * <p>A grant has no deadline of its own. It is valid only under the lease that runs when the kernel gets it, not under
  * later ones: a new lease starts without any grants.
@@ -57,10 +61,24 @@ public interface KernelFence extends AutoCloseable {
     void shut(Collection<InetAddress> ips) throws IOException;
 
     /**
-     * Removes the gates. Without a gate all packets pass. So call it only when the addresses are off the interface, or
+     * Removes the gates. Without a gate a bound address is served. So call it only when the addresses are off the interface, or
      * are to be served without a lease.
      */
     void remove(Collection<InetAddress> ips) throws IOException;
+
+    /**
+     * The addresses of all VIPs, wherever they are held.
+     *
+     * @param vips those that only their holder may serve
+     * @param services those of Kubernetes Services, which every node may translate
+     */
+    record Coverage(Set<InetAddress> vips, Set<InetAddress> services) {}
+
+    /** Covers these addresses, in place of the former ones. Returns at once, and it holds a moment later. */
+    default void cover(Coverage vips) {}
+
+    /** The node has caught up with its cluster. Until then, what an earlier run has covered stays covered. */
+    default void coverageIsCurrent() {}
 
     /** The agent ends. Removes what no address needs any more. */
     @Override

@@ -3,12 +3,14 @@ package dev.quorumvip.agent.serving.holder;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressTable;
+import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LinkTable;
 import dev.quorumvip.agent.serving.address.NextHop;
 import dev.quorumvip.agent.serving.address.RouteTable;
 import dev.quorumvip.agent.serving.address.VipRoute;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,7 +29,7 @@ import org.slf4j.LoggerFactory;
  *   <li>After VIPs were bound, it adds routes to their subnets and, if they have gateways, routes by those.
  *   <li>It checks them after each change of an address, an interface or a definition, and every second, because other
  *       programs may remove routes.
- *   <li>It removes a route when the last VIP that needs it has left, or when the machine has one of its own.
+ *   <li>It removes a route when the last VIP that needs it has left, also of other clusters, or when the machine has one of its own.
  * </ul>
  *
  * <p>It also asks the kernel for the way of a reply, to be able to warn if that is still the wrong one.
@@ -36,6 +38,9 @@ final class RouteKeeper {
     private static final Logger LOG = LoggerFactory.getLogger(RouteKeeper.class);
 
     private static final Duration LOOK = Duration.ofSeconds(1);
+
+    /** A lookup shows only whether one VIP's route works, so the routes and rules of gateways are added again this often. */
+    private static final Duration RESTORE = Duration.ofSeconds(3);
 
     private final RouteTable table;
     private final AddressTable addresses;
@@ -49,6 +54,7 @@ final class RouteKeeper {
     private Collection<ReturnPath> ways = List.of();
     private List<String> astray = List.of();
     private long lookedAt;
+    private long restoredAt;
     private boolean changed;
     private boolean rulesChanged;
 
@@ -58,6 +64,7 @@ final class RouteKeeper {
         this.links = links;
         this.clock = clock;
         this.rules = rules;
+        this.restoredAt = clock.nanos();
     }
 
     /** An address or an interface has changed, and with it perhaps the kernel's routes. */
@@ -97,14 +104,20 @@ final class RouteKeeper {
     private void look() throws IOException {
         Set<VipRoute> wanted = new HashSet<>();
         ways.forEach(way -> wanted.addAll(way.routes()));
-        takeAway(there.stream().filter(route -> !wanted.contains(route)).toList());
+        release(there.stream().filter(route -> !wanted.contains(route)).toList());
+        boolean restore = clock.nanos() - restoredAt >= RESTORE.toNanos();
+        if (restore) {
+            restoredAt = clock.nanos();
+        }
         List<String> news = new ArrayList<>();
         for (ReturnPath way : ways) {
             Optional<NextHop> hop = table.nextHop(way.from(), way.to());
             boolean leads = way.leadsBy(hop);
             if (leads ? !hop.orElseThrow().ours() : way.isForTheMachineToSay(hop, addresses)) {
                 takeAway(way.routes());
-            } else if (!leads || !there.containsAll(way.routes())) {
+            } else if (!leads
+                    || !there.containsAll(way.routes())
+                    || (restore && way.gateway().isPresent())) {
                 Map<VipRoute, IOException> refused = table.addAll(way.routes());
                 there.addAll(way.routes());
                 hop = table.nextHop(way.from(), way.to());
@@ -121,6 +134,26 @@ final class RouteKeeper {
             news.forEach(LOG::warn);
             astray = List.copyOf(news);
         }
+    }
+
+    /** Removes routes that this agent no longer needs. The route to a subnet stays for another agent's VIP in it. */
+    private void release(List<VipRoute> routes) throws IOException {
+        if (routes.stream().anyMatch(VipRoute.OnLink.class::isInstance)) {
+            Set<InetAddress> own = new HashSet<>();
+            held.forEach(vip -> own.addAll(vip.ips()));
+            for (BoundAddress other : addresses.listOurs()) {
+                if (!own.contains(other.ip())) {
+                    routes.stream().filter(route -> serves(route, other)).forEach(there::remove);
+                }
+            }
+        }
+        takeAway(routes);
+    }
+
+    private static boolean serves(VipRoute route, BoundAddress address) {
+        return route instanceof VipRoute.OnLink(int index, InetAddress subnet, int prefixLength)
+                && index == address.interfaceIndex()
+                && new Subnet(subnet, prefixLength).contains(address.ip());
     }
 
     private void takeAway(Collection<VipRoute> routes) {

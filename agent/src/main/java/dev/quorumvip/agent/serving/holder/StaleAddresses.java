@@ -10,12 +10,14 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Removes addresses that an earlier run of this agent has left on the interfaces, before a new session is opened. These
- * are the addresses with the agent's protocol number and those recorded in the data directory, with any prefix.
+ * are the addresses with the agent's protocol number and those recorded in the data directory, with any prefix. Those
+ * of other agents on this machine stay.
  */
 public final class StaleAddresses {
     private static final Logger LOG = LoggerFactory.getLogger(StaleAddresses.class);
@@ -29,13 +31,17 @@ public final class StaleAddresses {
      * Removes all these addresses.
      *
      * @param recorded from the data directory
+     * @param ofOtherAgents addresses that have the protocol number too
      * @throws IOException if an address cannot be removed or the addresses cannot be listed. The agent must not
      *     continue then
      */
-    public static void clear(AddressTable addresses, LinkTable links, Collection<Recorded> recorded)
+    public static void clear(
+            AddressTable addresses, LinkTable links, Collection<Recorded> recorded, Set<InetAddress> ofOtherAgents)
             throws IOException {
-        List<AddressOnLink> left = new ArrayList<>(
-                addresses.listOurs().stream().map(BoundAddress::place).toList());
+        List<AddressOnLink> left = new ArrayList<>(addresses.listOurs().stream()
+                .filter(address -> !ofOtherAgents.contains(address.ip()))
+                .map(BoundAddress::place)
+                .toList());
         for (Recorded record : recorded) {
             links.byName(record.interfaceName())
                     .ifPresent(link -> left.add(AddressOnLink.single(link.index(), record.ip())));

@@ -35,8 +35,10 @@ class NetlinkPropertyTest {
     @ValueSource(longs = {1, 2, 3})
     void anyRouteGivesAValueOrARefusal(long seed) {
         List<byte[]> valid = List.of(route("192.0.2.1"), route("2001:db8::1"));
-        List<RtnlChannel.Parser<?>> parsers =
-                List.of(RouteMessage::parseNextHop, RouteMessage::isOurRule, in -> RouteMessage.isOthers(in, 3));
+        List<RtnlChannel.Parser<?>> parsers = List.of(
+                RouteMessage::parseNextHop,
+                new RoutesInUse(List.of())::isUnusedRule,
+                in -> RouteMessage.isOthers(in, 3));
 
         for (RtnlChannel.Parser<?> parser : parsers) {
             ParserProperty.check(seed, valid, PacketFormatException.class::isInstance, datagram -> {

@@ -23,12 +23,11 @@ class RtnlRouteTableTest extends RouteTableContract {
     void open() throws Exception {
         net = VethPair.create();
         table = net.inNear(RtnlRouteTable::open);
-        try (RtnlLinkTable links = net.inNear(RtnlLinkTable::open);
-                RtnlAddressTable addresses = net.inNear(RtnlAddressTable::open)) {
+        try (RtnlLinkTable links = net.inNear(RtnlLinkTable::open)) {
             interfaceIndex = links.byName(VethPair.INTERFACE).orElseThrow().index();
-            addresses.bind(interfaceIndex, VIP, 32, Duration.ofMinutes(1));
-            addresses.bind(interfaceIndex, VIP6, 128, Duration.ofMinutes(1));
         }
+        net.ipNear("address add " + VIP.getHostAddress() + " dev eth0 noprefixroute");
+        net.ipNear("address add " + VIP6.getHostAddress() + " dev eth0 noprefixroute nodad");
     }
 
     @AfterEach
@@ -80,6 +79,19 @@ class RtnlRouteTableTest extends RouteTableContract {
         table.removeOurs();
         assertThat(gatewayFrom("203.0.113.5", "198.51.100.7")).isEqualTo("192.0.2.1");
         assertThat(net.ipNear("rule show").lines()).hasSize(3);
+    }
+
+    @Test
+    void leavesTheRoutesOfAVipThatAnAgentHasBound() throws Exception {
+        try (RtnlAddressTable addresses = net.inNear(RtnlAddressTable::open)) {
+            addresses.bind(interfaceIndex, VIP, 32, Duration.ofMinutes(1));
+        }
+        table.addAll(List.of(
+                new VipRoute.OnLink(interfaceIndex, ip("203.0.113.0"), 24),
+                new VipRoute.ByGateway(interfaceIndex, VIP, ip("203.0.113.1"))));
+        table.removeOurs();
+        assertThat(net.ipNear("route show")).contains("203.0.113.0/24");
+        assertThat(gatewayFrom("203.0.113.5", "198.51.100.7")).isEqualTo("203.0.113.1");
     }
 
     private String gatewayFrom(String source, String destination) throws Exception {

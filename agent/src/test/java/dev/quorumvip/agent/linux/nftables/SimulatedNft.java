@@ -166,11 +166,14 @@ public final class SimulatedNft implements NftTransactions {
             }
             case NftChange.NewSet set -> {
                 Set<String> sets = new HashSet<>(setsOf(set.family()));
-                boolean added = tables.containsKey(set.family()) && sets.add(set.name());
+                boolean added = tables.containsKey(set.family());
+                sets.add(set.name());
                 with(set.family(), sets);
                 yield added;
             }
             case NftChange.NewChain chain -> tables.containsKey(chain.family());
+            case NftChange.DeleteChain chain -> tables.containsKey(chain.family());
+            case NftChange.FlushChain chain -> tables.containsKey(chain.family());
             case NftChange.NewRule rule -> tables.containsKey(rule.family());
             case NftChange.AddElements(int family, String set, List<Key> keys, long timeoutMillis) -> {
                 keys.forEach(key -> add(new Element(family, set, key), timeoutMillis));

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -37,15 +38,21 @@ class StaleAddressesTest {
 
     @Test
     void takesOffWhatIsMarkedAndWhatWasRecordedAndNothingElse() throws IOException {
-        StaleAddresses.clear(addresses, links, List.of(new Recorded("eth0", RECORDED, 32)));
+        StaleAddresses.clear(addresses, links, List.of(new Recorded("eth0", RECORDED, 32)), Set.of());
         assertThat(addresses.list()).extracting(BoundAddress::ip).containsExactly(STRANGE);
+    }
+
+    @Test
+    void leavesTheAddressesOfOtherAgents() throws IOException {
+        StaleAddresses.clear(addresses, links, List.of(), Set.of(MARKED));
+        assertThat(addresses.list()).extracting(BoundAddress::ip).contains(MARKED);
     }
 
     @Test
     void takesOffARecordedAddressUnderEveryPrefix() throws IOException {
         addresses.addStrange(3, MARKED, 24);
         addresses.addStrange(4, MARKED, 24);
-        StaleAddresses.clear(addresses, links, List.of(new Recorded("eth0", STRANGE, 32)));
+        StaleAddresses.clear(addresses, links, List.of(new Recorded("eth0", STRANGE, 32)), Set.of());
         assertThat(addresses.list())
                 .extracting(BoundAddress::ip, BoundAddress::interfaceIndex)
                 .containsExactly(tuple(RECORDED, 3), tuple(MARKED, 4));
@@ -53,7 +60,7 @@ class StaleAddressesTest {
 
     @Test
     void passesOverWhatWasOnAnInterfaceThatIsGone() throws IOException {
-        StaleAddresses.clear(addresses, links, List.of(new Recorded("eth7", RECORDED, 32)));
+        StaleAddresses.clear(addresses, links, List.of(new Recorded("eth7", RECORDED, 32)), Set.of());
         assertThat(addresses.list()).extracting(BoundAddress::ip).containsExactly(RECORDED, STRANGE);
     }
 
@@ -61,20 +68,21 @@ class StaleAddressesTest {
     void doesNotGoOnWhenNothingCanBeListed() {
         addresses.fail(Call.LIST);
         assertThatExceptionOfType(IOException.class)
-                .isThrownBy(() -> StaleAddresses.clear(addresses, links, List.of()));
+                .isThrownBy(() -> StaleAddresses.clear(addresses, links, List.of(), Set.of()));
     }
 
     @Test
     void doesNotGoOnWhenALeftoverCannotBeTakenOff() {
         addresses.fail(Call.UNBIND);
         assertThatExceptionOfType(IOException.class)
-                .isThrownBy(() -> StaleAddresses.clear(addresses, links, List.of()));
+                .isThrownBy(() -> StaleAddresses.clear(addresses, links, List.of(), Set.of()));
     }
 
     @Test
     void doesNotGoOnWhenTheInterfacesCannotBeRead() {
         links.fail();
         assertThatExceptionOfType(IOException.class)
-                .isThrownBy(() -> StaleAddresses.clear(addresses, links, List.of(new Recorded("eth0", RECORDED, 32))));
+                .isThrownBy(() ->
+                        StaleAddresses.clear(addresses, links, List.of(new Recorded("eth0", RECORDED, 32)), Set.of()));
     }
 }

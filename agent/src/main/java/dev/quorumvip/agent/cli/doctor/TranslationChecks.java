@@ -1,0 +1,158 @@
+package dev.quorumvip.agent.cli.doctor;
+
+import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
+import dev.quorumvip.agent.linux.nftables.AgentTables;
+import dev.quorumvip.agent.linux.nftables.MachineNat;
+import dev.quorumvip.agent.linux.nftables.MachineNat.Translation;
+import dev.quorumvip.agent.serving.address.BoundAddress;
+import dev.quorumvip.api.IpText;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Looks for ways in which this machine could answer for a VIP that it does not hold. */
+record TranslationChecks(HostFiles host) {
+    private static final String RULES = "NAT rules";
+    private static final String OFFLOAD = "flow offload";
+    private static final String PROXY = "proxy ARP";
+    private static final int SHOWN = 5;
+
+    /** A line of iptables-save. */
+    private static final Pattern LEGACY_RULE = Pattern.compile(
+            "-A (\\S+) (?:.*[^!] )?-d ([0-9a-f.:]+)/(?:32|128) .*-j (?:DNAT|REDIRECT|NETMAP|TPROXY)\\b.*");
+
+    /** Whether a rule translates a VIP that no fence covers. */
+    Finding rules() {
+        try (MachineNat nat = MachineNat.open();
+                AgentTables tables = AgentTables.open();
+                RtnlAddressTable addresses = RtnlAddressTable.open()) {
+            List<Translation> rules = new ArrayList<>(nat.translations());
+            rules.addAll(legacyRules("ip"));
+            rules.addAll(legacyRules("ip6"));
+            Set<InetAddress> services = nat.kubeProxyAddresses();
+            rules.removeIf(rule -> services.contains(rule.destination()));
+            return rules(rules, tables.knownVips(), tables.fencedVips(), addresses.list());
+        } catch (IOException e) {
+            return Finding.warn(RULES, "cannot be read: " + e.getMessage(), "run doctor as root");
+        }
+    }
+
+    /**
+     * After a boot no table says which addresses are VIPs. So any address of a connected subnet that is not the machine's own
+     * counts as one.
+     */
+    static Finding rules(
+            List<Translation> rules, Set<InetAddress> known, Set<InetAddress> fenced, List<BoundAddress> addresses) {
+        List<Translation> named = rules.stream()
+                .filter(rule -> known.contains(rule.destination()) || mayBeAVip(rule.destination(), addresses))
+                .toList();
+        List<Translation> open = named.stream()
+                .filter(rule -> !fenced.contains(rule.destination()))
+                .toList();
+        if (!open.isEmpty()) {
+            return Finding.warn(
+                    RULES,
+                    "translate " + text(open) + " without a fence: if that is a VIP, this machine serves it without"
+                            + " holding it",
+                    "start the agent with the kernel fence, or do not name the VIP in the rule: publish the port on"
+                            + " all addresses");
+        }
+        return Finding.ok(RULES, named.isEmpty() ? "none names a VIP" : "are fenced: " + text(named));
+    }
+
+    private static boolean mayBeAVip(InetAddress ip, List<BoundAddress> addresses) {
+        return addresses.stream().noneMatch(own -> own.ip().equals(ip) && !own.ours())
+                && addresses.stream().anyMatch(own -> !own.ip().isLoopbackAddress() && isInSubnet(ip, own));
+    }
+
+    private static boolean isInSubnet(InetAddress ip, BoundAddress own) {
+        byte[] octets = own.ip().getAddress();
+        int hostBits = octets.length * Byte.SIZE - own.prefixLength();
+        return ip.getAddress().length == octets.length
+                && new BigInteger(1, octets)
+                                .xor(new BigInteger(1, ip.getAddress()))
+                                .bitLength()
+                        <= hostBits;
+    }
+
+    private static String text(List<Translation> rules) {
+        return rules.stream()
+                        .limit(SHOWN)
+                        .map(rule -> IpText.of(rule.destination()) + " (" + rule.where() + ")")
+                        .collect(Collectors.joining(", "))
+                + (rules.size() > SHOWN ? " and " + (rules.size() - SHOWN) + " more" : "");
+    }
+
+    /** @param prefix {@code ip} or {@code ip6} */
+    private List<Translation> legacyRules(String prefix) throws IOException {
+        List<String> tables = host.lines("/proc/net/" + prefix + "_tables_names");
+        if (!tables.contains("nat") && !tables.contains("mangle")) {
+            return List.of();
+        }
+        Process save = new ProcessBuilder(prefix + "tables-legacy-save")
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try (var output = save.getInputStream()) {
+            return parseLegacy(new String(output.readAllBytes(), StandardCharsets.UTF_8));
+        }
+    }
+
+    static List<Translation> parseLegacy(String saved) {
+        return saved.lines()
+                .map(LEGACY_RULE::matcher)
+                .filter(Matcher::matches)
+                .map(rule -> new Translation(
+                        InetAddress.ofLiteral(rule.group(2)), "iptables-legacy, chain " + rule.group(1)))
+                .toList();
+    }
+
+    Finding flowOffload() {
+        try (MachineNat nat = MachineNat.open()) {
+            return flowOffload(nat.flowtables());
+        } catch (IOException e) {
+            return Finding.warn(OFFLOAD, "cannot be read: " + e.getMessage(), "run doctor as root");
+        }
+    }
+
+    static Finding flowOffload(List<String> tables) {
+        return tables.isEmpty()
+                ? Finding.ok(OFFLOAD, "no flowtable")
+                : Finding.warn(
+                        OFFLOAD,
+                        "connections in the flowtable of " + String.join(", ", tables)
+                                + " bypass the fence: a former holder goes on serving them",
+                        "exclude VIPs from the rule with 'flow add': ct original ip daddr != VIP");
+    }
+
+    /** Whether the kernel answers ARP or neighbour discovery on the interface for addresses that it does not have. */
+    Finding proxyArp(String iface) {
+        List<String> on = Stream.of("all", iface)
+                .flatMap(name -> Stream.of(
+                        "ipv4/conf/" + name + "/proxy_arp",
+                        "ipv4/conf/" + name + "/proxy_arp_pvlan",
+                        "ipv6/conf/" + name + "/proxy_ndp"))
+                .filter(setting -> host.number("/proc/sys/net/" + setting).orElse(0) != 0)
+                .map(setting -> "net/" + setting)
+                .collect(Collectors.toCollection(ArrayList::new));
+        // proc_pid_net(5), arp: the flag ATF_PUBL marks a proxy entry.
+        host.lines("/proc/net/arp").stream()
+                .map(line -> line.split(" +", -1))
+                .filter(entry -> entry.length == 6 && entry[2].equals("0xc") && entry[5].equals(iface))
+                .forEach(entry -> on.add("a proxy entry for " + entry[0]));
+        return on.isEmpty()
+                ? Finding.ok(PROXY, "off on " + iface)
+                : Finding.warn(
+                        PROXY,
+                        "on by " + String.join(", ", on) + ": this machine may attract the clients of a VIP that it"
+                                + " does not hold",
+                        "turn it off, or make sure that no proxy entry and no route by another interface covers a VIP");
+    }
+}

@@ -1,0 +1,346 @@
+package dev.quorumvip.agent.linux.nftables;
+
+import dev.quorumvip.agent.linux.netlink.NetlinkException;
+import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
+import dev.quorumvip.agent.serving.address.BoundAddress;
+import dev.quorumvip.agent.serving.fence.KernelFence.Coverage;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The work on a fence that no lease waits for, on a thread of its own.
+ *
+ * <ul>
+ *   <li>When VIPs are defined, it fences their addresses, except those of Kubernetes Services.
+ *   <li>When another program has changed the ruleset, it restores what is missing.
+ *   <li>While another program has NAT on this machine, it adds the chains that need connection tracking.
+ *   <li>After a VIP has come or gone, it deletes outdated conntrack entries.
+ * </ul>
+ */
+final class FenceWatch implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(FenceWatch.class);
+
+    private static final Duration ROUND = Duration.ofSeconds(1);
+
+    /** Changes within this time are handled together, and after a takeover's announcements. */
+    private static final Duration SOON = Duration.ofMillis(20);
+
+    /** The tables are compared this often even if no other program seems to have changed the ruleset. */
+    private static final int ROUNDS_PER_COMPARISON = 5;
+
+    /** Connections survive the loss of a VIP that is back within this many rounds. */
+    private static final int ROUNDS_UNTIL_GONE = 3;
+
+    /** How long the former run's addresses stay fenced after the node has caught up, for the definitions to arrive. */
+    private static final int ROUNDS_TO_LEARN = 5;
+
+    /** Reading a large ruleset of kube-proxy takes about this share of a processor: 1 in 100. */
+    private static final int SURVEY_PAUSE_FACTOR = 100;
+
+    private static final Duration LONGEST_SURVEY_PAUSE = Duration.ofSeconds(10);
+
+    private final NftFence fence;
+    private final String table;
+    private final IntSupplier fenceCommits;
+    private final NftChannel kernel;
+    private final Ruleset ruleset;
+    private final MachineNat nat;
+    private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(
+            task -> Thread.ofPlatform().name("fence").daemon().unstarted(task));
+    private final AtomicBoolean woken = new AtomicBoolean();
+    private final AtomicLong round = new AtomicLong();
+
+    /** Addresses whose conntrack entries may be outdated, with the round in which they came or left. */
+    private final Map<InetAddress, Long> moved = new ConcurrentHashMap<>();
+
+    private volatile Coverage coverage = new Coverage(Set.of(), Set.of());
+    private volatile boolean covered;
+    private volatile boolean current;
+    private volatile Set<InetAddress> ofKubeProxy = Set.of();
+    private volatile Set<PacketFamily> tracking = Set.of();
+
+    // The worker's own.
+    private Set<InetAddress> inherited = Set.of();
+    private int roundsCurrent;
+    private int othersCommits;
+    private long nextSurveyNanos = System.nanoTime();
+    private long lastSurveyNanos;
+    private boolean trackingChainsChecked;
+    private String problem = "";
+    private boolean warnedOfFlowtable;
+
+    /** @param fenceCommits how many transactions the fence has made by itself */
+    FenceWatch(NftFence fence, String table, IntSupplier fenceCommits, Ruleset ruleset) throws NetlinkException {
+        this.fence = fence;
+        this.table = table;
+        this.fenceCommits = fenceCommits;
+        this.ruleset = ruleset;
+        this.nat = new MachineNat(ruleset);
+        this.kernel = NftChannel.open(table);
+    }
+
+    /** The worker runs in the network namespace of the calling thread. */
+    void start() {
+        inherited = Set.copyOf(fence.fenced());
+        moved(inherited);
+        var unused =
+                worker.scheduleWithFixedDelay(() -> attempt(this::round), 0, ROUND.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    void cover(Coverage vips) {
+        Coverage before = coverage;
+        coverage = vips;
+        covered = true;
+        if (!vips.equals(before)) {
+            wake();
+        }
+    }
+
+    void coverageIsCurrent() {
+        current = true;
+    }
+
+    /** Link-local addresses are left out: the same one may be a router's on another interface. */
+    boolean isToBeFenced(InetAddress ip) {
+        return !coverage.services().contains(ip)
+                && !ofKubeProxy.contains(ip)
+                && !(PacketFamily.IPV6.has(ip) && ip.isLinkLocalAddress());
+    }
+
+    /** These addresses are being bound, or were removed. */
+    void moved(Collection<InetAddress> ips) {
+        ips.forEach(ip -> moved.put(ip, round.get()));
+        if (!tracking.isEmpty()) {
+            wake();
+        }
+    }
+
+    /** Updates the fence without waiting for the next round. */
+    void wake() {
+        if (woken.compareAndSet(false, true)) {
+            try {
+                var unused = worker.schedule(
+                        () -> {
+                            woken.set(false);
+                            trackingChainsChecked = false;
+                            attempt(this::follow);
+                        },
+                        SOON.toMillis(),
+                        TimeUnit.MILLISECONDS);
+            } catch (RejectedExecutionException e) {
+                // The process is ending.
+            }
+        }
+    }
+
+    private interface Work {
+        void run() throws NetlinkException;
+    }
+
+    private void attempt(Work work) {
+        try {
+            work.run();
+            problem = "";
+        } catch (NetlinkException | RuntimeException e) {
+            if (!problem.equals(e.toString())) {
+                problem = e.toString();
+                LOG.atWarn()
+                        .addKeyValue("table", table)
+                        .setCause(e)
+                        .log("cannot update the kernel fence: trying again each second");
+            }
+        }
+    }
+
+    private void round() throws NetlinkException {
+        long number = round.incrementAndGet();
+        if (current && covered && ++roundsCurrent > ROUNDS_TO_LEARN) {
+            inherited = Set.of();
+        }
+        int commits = ruleset.generation() - fenceCommits.getAsInt() - kernel.commits();
+        if (commits != othersCommits || number % ROUNDS_PER_COMPARISON == 0) {
+            trackingChainsChecked = false;
+            repair();
+            othersCommits = commits;
+        }
+        try {
+            follow();
+        } finally {
+            release();
+        }
+    }
+
+    private void repair() throws NetlinkException {
+        // The first comparison needs no lock, and may see a change of the fence's own.
+        if (!ruleset.has(table, fence.content())
+                || kernel.commitUnlessMissing(FenceTable.STILL_FENCING).isPresent()) {
+            fence.repair(ruleset);
+        }
+    }
+
+    private void follow() throws NetlinkException {
+        List<InetAddress> added = notFenced();
+        boolean due = System.nanoTime() - nextSurveyNanos >= 0;
+        if (!added.isEmpty() || (due && !(fence.fenced().isEmpty() && ofKubeProxy.isEmpty()))) {
+            survey();
+            added = notFenced();
+        }
+        if (!added.isEmpty()) {
+            trackingChainsChecked = false;
+            fence.fenced().addAll(added);
+            added.forEach(ip -> moved.put(ip, round.get()));
+            if (kernel.commitUnlessMissing(FenceTable.fence(added)).isPresent()) {
+                fence.repair(ruleset);
+            }
+        }
+        keepTrackingChains();
+        deleteOutdatedConnections();
+    }
+
+    private List<InetAddress> notFenced() {
+        return coverage.vips().stream()
+                .filter(ip -> !fence.fenced().contains(ip) && isToBeFenced(ip))
+                .toList();
+    }
+
+    /** Reads what other programs translate. */
+    private void survey() throws NetlinkException {
+        long start = System.nanoTime();
+        Set<PacketFamily> families = nat.translatedFamilies();
+        Set<InetAddress> vips = new HashSet<>(coverage.vips());
+        vips.addAll(fence.fenced());
+        vips.retainAll(families.isEmpty() ? Set.of() : nat.kubeProxyAddresses());
+        ofKubeProxy = vips;
+        Set<PacketFamily> before = tracking;
+        tracking = families;
+        trackingChainsChecked &= families.equals(before);
+        long took = System.nanoTime() - start;
+        // A single slow survey says nothing about the size of the ruleset.
+        nextSurveyNanos =
+                start + Math.min(Math.min(took, lastSurveyNanos) * SURVEY_PAUSE_FACTOR, LONGEST_SURVEY_PAUSE.toNanos());
+        lastSurveyNanos = took;
+        for (PacketFamily family : before) {
+            if (!families.contains(family)) {
+                var unused = kernel.commitUnlessMissing(NatChains.withoutTracking(family));
+            }
+        }
+        if (!families.isEmpty() && !warnedOfFlowtable) {
+            List<String> flowtables = nat.flowtables();
+            warnedOfFlowtable = !flowtables.isEmpty();
+            if (warnedOfFlowtable) {
+                LOG.atWarn()
+                        .addKeyValue("table", flowtables)
+                        .log("connections in a flowtable bypass the kernel fence: do not offload connections to VIPs");
+            }
+        }
+    }
+
+    private void keepTrackingChains() throws NetlinkException {
+        if (trackingChainsChecked) {
+            return;
+        }
+        for (PacketFamily family : tracking) {
+            List<NftChange> chains = NatChains.tracking(family);
+            if (fence.fenced().stream().anyMatch(family::has) && !ruleset.has(table, chains)) {
+                kernel.commit(chains);
+            }
+        }
+        trackingChainsChecked = true;
+    }
+
+    private void deleteOutdatedConnections() throws NetlinkException {
+        moved.keySet().retainAll(tracking.isEmpty() ? Set.of() : fence.fenced());
+        if (moved.isEmpty()) {
+            return;
+        }
+        Map<InetAddress, Long> due = Map.copyOf(moved);
+        Set<InetAddress> local = localAddresses();
+        Set<InetAddress> left = new HashSet<>();
+        Set<InetAddress> arrived = new HashSet<>();
+        due.forEach((ip, since) -> {
+            if (local.contains(ip) || round.get() - since >= ROUNDS_UNTIL_GONE) {
+                (local.contains(ip) ? arrived : left).add(ip);
+                moved.remove(ip, since);
+            }
+        });
+        deleteConnections(left, arrived);
+    }
+
+    /** Stops fencing addresses that are no VIPs any more, or belong to Services. */
+    private void release() throws NetlinkException {
+        Coverage now = coverage;
+        Set<InetAddress> services = new HashSet<>();
+        Set<InetAddress> deleted = new HashSet<>();
+        for (InetAddress ip : fence.fenced()) {
+            if (!isToBeFenced(ip)) {
+                services.add(ip);
+            } else if (covered && !now.vips().contains(ip) && !inherited.contains(ip) && !fence.isGuarded(ip)) {
+                deleted.add(ip);
+            }
+        }
+        try {
+            // Otherwise a deleted VIP's connections would be served again.
+            if (!deleted.isEmpty() && !tracking.isEmpty()) {
+                Set<InetAddress> gone = new HashSet<>(deleted);
+                gone.removeAll(localAddresses());
+                deleteConnections(gone, Set.of());
+            }
+        } finally {
+            if (!services.isEmpty() || !deleted.isEmpty()) {
+                fence.unfence(services, deleted);
+            }
+        }
+    }
+
+    private void deleteConnections(Set<InetAddress> left, Set<InetAddress> arrived) throws NetlinkException {
+        try (TrackedConnections connections = new TrackedConnections()) {
+            for (PacketFamily family : tracking) {
+                connections.delete(family, left, arrived);
+            }
+        }
+    }
+
+    private static Set<InetAddress> localAddresses() throws NetlinkException {
+        try (RtnlAddressTable addresses = RtnlAddressTable.open()) {
+            return addresses.list().stream().map(BoundAddress::ip).collect(Collectors.toSet());
+        }
+    }
+
+    /** Ends the worker, after a last update. */
+    @Override
+    public void close() {
+        if (worker.isShutdown()) {
+            return;
+        }
+        worker.execute(() -> {
+            moved.replaceAll((ip, since) -> since - ROUNDS_UNTIL_GONE);
+            attempt(this::follow);
+            attempt(this::release);
+        });
+        worker.shutdown();
+        try {
+            if (worker.awaitTermination(ROUND.toMillis(), TimeUnit.MILLISECONDS)) {
+                kernel.close();
+                ruleset.close();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package dev.quorumvip.agent.cli.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorumvip.agent.cli.doctor.Finding.Level;
+import dev.quorumvip.agent.linux.nftables.MachineNat.Translation;
+import dev.quorumvip.agent.serving.address.BoundAddress;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TranslationChecksTest {
+    private static final InetAddress OWN = InetAddress.ofLiteral("192.0.2.1");
+    private static final InetAddress NEAR = InetAddress.ofLiteral("192.0.2.50");
+    private static final InetAddress FAR = InetAddress.ofLiteral("203.0.113.50");
+
+    @Test
+    void warnsOfARuleThatNamesAVipWithoutAFence() {
+        assertThat(check(FAR, Set.of(FAR), Set.of()).level()).isEqualTo(Level.WARN);
+        assertThat(check(NEAR, Set.of(), Set.of()).toString()).contains("WARN", "192.0.2.50 (a rule)");
+    }
+
+    @Test
+    void acceptsFencedVipsAndOtherAddresses() {
+        assertThat(check(NEAR, Set.of(NEAR), Set.of(NEAR)).level()).isEqualTo(Level.OK);
+        assertThat(check(OWN, Set.of(), Set.of()).level()).isEqualTo(Level.OK);
+        assertThat(check(FAR, Set.of(), Set.of()).level()).isEqualTo(Level.OK);
+    }
+
+    @Test
+    void readsTheRulesOfLegacyIptables() {
+        assertThat(TranslationChecks.parseLegacy("""
+                *nat
+                -A DOCKER -d 192.0.2.50/32 ! -i docker0 -p tcp -m tcp --dport 5432 -j DNAT --to-destination 172.17.0.2:5432
+                -A OUTPUT ! -d 192.0.2.1/32 -j REDIRECT --to-ports 80
+                -A POSTROUTING -d 192.0.2.1/32 -j MASQUERADE
+                """))
+                .containsExactly(new Translation(NEAR, "iptables-legacy, chain DOCKER"));
+    }
+
+    @Test
+    void warnsOfFlowOffload() {
+        assertThat(TranslationChecks.flowOffload(List.of()).level()).isEqualTo(Level.OK);
+        assertThat(TranslationChecks.flowOffload(List.of("inet filter")).toString())
+                .contains("WARN", "inet filter");
+    }
+
+    @Test
+    void warnsOfProxyArp(@TempDir Path root) {
+        FakeHost host = new FakeHost(root).ipv4("eth0", "proxy_arp", 0).ipv4("eth1", "proxy_arp", 1);
+        TranslationChecks checks = new TranslationChecks(host.files());
+        assertThat(checks.proxyArp("eth0").level()).isEqualTo(Level.OK);
+        assertThat(checks.proxyArp("eth1").toString()).contains("WARN", "eth1/proxy_arp");
+        host.file("/proc/net/arp", "192.0.2.50       0x1         0xc         00:00:00:00:00:00     *        eth0\n");
+        assertThat(checks.proxyArp("eth0").toString()).contains("WARN", "192.0.2.50");
+    }
+
+    private static Finding check(InetAddress named, Set<InetAddress> known, Set<InetAddress> fenced) {
+        return TranslationChecks.rules(
+                List.of(new Translation(named, "a rule")),
+                known,
+                fenced,
+                List.of(new BoundAddress(OWN, 24, 2, false, Optional.empty())));
+    }
+}
