@@ -7,6 +7,8 @@ import dev.quorumvip.e2e.consul.Electors;
 import dev.quorumvip.e2e.fault.Fault;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.probe.Answer;
+import dev.quorumvip.e2e.probe.PublishedService;
+import dev.quorumvip.e2e.probe.ServedRequests;
 import dev.quorumvip.e2e.probe.Verdict;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.time.Duration;
@@ -95,6 +97,37 @@ class ElectBindIT extends ElectFixture {
     @Tag("thorough")
     void theVipMovesAfterAnyOtherFault(Fault fault) throws Exception {
         moves(fault);
+    }
+
+    @Test
+    @Tag("thorough")
+    void aKilledLeadersContainerServesNothingAfterItsSuccessor() throws Exception {
+        startElectors();
+        Node former = awaitOneHolder();
+        try (PublishedService service = PublishedService.watch(network, VIP)) {
+            ServedRequests served = service.served();
+            awaitTrue("the leader's container serves", READY, () -> serves(served, former, Instant.EPOCH));
+            Fault.KILL.inject(electors, former);
+            awaitServedBy(other(former), MOVED);
+            awaitTrue("the kernel removes the address", MOVED, () -> !shows(former));
+            Instant off = Instant.now();
+            awaitTrue(
+                    "its successor serves for a second",
+                    MOVED,
+                    () -> serves(served, other(former), off.plusSeconds(1)));
+            Instant first = served.since(Instant.EPOCH).stream()
+                    .filter(request -> request.server().equals(other(former).name()))
+                    .findFirst()
+                    .orElseThrow()
+                    .servedAt();
+            assertThat(serves(served, former, first)).isFalse();
+        }
+        Fault.KILL.mend(electors, former);
+        haveConsulFind(former);
+    }
+
+    private static boolean serves(ServedRequests served, Node node, Instant since) {
+        return served.since(since).stream().anyMatch(request -> request.server().equals(node.name()));
     }
 
     /** Goes on with the electors of the last fault: starting two takes longer than the test. */

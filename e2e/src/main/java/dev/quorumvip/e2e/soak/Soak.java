@@ -2,6 +2,8 @@ package dev.quorumvip.e2e.soak;
 
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.TestNetwork;
+import dev.quorumvip.e2e.probe.PublishedService;
+import dev.quorumvip.e2e.probe.ServedRequests;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,13 +66,15 @@ public final class Soak implements Callable<Integer> {
                 place);
         try (TestNetwork network = TestNetwork.create(nodes);
                 Cluster cluster = Cluster.on(network, place);
-                WireProbe probe = WireProbe.start(network, VIP)) {
+                WireProbe probe = WireProbe.start(network, VIP);
+                PublishedService service = PublishedService.watch(network, VIP)) {
             cluster.found(cluster.nodes(), "--failover-profile", profile);
-            if (!serve(cluster, probe)) {
-                System.out.println("FAILURE: the VIP was not served within " + FORMED);
+            if (!serve(cluster, probe) || !isFenced(service.served())) {
+                System.out.println("FAILURE: the VIP was not served by one node alone within " + FORMED);
                 return 1;
             }
-            SoakReport report = new SoakRun(cluster, probe, new SplittableRandom(chosen), System.out).run(duration);
+            SoakReport report = new SoakRun(cluster, probe, service.served(), new SplittableRandom(chosen), System.out)
+                    .run(duration);
             report.print(System.out);
             return report.passed() ? 0 : 1;
         }
@@ -81,6 +85,17 @@ public final class Soak implements Callable<Integer> {
         return cluster.awaitFounded(FORMED)
                 && cluster.rest(cluster.nodes().getFirst()).putVip(VIP + "/24").status() == 202
                 && probe.awaitAnswer(start, FORMED).isPresent();
+    }
+
+    /** Every node serves an address that a rule names until it has learned that this is a VIP. */
+    private static boolean isFenced(ServedRequests served) {
+        return Cluster.await(
+                FORMED,
+                () -> served.since(Instant.now().minusSeconds(1)).stream()
+                                .map(ServedRequests.Request::server)
+                                .distinct()
+                                .count()
+                        == 1);
     }
 
     /** A number and a unit. */

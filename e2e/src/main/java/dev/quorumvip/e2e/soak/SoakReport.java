@@ -16,6 +16,8 @@ final class SoakReport {
     private final Map<String, List<Duration>> outages = new TreeMap<>();
     private final List<DoubleAnswer> doubleAnswers = new ArrayList<>();
     private final List<String> failures = new ArrayList<>();
+    private long requests;
+    private long requestsOutOfTurn;
     private long mostDataBytes;
     private Duration longestBlindness = Duration.ZERO;
 
@@ -25,6 +27,12 @@ final class SoakReport {
 
     void doubleAnswers(List<DoubleAnswer> found) {
         doubleAnswers.addAll(found);
+    }
+
+    /** @param outOfTurn those that a container served while another node had the VIP */
+    void requests(int served, int outOfTurn) {
+        requests += served;
+        requestsOutOfTurn += outOfTurn;
     }
 
     void failure(String what) {
@@ -40,7 +48,10 @@ final class SoakReport {
     }
 
     boolean passed() {
-        return doubleAnswers.isEmpty() && failures.isEmpty() && mostDataBytes <= DATA_LIMIT_BYTES;
+        return doubleAnswers.isEmpty()
+                && requestsOutOfTurn == 0
+                && failures.isEmpty()
+                && mostDataBytes <= DATA_LIMIT_BYTES;
     }
 
     void print(PrintStream out) {
@@ -69,6 +80,8 @@ final class SoakReport {
                 mostDataBytes / (double) (1 << 20),
                 DATA_LIMIT_BYTES >> 20,
                 longestBlindness.toMillis());
+        out.printf(
+                Locale.ROOT, "%d requests served behind DNAT, %d of them out of turn%n", requests, requestsOutOfTurn);
         out.println(passed() ? "PASS" : "FAIL");
     }
 }

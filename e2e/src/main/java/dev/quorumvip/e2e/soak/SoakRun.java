@@ -6,6 +6,7 @@ import dev.quorumvip.e2e.fault.Fault;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.ProcessorWaits;
 import dev.quorumvip.e2e.probe.Recording;
+import dev.quorumvip.e2e.probe.ServedRequests;
 import dev.quorumvip.e2e.probe.Verdict;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.io.PrintStream;
@@ -42,15 +43,17 @@ final class SoakRun {
 
     private final Cluster cluster;
     private final WireProbe probe;
+    private final ServedRequests requests;
     private final RandomGenerator random;
     private final PrintStream out;
     private final Instant start = Instant.now();
     private final SoakReport report = new SoakReport();
     private Instant judgedUntil = start;
 
-    SoakRun(Cluster cluster, WireProbe probe, RandomGenerator random, PrintStream out) {
+    SoakRun(Cluster cluster, WireProbe probe, ServedRequests requests, RandomGenerator random, PrintStream out) {
         this.cluster = cluster;
         this.probe = probe;
+        this.requests = requests;
         this.random = random;
         this.out = out;
     }
@@ -191,10 +194,21 @@ final class SoakRun {
         List<Verdict.DoubleAnswer> found = new Verdict(recording).doubleAnswers();
         found.forEach(clash -> out.println("DOUBLE ANSWER: " + clash));
         report.doubleAnswers(found);
+        judgeRequests(until);
         report.blindness(recording.longestBlindness());
         cluster.nodes().forEach(node -> report.dataBytes(cluster.dataBytes(node)));
         judgedUntil = until;
         probe.forgetBefore(until.minus(OVERLAP.multipliedBy(3)));
+    }
+
+    /** Lags by {@link #OVERLAP}, because a request is judged by those that follow it. */
+    private void judgeRequests(Instant until) {
+        Instant from = judgedUntil.minus(OVERLAP);
+        Instant to = until.minus(OVERLAP);
+        List<ServedRequests.Request> outOfTurn = requests.outOfTurn(from, to);
+        outOfTurn.stream().findFirst().ifPresent(first -> out.println("SERVED OUT OF TURN: " + first));
+        report.requests(requests.since(from).size() - requests.since(to).size(), outOfTurn.size());
+        requests.forgetBefore(to.minus(OVERLAP));
     }
 
     private void tell(Instant at, Trouble trouble, List<Node> targets, Duration outage) {

@@ -18,6 +18,7 @@ final class CalmRun {
     private Node holder;
     private int moves;
     private int doubleAnswers;
+    private int servedOutOfTurn;
     private long lost;
     private Duration longestGap = Duration.ZERO;
     private Duration senderLateness = Duration.ZERO;
@@ -52,6 +53,7 @@ final class CalmRun {
         }
         lost += sight.lost();
         doubleAnswers += sight.doubleAnswers();
+        servedOutOfTurn += sight.servedOutOfTurn();
         longestGap = longer(longestGap, sight.outage());
         senderLateness = longer(senderLateness, sight.senderLateness());
         served = sight.servedAtEnd();
@@ -63,18 +65,19 @@ final class CalmRun {
 
     /** Whether the VIP stayed where it was, was never on two nodes, and was served at the end. */
     boolean calm() {
-        return moves == 0 && doubleAnswers == 0 && served;
+        return moves == 0 && doubleAnswers == 0 && servedOutOfTurn == 0 && served;
     }
 
     @Override
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "%d failovers, %d replies lost, longest gap %.1f ms, %d double answers, on %s%s, sender %.1f ms late at worst",
+                "%d failovers, %d replies lost, longest gap %.1f ms, %d double answers, %d served out of turn, on %s%s, sender %.1f ms late at worst",
                 moves,
                 lost,
                 longestGap.toNanos() / 1e6,
                 doubleAnswers,
+                servedOutOfTurn,
                 holder,
                 served ? "" : " but not served",
                 senderLateness.toNanos() / 1e6);

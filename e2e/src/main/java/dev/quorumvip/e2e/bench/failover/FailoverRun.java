@@ -140,7 +140,7 @@ final class FailoverRun {
         }
         tell(parts);
         if (contender.ours() && !parts.stream().allMatch(Measured::sound)) {
-            fail(contender, round, mishap.key(), "two answered, or the VIP did not come back");
+            fail(contender, round, mishap.key(), "two answered or served, or the VIP did not come back");
             stage.spoil();
         }
         long missed = stage.eyes().missedFrames();
@@ -205,10 +205,11 @@ final class FailoverRun {
         Sight sight = part.sight();
         return String.format(
                 Locale.ROOT,
-                "%5.0f ms out, %4d lost, two for %d ms, %d GARPs, sender %.1f ms late%s%s",
+                "%5.0f ms out, %4d lost, two for %d ms, %d served out of turn, %d GARPs, sender %.1f ms late%s%s",
                 sight.outage().toNanos() / 1e6,
                 sight.lost(),
                 sight.doubleAnswer().toMillis(),
+                sight.servedOutOfTurn(),
                 sight.announcements(),
                 sight.senderLateness().toNanos() / 1e6,
                 sight.servedAtEnd() ? "" : ", NOT BACK",

@@ -31,6 +31,6 @@ public record Measured(
 
     /** Whether it is as quorum-vip promises: never two, and served in the end. */
     public boolean sound() {
-        return sight.doubleAnswers() == 0 && sight.servedAtEnd();
+        return sight.doubleAnswers() == 0 && sight.servedOutOfTurn() == 0 && sight.servedAtEnd();
     }
 }

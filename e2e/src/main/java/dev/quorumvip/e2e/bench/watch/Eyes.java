@@ -5,6 +5,7 @@ import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.EchoStream;
 import dev.quorumvip.e2e.probe.EchoTrain;
+import dev.quorumvip.e2e.probe.PublishedService;
 import dev.quorumvip.e2e.probe.Recording;
 import dev.quorumvip.e2e.probe.Verdict;
 import dev.quorumvip.e2e.probe.Verdict.DoubleAnswer;
@@ -16,7 +17,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A client that pings a virtual IP, and an observer that asks every node by itself whether it has it. */
+/**
+ * A client that pings a virtual IP, and an observer that asks every node by itself whether it has it, and sends requests to a
+ * service behind DNAT on every node.
+ */
 public final class Eyes implements AutoCloseable {
     /** Between two requests of the client. */
     public static final Duration PINGING = Duration.ofMillis(2);
@@ -35,19 +39,26 @@ public final class Eyes implements AutoCloseable {
     private final TestNetwork network;
     private final WireProbe observer;
     private final EchoStream client;
+    private final PublishedService service;
 
-    private Eyes(TestNetwork network, WireProbe observer, EchoStream client) {
+    private Eyes(TestNetwork network, WireProbe observer, EchoStream client, PublishedService service) {
         this.network = network;
         this.observer = observer;
         this.client = client;
+        this.service = service;
     }
 
     public static Eyes open(TestNetwork network, String vip) throws Exception {
-        WireProbe observer = WireProbe.startAsking(network, vip, ASKING);
+        PublishedService service = PublishedService.watch(network, vip);
+        WireProbe observer = null;
         try {
-            return new Eyes(network, observer, EchoStream.start(network.client(), vip, PINGING));
+            observer = WireProbe.startAsking(network, vip, ASKING);
+            return new Eyes(network, observer, EchoStream.start(network.client(), vip, PINGING), service);
         } catch (Exception e) {
-            observer.close();
+            if (observer != null) {
+                observer.close();
+            }
+            service.close();
             throw e;
         }
     }
@@ -79,6 +90,7 @@ public final class Eyes implements AutoCloseable {
                 train.longestGapSince(from, to).duration(),
                 doubles.stream().map(DoubleAnswer::duration).reduce(Duration.ZERO, Duration::plus),
                 doubles.size(),
+                service.served().outOfTurn(from, to).size(),
                 train.lost(from, to, PATIENCE),
                 recording.announcements().size(),
                 train.lastReplyAt(to).filter(at -> at.isAfter(to.minus(RECENT))).isPresent(),
@@ -98,6 +110,7 @@ public final class Eyes implements AutoCloseable {
     /** Makes room. */
     public void forgetBefore(Instant moment) {
         observer.forgetBefore(moment);
+        service.served().forgetBefore(moment);
     }
 
     /** Frames that this machine was too slow to look at: with any, replies and answers may be missing. */
@@ -115,6 +128,7 @@ public final class Eyes implements AutoCloseable {
     @Override
     public void close() {
         client.close();
+        service.close();
         observer.close();
     }
 }

@@ -8,6 +8,7 @@ import java.time.Duration;
  * @param outage the longest time without a reply to the client
  * @param doubleAnswer for how long two nodes answered, summed up; as fine as {@link Eyes#ASKING}
  * @param doubleAnswers how often that began
+ * @param servedOutOfTurn how many requests a container served while another node had the VIP
  * @param lost how many of the client's requests got no reply
  * @param announcements gratuitous ARPs that the client saw
  * @param servedAtEnd whether the client was getting replies at the end
@@ -18,6 +19,7 @@ public record Sight(
         Duration outage,
         Duration doubleAnswer,
         int doubleAnswers,
+        int servedOutOfTurn,
         int lost,
         int announcements,
         boolean servedAtEnd,

@@ -124,7 +124,7 @@ class ReportTest {
         assertThat(table.lines().map(String::length).distinct()).hasSize(1);
         assertThat(row(table, "kill: back", "a")).containsExactly("kill: back", "a", "3", "200", "900", "900");
         assertThat(row(table, "kill: back", "b")).containsExactly("kill: back", "b", "1", "50", "50", "50");
-        assertThat(RawResults.line(back("kill: back", "a", 0, 100))).endsWith(",100.000");
+        assertThat(RawResults.line(back("kill: back", "a", 0, 100))).endsWith(",100.000,0");
     }
 
     @Test

@@ -29,6 +29,7 @@ final class Samples {
                 Duration.ofMillis(outageMillis),
                 Duration.ofMillis(doubleMillis),
                 doubleMillis > 0 ? 1 : 0,
+                0,
                 outageMillis / 2,
                 10,
                 true,
