@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *     agents of 0.1.0
  * @param failureTolerance how many failures the cluster survives; null when the answering node cannot tell, and from agents
  *     before 0.3.0
- * @param blockedPorts cluster ports that members cannot reach; null from agents before 0.3.0
+ * @param blockedPorts cluster ports that members cannot reach; null while a new member is being tested, when the
+ *     answering node cannot tell, and from agents before 0.3.0
  */
 public record NodeStatus(
         NodeIdentity node,

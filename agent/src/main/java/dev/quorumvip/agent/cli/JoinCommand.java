@@ -3,6 +3,7 @@ package dev.quorumvip.agent.cli;
 import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.agent.linux.host.PeerNames;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.Endpoint;
 import java.io.IOException;
@@ -71,15 +72,10 @@ final class JoinCommand extends PrintingCommand {
         settings.put("join", List.of(other.toString()));
         service.start(token.strip(), settings);
         try (NewMember newcomer = new NewMember(agent)) {
-            if (!newcomer.joined()) {
-                throw new CommandFailedException(
-                        "the agent runs, and " + other + " has not let it in within a minute; it goes on"
-                                + " asking. Is the token right, and port " + other.port()
-                                + " open between the machines, TCP and UDP? "
-                                + newcomer.waitingFor());
-            }
+            Optional<FailureTolerance> tolerance = new Admission(newcomer.client(), own, other).await();
             print("This machine is in the cluster:\n");
             print(Answers.members(newcomer.client()));
+            tolerance.ifPresent(now -> print("\nNow " + StatusText.tolerance(now) + "."));
         }
     }
 

@@ -118,7 +118,7 @@ public final class LeaderController implements SessionExpiry.Listener {
         this.successors = new SuccessorChooser(peers, ages, losses, eligibleSpan);
         this.expiry = new SessionExpiry(self, loop, outbox, ownVoter, ages, liveSpan, this);
         this.membership = new MembershipController(
-                self, loop, outbox, consensus, peers, successors, liveSpan, voterRules, this::tick);
+                self, loop, outbox, consensus, peers, ownVoter, levels, successors, liveSpan, voterRules, this::tick);
         this.nextLook = new Alarm(loop, this::lookAgain);
         this.timings = new TimingRecorder(self, loop, consensus, () -> proposing || expiry.busy());
         this.claims = new ClaimRecorder(
@@ -349,6 +349,11 @@ public final class LeaderController implements SessionExpiry.Listener {
             expiry.settled(voter, reply);
             tick();
         }
+    }
+
+    /** A voter tells when its acknowledgements under a voter set will have expired. Call it on every node. */
+    public void settleAnnounced(NodeId voter, Message.SettleNotice notice) {
+        expiry.settleAnnounced(voter, notice);
     }
 
     /**

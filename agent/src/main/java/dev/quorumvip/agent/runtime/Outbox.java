@@ -9,6 +9,11 @@ import java.util.Collection;
 public interface Outbox {
     void send(ClusterAddress to, Message message);
 
+    /** Sends from a new port, so that a stateful firewall cannot take the datagram for an answer. */
+    default void sendUnsolicited(ClusterAddress to, Message message) {
+        send(to, message);
+    }
+
     default void sendToAll(Collection<ClusterAddress> recipients, Message message) {
         recipients.forEach(to -> send(to, message));
     }

@@ -28,8 +28,10 @@ import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
 import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
+import dev.quorumvip.api.FailureTolerance;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -191,6 +193,10 @@ final class SimulatedLife implements ClusterMember.Owner {
     /** How many VIPs it holds on to without a lease. */
     int kept() {
         return inside == null ? 0 : inside.kept().size();
+    }
+
+    Optional<FailureTolerance> failureTolerance() {
+        return inside == null ? Optional.empty() : inside.failureTolerance();
     }
 
     CompletableFuture<Void> stop() {

@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.quorum.membership.Departure;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import java.net.InetAddress;
@@ -277,16 +278,16 @@ final class SimulatedMachine {
         }
     }
 
-    /** SIGTERM: gives back what it can within two seconds, then ends. */
+    /** SIGTERM: releases its VIPs and hands its vote over as far as it can, then ends. */
     void terminate() {
         SimulatedLife now = life;
         if (now == null) {
             return;
         }
         run(now, () -> {
-            CompletableFuture<Void> unused = now.stop().thenRun(() -> end(now));
+            CompletableFuture<Void> unused = now.stop().whenComplete((done, failure) -> end(now));
         });
-        world.time.after(Duration.ofSeconds(2), () -> end(now));
+        world.time.after(Departure.LIMIT.plusSeconds(1), () -> end(now));
     }
 
     private void end(SimulatedLife whose) {

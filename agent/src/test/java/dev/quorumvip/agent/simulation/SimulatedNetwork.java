@@ -7,7 +7,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Datagrams between the machines: lost, doubled, late, and cut off one way or both. */
@@ -20,6 +22,7 @@ final class SimulatedNetwork {
     private final Chance chance;
     private final StormPlan.Wire wire;
     private final BrokenMail mail;
+    private Function<Message.InCluster, Optional<Message.InCluster>> filter = Optional::of;
 
     SimulatedNetwork(
             List<SimulatedMachine> machines, StormPlan.Wire wire, VirtualTime time, Chance chance, BrokenMail mail) {
@@ -30,6 +33,11 @@ final class SimulatedNetwork {
         this.time = time;
         this.chance = chance;
         this.mail = mail;
+    }
+
+    /** From now on this decides what becomes of each message; empty if it is lost. */
+    void filter(Function<Message.InCluster, Optional<Message.InCluster>> next) {
+        filter = next;
     }
 
     void send(SimulatedMachine from, NodeId sender, ClusterAddress to, Message.InCluster message) {
@@ -65,7 +73,7 @@ final class SimulatedNetwork {
                 : 100_000 + chance.below(chance.strikes(wire.slow()) ? 60_000_000 : 2_000_000);
         time.afterNanos(delay, () -> {
             if (cuts[from.number][to.number] == 0) {
-                mail.deliver(to, sender, from.address, message);
+                filter.apply(message).ifPresent(arrived -> mail.deliver(to, sender, from.address, arrived));
             }
         });
     }

@@ -40,6 +40,7 @@ final class SimulatedRaft {
     private final NavigableMap<Integer, SortedMap<NodeId, RaftMember>> groups =
             new TreeMap<>(Map.of(0, new TreeMap<>()));
     private final List<Withheld> withheld = new ArrayList<>();
+    private boolean needsMajority;
     private int outages;
     private long term;
     private int actedInStead;
@@ -56,6 +57,15 @@ final class SimulatedRaft {
     void start() {
         time.every(Duration.ofMillis(10), this::replicate);
         time.every(StormPlan.ELECTION, this::elect);
+    }
+
+    /** From now on nothing commits unless the proposer and a majority of the group are there, as in real Raft. */
+    void requireMajority() {
+        needsMajority = true;
+    }
+
+    private boolean lacksMajority(SimulatedReplica proposer) {
+        return needsMajority && !(running.containsValue(proposer) && hasMajority(running.keySet()));
     }
 
     /** The group now. */
@@ -240,6 +250,10 @@ final class SimulatedRaft {
         // At times the leader is slow.
         Duration takes = chance.strikes(25) ? Duration.ofMillis(chance.below(1_500)) : chance.shortTime();
         time.after(takes, () -> {
+            if (lacksMajority(proposer)) {
+                time.after(StormPlan.PATIENCE, () -> fail(proposer, answer));
+                return;
+            }
             List<Outcome> outcomes = append(commands);
             Duration back = chance.strikes(2) ? chance.longTime() : chance.shortTime();
             time.after(back, () -> proposer.tell(() -> answer.complete(outcomes)));
@@ -260,7 +274,7 @@ final class SimulatedRaft {
         long asked = proposer.term();
         time.after(Duration.ofMillis(50 + chance.below(400)), () -> {
             boolean leads = proposer.leadership().leading() && asked == term;
-            if (outages == 0 && leads && seen >= actedInStead && mayBe(next)) {
+            if (outages == 0 && !lacksMajority(proposer) && leads && seen >= actedInStead && mayBe(next)) {
                 members(next);
                 proposer.tell(() -> answer.complete(null));
             } else {
@@ -281,7 +295,9 @@ final class SimulatedRaft {
         difference.removeIf(n -> next.containsKey(n) && members().containsKey(n));
         long living =
                 running.keySet().stream().filter(node -> next.containsKey(node)).count();
-        return difference.size() == 1 && living > next.size() / 2;
+        // Real Raft waits for a new peer, but begins any removal, and is stuck if the rest is no majority.
+        boolean unchecked = needsMajority && next.size() < members().size();
+        return difference.size() == 1 && (unchecked || living > next.size() / 2);
     }
 
     /** From now on nothing that has such a command in it commits. */

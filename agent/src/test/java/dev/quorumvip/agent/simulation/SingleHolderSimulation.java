@@ -22,6 +22,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
 
 /**
  * A cluster of real desks in virtual time, on everything that may go wrong. A seed decides all of it: what the machines
@@ -34,7 +36,7 @@ final class SingleHolderSimulation {
     static final UUID CLUSTER = new UUID(1, 2);
 
     /** How often an agent looks at its timers when nothing else wakes it. */
-    private static final Duration TICK = Duration.ofMillis(8);
+    static final Duration TICK = Duration.ofMillis(8);
 
     /** The longest that something of the storm may still be under way: a proposal that was late twice. */
     private static final Duration LEFTOVERS = Chance.LONGEST.plus(StormPlan.PATIENCE);
@@ -73,10 +75,14 @@ final class SingleHolderSimulation {
     private long servedSamples;
 
     SingleHolderSimulation(long seed, Sabotage sabotage) {
+        this(seed, sabotage, random -> StormPlan.draw(random, sabotage));
+    }
+
+    SingleHolderSimulation(long seed, Sabotage sabotage, Function<RandomGenerator, StormPlan> plans) {
         this.sabotage = sabotage;
         kept = sabotage == Sabotage.NONE && seed % 4 == 0;
         chance = new Chance(seed);
-        plan = StormPlan.draw(chance.random(), sabotage);
+        plan = plans.apply(chance.random());
         raft = new SimulatedRaft(new SimulatedLog(new BrokenRules(sabotage)), time, chance, this::tell);
         for (StormPlan.Machine machine : plan.machines()) {
             machines.add(new SimulatedMachine(this, machines.size(), machine, newNode()));
@@ -134,7 +140,11 @@ final class SingleHolderSimulation {
         });
     }
 
-    private void found() {
+    List<SimulatedMachine> machines() {
+        return machines;
+    }
+
+    void found() {
         SimulatedMachine founder = machines.getFirst();
         raft.append(List.of(new Command.Found(CLUSTER, founder.node, "n1", founder.address)));
         raft.members(new TreeMap<>(Map.of(founder.node, new RaftMember(founder.address, 1))));

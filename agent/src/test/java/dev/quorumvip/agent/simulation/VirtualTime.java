@@ -2,6 +2,7 @@ package dev.quorumvip.agent.simulation;
 
 import java.time.Duration;
 import java.util.PriorityQueue;
+import java.util.function.BooleanSupplier;
 
 /** Time that passes from one planned event to the next, and waits for nobody. It never goes back. */
 final class VirtualTime {
@@ -40,6 +41,17 @@ final class VirtualTime {
             work.run();
             every(interval, work);
         });
+    }
+
+    /** Lets time pass until the event after which {@code condition} holds. Fails if that takes more than a minute. */
+    void passUntil(BooleanSupplier condition) {
+        long end = now + Duration.ofMinutes(1).toNanos();
+        while (!condition.getAsBoolean()) {
+            if (now > end) {
+                throw new AssertionError("not within a minute");
+            }
+            pass(Duration.ofNanos(Math.max(0, events.element().atNanos - now)));
+        }
     }
 
     /**

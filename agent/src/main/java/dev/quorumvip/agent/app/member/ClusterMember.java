@@ -16,7 +16,9 @@ import dev.quorumvip.agent.placement.LeaderController;
 import dev.quorumvip.agent.placement.eligibility.PeerEligibility;
 import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.quorum.founding.JoinHandler;
+import dev.quorumvip.agent.quorum.membership.Departure;
 import dev.quorumvip.agent.quorum.membership.PeerView;
+import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.quorum.session.AnswerGaps;
 import dev.quorumvip.agent.quorum.session.RenewalPace;
 import dev.quorumvip.agent.quorum.session.SessionClient;
@@ -36,6 +38,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +65,9 @@ public final class ClusterMember implements SessionClient.Events {
 
     /** Agents of 0.1.0 expect each renewal. */
     private static final FeatureLevel MAJORITY_RENEWALS = new FeatureLevel(2);
+
+    /** How long a stopping agent waits until the cluster has recorded the VIPs that it releases. */
+    private static final Duration HAND_BACK = Duration.ofSeconds(2);
 
     private static final Duration COUNT_LEVEL = Duration.ofSeconds(1);
 
@@ -92,12 +99,14 @@ public final class ClusterMember implements SessionClient.Events {
     private final MemberMessenger messenger;
     private final LocalHolder holder;
     private final JoinHandler joins;
+    private final Departure departure;
     private final DefinitionsFeed definitions;
     private final PeerEligibility peerAbilities = new PeerEligibility();
     private final RenewalPace renewals;
     private final Alarm heartbeats;
     private final PeerView peers = new PeerView();
     private final AnswerGaps answerGaps = new AnswerGaps();
+    private Optional<PortWatch> ports = Optional.empty();
     private ClusterState lastSeen = ClusterState.unfounded();
     private FeatureLevel levelKnown = FeatureLevel.FIRST;
 
@@ -135,6 +144,14 @@ public final class ClusterMember implements SessionClient.Events {
                 parts.voterRules(),
                 parts.downgradeWindow(),
                 session::restarted);
+        this.departure = new Departure(
+                self,
+                clusterId,
+                parts.loop(),
+                parts.outbox(),
+                parts.consensus(),
+                leader.membership(),
+                parts.fence().plan().promise());
         this.messenger = new MemberMessenger(
                 clusterId, parts, session, leader, message -> received(self, parts.address(), message));
         this.holder = new LocalHolder(parts, session, messenger, owner);
@@ -171,6 +188,30 @@ public final class ClusterMember implements SessionClient.Events {
         paceHeartbeats();
     }
 
+    /** Begins to test the other members' ports; from the loop's thread. */
+    public void watchPorts(PortWatch.Connector connector, BooleanSupplier raftRuns) {
+        PortWatch watch = new PortWatch(
+                self,
+                parts.address(),
+                clusterId,
+                parts.loop(),
+                parts.outbox(),
+                connector,
+                new Links(parts, this, leader.membership(), raftRuns));
+        ports = Optional.of(watch);
+        leader.membership().use(watch);
+        watch.start();
+    }
+
+    Optional<PortWatch> ports() {
+        return ports;
+    }
+
+    /** Warnings, in sentences, about nodes that cannot join. */
+    public List<String> joinWarnings() {
+        return joins.warnings();
+    }
+
     private void paceHeartbeats() {
         heartbeats.after(parts.consensus().paceHeartbeats());
     }
@@ -195,6 +236,7 @@ public final class ClusterMember implements SessionClient.Events {
                         .ifPresent(
                                 known -> parts.leaseVoter().renew(renew, known, reply -> messenger.send(from, reply)));
                 leader.renewed(renew);
+                ports.ifPresent(watch -> watch.renewed(sender));
                 if (eligibilityChanged) {
                     leader.eligibilityChanged(renew);
                 }
@@ -232,6 +274,10 @@ public final class ClusterMember implements SessionClient.Events {
                 peers.heard(sender, strays, parts.loop().now());
             case Message.Settle settle -> parts.leaseVoter().settle(settle, reply -> messenger.send(from, reply));
             case Message.SettleReply reply -> leader.settleAnswered(sender, reply);
+            case Message.SettleNotice notice -> leader.settleAnnounced(sender, notice);
+            case Message.Stopping stopping -> departure.asked(sender, from, stopping);
+            case Message.StoppingReply reply -> departure.answered(sender, reply);
+            case Message.PortTest test -> ports.ifPresent(watch -> watch.received(sender, test));
             case Message.AskLevel ask -> {
                 messenger.askedForLevel(sender);
                 levelTold(from, ask);
@@ -259,11 +305,11 @@ public final class ClusterMember implements SessionClient.Events {
         return leader.levels().status(parts.consensus().applied().state());
     }
 
-    /** How many failures the cluster survives; empty unless this node is a voter with a quorum and a current log. */
+    /** How many failures the cluster survives; empty unless this node votes or leads, with a quorum and a current log. */
     public Optional<FailureTolerance> failureTolerance() {
         ClusterState state = parts.consensus().applied().state();
         long now = parts.loop().now();
-        return state.isVoter(self) && session.confirmedAt(now)
+        return (state.isVoter(self) || leader.leading()) && session.confirmedAt(now)
                 ? Optional.of(leader.membership().failureTolerance(state, now))
                 : Optional.empty();
     }
@@ -310,9 +356,13 @@ public final class ClusterMember implements SessionClient.Events {
         holder.observe(event);
     }
 
-    /** Releases all VIPs of this node, and then transfers leadership if it leads. */
+    /** Releases all VIPs of this node, waits while the cluster needs its vote, and then transfers leadership if it leads. */
     public CompletableFuture<Void> stop() {
-        return holder.stop().thenCompose(released -> leader.handOver());
+        CompletableFuture<Void> released = holder.stop();
+        parts.loop().after(HAND_BACK, () -> released.completeExceptionally(new TimeoutException()));
+        CompletableFuture<Void> dispensable =
+                departure.begin(session.epoch(), session.voters(), level().covers(FeatureLevel.THIRD));
+        return CompletableFuture.allOf(released, dispensable).thenCompose(done -> leader.handOver());
     }
 
     public SessionClient session() {

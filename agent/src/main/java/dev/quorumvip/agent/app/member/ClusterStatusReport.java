@@ -58,7 +58,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
      * @param featureLevel null from a leader of 0.1.0
      * @param logIndex the last entry of the log that it contains; 0 from a leader of 0.1.0
      * @param failureTolerance null without a quorum, and from a leader before 0.3.0
-     * @param blockedPorts null from a leader before 0.3.0
+     * @param blockedPorts null while a new member is being tested, and from a leader before 0.3.0
      */
     public record View(
             List<VipStatus> vips,
@@ -131,16 +131,17 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
         Consensus.Applied applied = consensus.applied();
         ClusterState state = applied.state();
         boolean confirmed = confirmed(cluster, now);
+        List<MemberStatus> members = members(cluster, now);
         return new View(
                 state.vips().values().stream()
                         .map(v -> vip(v, state, cluster, confirmed, now))
                         .toList(),
-                members(cluster, now),
+                members,
                 new RebalanceStatus(state.rebalancing(), state.keptEven()),
                 cluster.featureLevel(),
                 applied.index(),
                 cluster.failureTolerance().orElse(null),
-                List.of());
+                PortReport.of(cluster, members));
     }
 
     /** The view's members alone, which are few. */

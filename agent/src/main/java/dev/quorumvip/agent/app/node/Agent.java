@@ -38,6 +38,7 @@ import dev.quorumvip.agent.net.datagram.UdpDatagramPort;
 import dev.quorumvip.agent.net.rest.RestServer;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
+import dev.quorumvip.agent.quorum.membership.Departure;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
 import dev.quorumvip.agent.runtime.AgentLoop;
@@ -101,8 +102,8 @@ import org.slf4j.LoggerFactory;
 public final class Agent implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
 
-    /** How long a stopping agent waits until the cluster has recorded the VIPs that it gives back. */
-    private static final Duration HAND_BACK = Duration.ofSeconds(2);
+    /** How long a stopping agent waits for its loop. Each step of the stop has a shorter limit of its own. */
+    private static final Duration HAND_BACK = Departure.LIMIT.plusSeconds(1);
 
     /**
      * How long a stopping agent waits for the user's programs. Service managers wait some seconds longer before they

@@ -11,6 +11,7 @@ import dev.quorumvip.agent.model.events.EventLog;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.net.SocketConnector;
 import dev.quorumvip.agent.net.rest.ControlPlane;
 import dev.quorumvip.agent.quorum.founding.ClusterBootstrap;
 import dev.quorumvip.agent.quorum.founding.FoundingMachine;
@@ -273,12 +274,13 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
             parts.hooks().stop();
             return CompletableFuture.completedFuture(null);
         }
-        Membership known = membership;
-        if (known != null && parts.consensus().hasLeftGroup()) {
-            // Otherwise the next process would start the peer that has left, and find that out only after seconds.
-            parts.journal().membership(withNewRaftPeer(known), () -> {});
-        }
-        return cluster.stop();
+        return cluster.stop().whenComplete((done, failure) -> {
+            Membership known = membership;
+            if (known != null && parts.consensus().hasLeftGroup()) {
+                // Otherwise the next process would start the peer that has left, and find that out only after seconds.
+                parts.journal().membership(withNewRaftPeer(known), () -> {});
+            }
+        });
     }
 
     private static Membership withNewRaftPeer(Membership known) {
@@ -432,6 +434,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
         voterSetLearned(voters);
         recovery.joined(known.clusterId(), inside);
         inside.start();
+        inside.watchPorts(new SocketConnector(address.ip()), raft::running);
         consensusMoved();
         watchOwnName();
     }

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.member.ClusterStatusReport;
 import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
+import dev.quorumvip.agent.app.member.PortReport;
 import dev.quorumvip.agent.model.AgentVersion;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
@@ -13,6 +14,7 @@ import dev.quorumvip.agent.quorum.lease.ClockRate;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
 import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
+import dev.quorumvip.api.BlockedPort;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.LeaderStatus;
@@ -38,6 +40,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reports this node's own status. Call it on the agent's loop. */
@@ -132,6 +135,7 @@ final class NodeStatusReport {
 
     NodeStatus status(View view) {
         Optional<ClusterMember> cluster = residence.cluster();
+        List<BlockedPort> blocked = blockedPorts(cluster, view);
         return new NodeStatus(
                 identity(),
                 residence.clusterId().map(Object::toString).orElse(null),
@@ -145,10 +149,21 @@ final class NodeStatusReport {
                 view.rebalancing(),
                 view.vips(),
                 view.members(),
-                warnings(cluster, view),
+                warnings(cluster, view, blocked == null ? List.of() : blocked),
                 view.featureLevel(),
                 view.failureTolerance(),
-                view.blockedPorts());
+                blocked);
+    }
+
+    /** Those of the view, which may be the leader's, and this node's own. Null if there are none, but one of them cannot tell. */
+    private static @Nullable List<BlockedPort> blockedPorts(Optional<ClusterMember> cluster, View view) {
+        List<BlockedPort> own =
+                cluster.map(c -> PortReport.of(c, view.members())).orElse(null);
+        List<BlockedPort> all = Stream.concat(Stream.ofNullable(view.blockedPorts()), Stream.ofNullable(own))
+                .flatMap(List::stream)
+                .distinct()
+                .toList();
+        return all.isEmpty() && (own == null || view.blockedPorts() == null) ? null : all;
     }
 
     private NodeIdentity identity() {
@@ -240,11 +255,12 @@ final class NodeStatusReport {
                         ClockRate.stretch(parts.fence().plan().promise().toNanos())));
     }
 
-    private List<String> warnings(Optional<ClusterMember> cluster, View view) {
+    private List<String> warnings(Optional<ClusterMember> cluster, View view, List<BlockedPort> blocked) {
         if (residence.recoveryAdvice().isPresent()) {
             return List.of(residence.recoveryAdvice().get());
         }
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(PortReport.sentences(blocked));
+        cluster.map(ClusterMember::joinWarnings).ifPresent(warnings::addAll);
         if (config.clusterSecret().isEmpty()) {
             warnings.add("there is no cluster secret, so anyone who reaches the cluster port can change the cluster:"
                     + " give every node the same --cluster-secret-file");

@@ -60,6 +60,9 @@ public final class Checks {
         config.tls().ifPresent(files -> checks.add(new CertificateCheck(files, InstantSource.system())));
         addPorts(config, checks);
         config.peers().forEach(peer -> checks.add(new PeerCheck(peer, PEER_PATIENCE)));
+        config.dataDir()
+                .ifPresent(dataDir -> config.bindHttp()
+                        .ifPresent(http -> checks.add(new ClusterPortsCheck(dataDir, http, config.tls()))));
         return checks;
     }
 

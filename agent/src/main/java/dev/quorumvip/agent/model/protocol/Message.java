@@ -403,6 +403,50 @@ public sealed interface Message {
         CUT_OFF
     }
 
+    /**
+     * A voter tells the Raft group, without a request, that it will acknowledge no more renewals under {@code version} or an older
+     * one. That promise is on disk.
+     *
+     * @param within after this time on the sender's clock, no ack that it gave under those is valid
+     */
+    record SettleNotice(UUID clusterId, VoterSetVersion version, Duration within) implements InCluster {}
+
+    /**
+     * A node tells the members that its agent is stopping. It repeats that while the cluster needs its vote.
+     *
+     * @param epoch the epoch of its last session
+     */
+    record Stopping(UUID clusterId, long epoch) implements InCluster {}
+
+    /**
+     * The answer to {@link Stopping}.
+     *
+     * @param stays false if the sender is stopping too
+     * @param dismissed whether the sender leads, and the stopping node has no part in any quorum
+     */
+    record StoppingReply(UUID clusterId, boolean stays, boolean dismissed) implements InCluster {}
+
+    /** A message of the test whether members reach each other's cluster ports. */
+    sealed interface PortTest extends InCluster {}
+
+    /** Asks for a {@link ProbeReply}. It is sent from another port than {@code replyTo}, the sender's cluster port. */
+    record Probe(UUID clusterId, ClusterAddress replyTo) implements PortTest {}
+
+    /**
+     * The answer to {@link Probe}.
+     *
+     * @param listening whether the sender listens on its TCP port. It does not while its Raft peer starts
+     */
+    record ProbeReply(UUID clusterId, boolean listening) implements PortTest {}
+
+    /** A node tells the voters which running members it cannot reach, by protocol. It is repeated while there are any. */
+    record Unreachable(UUID clusterId, List<NodeId> tcp, List<NodeId> udp) implements PortTest {
+        public Unreachable {
+            tcp = List.copyOf(tcp);
+            udp = List.copyOf(udp);
+        }
+    }
+
     /** A member tells a node that sends no renewals where the cluster is. */
     record Beacon(UUID clusterId, VoterSet voters) implements InCluster {}
 

@@ -132,6 +132,12 @@ public final class MessageCodec {
                 out.i64(m.epoch()).level(m.told()).level(m.readable()).flag(m.restarted());
             case Message.Segments m -> out.session(m.session()).list(m.segments(), out::segment, "segments");
             case Message.Strays m -> out.session(m.session()).list(m.strays(), out::stray, "strays");
+            case Message.SettleNotice m -> out.version(m.version()).duration(m.within());
+            case Message.Stopping m -> out.i64(m.epoch());
+            case Message.StoppingReply m -> out.flag(m.stays()).flag(m.dismissed());
+            case Message.Probe m -> out.address(m.replyTo());
+            case Message.ProbeReply m -> out.flag(m.listening());
+            case Message.Unreachable m -> out.list(m.tcp(), out::node, "nodes").list(m.udp(), out::node, "nodes");
             case Founding.Hello m -> out.node(m.node()).address(m.address());
             case Founding.Prepare m -> out.ballot(m.ballot());
             case Founding.Promise m -> out.ballot(m.ballot()).optional(m.accepted(), out::accepted);
@@ -222,6 +228,17 @@ public final class MessageCodec {
             case LEVEL_REPLY ->
                 new Message.LevelReply(
                         in.uuid("cluster id"), in.i64("epoch"), in.level(), in.level(), in.flag("restarted"));
+            case SETTLE_NOTICE -> new Message.SettleNotice(in.uuid("cluster id"), in.version(), in.duration("within"));
+            case STOPPING -> new Message.Stopping(in.uuid("cluster id"), in.i64("epoch"));
+            case STOPPING_REPLY ->
+                new Message.StoppingReply(in.uuid("cluster id"), in.flag("stays"), in.flag("dismissed"));
+            case PROBE -> new Message.Probe(in.uuid("cluster id"), in.address("address"));
+            case PROBE_REPLY -> new Message.ProbeReply(in.uuid("cluster id"), in.flag("listening"));
+            case UNREACHABLE ->
+                new Message.Unreachable(
+                        in.uuid("cluster id"),
+                        in.list("nodes", () -> in.node("node")),
+                        in.list("nodes", () -> in.node("node")));
             case HELLO -> new Founding.Hello(in.node("node"), in.address("address"));
             case PREPARE -> new Founding.Prepare(in.ballot());
             case PROMISE -> new Founding.Promise(in.ballot(), in.optional("accepted", in::accepted));

@@ -23,6 +23,12 @@ public enum MessageType {
     LEVEL_REPLY(17),
     STRAYS(18),
     SEGMENTS(23),
+    SETTLE_NOTICE(24),
+    STOPPING(25),
+    STOPPING_REPLY(26),
+    PROBE(27),
+    PROBE_REPLY(28),
+    UNREACHABLE(29),
     HELLO(32),
     PREPARE(33),
     PROMISE(34),
@@ -66,6 +72,12 @@ public enum MessageType {
             case Message.LevelReply m -> LEVEL_REPLY;
             case Message.Strays m -> STRAYS;
             case Message.Segments m -> SEGMENTS;
+            case Message.SettleNotice m -> SETTLE_NOTICE;
+            case Message.Stopping m -> STOPPING;
+            case Message.StoppingReply m -> STOPPING_REPLY;
+            case Message.Probe m -> PROBE;
+            case Message.ProbeReply m -> PROBE_REPLY;
+            case Message.Unreachable m -> UNREACHABLE;
             case Message.Founding.Hello m -> HELLO;
             case Message.Founding.Prepare m -> PREPARE;
             case Message.Founding.Promise m -> PROMISE;

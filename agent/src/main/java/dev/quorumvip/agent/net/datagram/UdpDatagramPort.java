@@ -179,6 +179,17 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
         }
     }
 
+    @Override
+    public void sendUnsolicited(ClusterAddress to, Message message) {
+        byte[] datagram = sealer.seal(message, opener.heardWith(to.ip()));
+        try (DatagramChannel channel = DatagramChannel.open()) {
+            channel.bind(new InetSocketAddress(bind.ip(), 0)).send(ByteBuffer.wrap(datagram), to.toSocketAddress());
+            counters.sent(MessageType.of(message));
+        } catch (IOException | UnsupportedAddressTypeException e) {
+            counters.sendFailed(MessageType.of(message));
+        }
+    }
+
     private void transmit(ClusterAddress to, MessageType type, byte[] datagram) {
         Open now = open;
         if (now == null) {

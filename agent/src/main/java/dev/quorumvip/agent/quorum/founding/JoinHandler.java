@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -44,6 +45,9 @@ public final class JoinHandler {
     /** If a node did not ask to join for this long, it may have restarted with another release, and is asked again. */
     private static final Duration FORGET_AFTER = Duration.ofSeconds(1);
 
+    /** A node that still asks this long after it was first answered does not get the answers. */
+    private static final Duration DEAF_AFTER = Duration.ofSeconds(3);
+
     private final UUID clusterId;
     private final AgentLoop loop;
     private final Outbox outbox;
@@ -53,6 +57,11 @@ public final class JoinHandler {
     private final Function<SessionId, OptionalLong> promisedUntil;
     private final Set<NodeId> underWay = new HashSet<>();
     private final Map<NodeId, Unanswered> asked = new HashMap<>();
+
+    private final Map<NodeId, Answered> answered = new TreeMap<>();
+
+    /** A joining node that asks again although it was answered. */
+    private record Answered(Message.Join join, long firstAt, long lastAt) {}
 
     /** A joining node, and how often it was asked for its feature level. */
     private record Unanswered(Message.Join join, int times, long atNanos) {}
@@ -116,6 +125,26 @@ public final class JoinHandler {
         }
         asked.put(join.node(), new Unanswered(join, times + 1, now));
         outbox.send(join.address(), new Message.AskLevel(clusterId, level));
+        answered(join);
+    }
+
+    private void answered(Message.Join join) {
+        long now = loop.now();
+        answered.values().removeIf(before -> now - before.lastAt > DEAF_AFTER.toNanos());
+        answered.merge(
+                join.node(), new Answered(join, now, now), (before, next) -> new Answered(join, before.firstAt, now));
+    }
+
+    /** A sentence for each node that keeps asking to join and does not react to the answers. */
+    public List<String> warnings() {
+        long now = loop.now();
+        return answered.values().stream()
+                .filter(node ->
+                        node.lastAt - node.firstAt >= DEAF_AFTER.toNanos() && now - node.lastAt <= DEAF_AFTER.toNanos())
+                .map(node -> node.join.name() + " at " + node.join.address()
+                        + " asks to join and does not react to the answers: open UDP port "
+                        + node.join.address().port() + " in its firewall, or upgrade it if it runs 0.1.0")
+                .toList();
     }
 
     /** A node reports the feature level that it supports. */
@@ -124,6 +153,7 @@ public final class JoinHandler {
         if (waits == null) {
             return;
         }
+        answered.remove(sender);
         FeatureLevel level = clusterLevel.get();
         if (readable.covers(level)) {
             admit(waits.join());
@@ -200,6 +230,7 @@ public final class JoinHandler {
                                 .addKeyValue("name", join.name())
                                 .addKeyValue("address", join.address())
                                 .log("node joined the cluster");
+                        answered(join);
                         yield new Message.JoinReply(
                                 join.node(),
                                 JoinVerdict.ACCEPTED,

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.quorum.lease;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.Knowledge;
 import dev.quorumvip.agent.model.protocol.Message.RefusalReason;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -114,6 +116,11 @@ public final class LeaseVoter {
     public void settle(Message.Settle settle, Consumer<Message> reply) {
         VoterTable.SettleAnswer answer = table.settle(settle.version(), clock.getAsLong());
         send(new Message.SettleReply(settle.clusterId(), settle.version(), answer.settled()), answer.persist(), reply);
+    }
+
+    /** Settles a version without being asked. {@code then} gets the notice for the others once that is on disk. */
+    public void retire(UUID clusterId, VoterSetVersion version, Consumer<Message.SettleNotice> then) {
+        send(new Message.SettleNotice(clusterId, version, table.retire(version, clock.getAsLong())), true, then);
     }
 
     private <M extends Message> void send(M message, boolean persist, Consumer<M> reply) {

@@ -90,7 +90,7 @@ public final class VoterTable {
         if (isClosed(session)) {
             return refuse(RefusalReason.SESSION_CLOSED);
         }
-        if (version.compareTo(record.lowestVersion()) < 0) {
+        if (hasRetired(version)) {
             return refuse(RefusalReason.STALE_VOTER_SET);
         }
         long nanos = promise.toNanos();
@@ -128,13 +128,31 @@ public final class VoterTable {
 
     /** The leader asks this voter to acknowledge no more renewals under {@code version} or older. */
     public SettleAnswer settle(VoterSetVersion version, long now) {
-        if (record.lowestVersion().compareTo(version) <= 0) {
+        boolean settled = retire(version, now).isZero();
+        return new SettleAnswer(settled, settled);
+    }
+
+    /**
+     * Acknowledges no more renewals under {@code version} or older. Returns how long it takes until all that were acknowledged
+     * have expired. That may leave this node only once {@link #record()} is on disk.
+     */
+    public Duration retire(VoterSetVersion version, long now) {
+        if (!hasRetired(version)) {
             record = record.withLowestVersion(version.next());
         }
         forgetPast(now);
-        boolean outstanding = promisedUntil.keySet().stream().anyMatch(p -> p.version.compareTo(version) <= 0);
-        boolean settled = !outstanding && !inQuarantine(now);
-        return new SettleAnswer(settled, settled);
+        long left = Math.max(0, quarantineNanos - (now - startedAt));
+        for (Map.Entry<Promised, Long> promise : promisedUntil.entrySet()) {
+            if (promise.getKey().version.compareTo(version) <= 0) {
+                left = Math.max(left, promise.getValue() - now);
+            }
+        }
+        return Duration.ofNanos(left);
+    }
+
+    /** Whether this voter acknowledges nothing under {@code version} any more. */
+    public boolean hasRetired(VoterSetVersion version) {
+        return version.compareTo(record.lowestVersion()) < 0;
     }
 
     /** When the last ack to {@code session} expires; empty if none is valid. */

@@ -93,6 +93,13 @@ public final class FeatureLevels {
         return watch.tooOld(state, loop.now());
     }
 
+    /** Whether all members that run are known to read {@code level}, though the cluster's may not have risen yet. */
+    public boolean allRead(ClusterState state, FeatureLevel level) {
+        return state.level().covers(level)
+                || watch.lacking(state, level, live(loop.now())).stream()
+                        .noneMatch(each -> each.why() == LevelWatch.Hindrance.OLDER);
+    }
+
     /** The level, and the members that keep it from rising. */
     public FeatureLevelStatus status(ClusterState state) {
         long now = loop.now();

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.quorum.membership;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.ReconfigurationEpoch;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -9,15 +10,20 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.model.state.RefusalCause;
+import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.membership.MembershipPlanner.Step;
+import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Outbox;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.api.FailureTolerance;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
@@ -41,11 +47,17 @@ public final class MembershipController {
     private final Outbox outbox;
     private final Consensus consensus;
     private final PeerView peers;
+    private final LeaseVoter ownVoter;
+    private final FeatureLevels levels;
+    private final StoppingNodes stopping;
     private final SuccessorChooser successors;
     private final Duration liveSpan;
     private final VoterRules voterRules;
     private final Runnable lookAgain;
     private final OwnReconfiguration reconfiguration = new OwnReconfiguration();
+    private Optional<PortWatch> ports = Optional.empty();
+    private Optional<VoterSet> votersSeen = Optional.empty();
+    private long votersSeenAt;
     private long leadingSince;
     private long nextBeacon;
     private long nextMembershipStep;
@@ -58,6 +70,8 @@ public final class MembershipController {
             Outbox outbox,
             Consensus consensus,
             PeerView peers,
+            LeaseVoter ownVoter,
+            FeatureLevels levels,
             SuccessorChooser successors,
             Duration liveSpan,
             VoterRules voterRules,
@@ -67,6 +81,9 @@ public final class MembershipController {
         this.outbox = outbox;
         this.consensus = consensus;
         this.peers = peers;
+        this.ownVoter = ownVoter;
+        this.levels = levels;
+        this.stopping = new StoppingNodes(peers);
         this.successors = successors;
         this.liveSpan = liveSpan;
         this.voterRules = voterRules;
@@ -97,16 +114,14 @@ public final class MembershipController {
             return;
         }
         nextMembershipStep = now + MEMBERSHIP_INTERVAL.toNanos();
-        var live = peers.live(liveSpan, now);
-        Set<NodeId> lost = state.members().keySet().stream()
-                .filter(n -> !peers.heardWithin(n, LOST_AFTER, now) && now - leadingSince > LOST_AFTER.toNanos())
-                .collect(Collectors.toSet());
         boolean suspectsOwnLink = successors.suspectsOwnLink(now);
         Optional<Step> step = MembershipPlanner.next(new MembershipPlanner.View(
                 state,
                 consensus.raftMembers(),
-                live,
-                lost,
+                live(now),
+                availability(state, now),
+                heardSinceLastChange(state, now),
+                ownVoter.table().hasRetired(state.voters().orElseThrow().version()),
                 successors.at(state, now),
                 suspectsOwnLink,
                 self,
@@ -120,6 +135,18 @@ public final class MembershipController {
         step.ifPresent(this::take);
     }
 
+    private Set<NodeId> heardSinceLastChange(ClusterState state, long now) {
+        if (!state.voters().equals(votersSeen)) {
+            votersSeen = state.voters();
+            votersSeenAt = now;
+        }
+        return live(now).keySet().stream()
+                .filter(n -> peers.of(n)
+                        .filter(heard -> heard.atNanos() - votersSeenAt >= 0)
+                        .isPresent())
+                .collect(Collectors.toSet());
+    }
+
     private void take(Step step) {
         stepping = true;
         LOG.atInfo().addKeyValue("step", step).log("changing the membership");
@@ -129,6 +156,8 @@ public final class MembershipController {
             reconfiguration.used();
         }
         CompletableFuture<?> done = switch (step) {
+            case Step.Propose(Command.ChangeVoters change) ->
+                announceSettling(change).thenCompose(sent -> propose(change));
             case Step.Propose(Command command) -> propose(command);
             case Step.ChangeRaft(var members) -> consensus.changeRaftMembers(members);
             case Step.TransferLeadership(NodeId to) -> consensus.transferLeadership(to);
@@ -151,6 +180,26 @@ public final class MembershipController {
                         .log("a membership step failed and will be planned again");
             }
         });
+    }
+
+    /**
+     * Only a single voter knows when the leases under its set end. So before it adds a second one, it retires the set and tells the
+     * Raft group. The other two of three can then complete the change without it.
+     */
+    private CompletableFuture<Void> announceSettling(Command.ChangeVoters change) {
+        ClusterState state = consensus.applied().state();
+        var raft = new TreeMap<>(consensus.raftMembers());
+        raft.remove(self);
+        if (state.voters().orElseThrow().members().size() > 1 || raft.size() < 2 || !movesVotes(state)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> sent = new CompletableFuture<>();
+        ownVoter.retire(state.clusterId().orElseThrow(), change.from(), notice -> {
+            outbox.sendToAll(
+                    raft.values().stream().map(Consensus.RaftMember::address).toList(), notice);
+            sent.complete(null);
+        });
+        return sent;
     }
 
     /** Proposes one command. The result also fails if the log refuses the command. */
@@ -185,18 +234,90 @@ public final class MembershipController {
         }
     }
 
+    /** From now on, members whose ports are blocked get no vote, and do not count as healthy. */
+    public void use(PortWatch watch) {
+        ports = Optional.of(watch);
+    }
+
+    /** A member's agent is stopping; it may be this node. */
+    void stopping(NodeId node, long epoch) {
+        stopping.reported(node, epoch, loop.now());
+        lookAgain.run();
+    }
+
+    /** The live members that are not stopping. */
+    Set<NodeId> running(long now) {
+        Set<NodeId> running = new HashSet<>(peers.live(liveSpan, now).keySet());
+        running.removeAll(stopping.all());
+        return running;
+    }
+
+    /** Whether this node leads, and the other one has no part in any quorum. Its own replica may never learn that. */
+    boolean dismisses(NodeId node) {
+        ClusterState state = consensus.applied().state();
+        return consensus.leadership().leading()
+                && !stepping
+                && !state.isVoter(node)
+                && !consensus.raftMembers().containsKey(node)
+                && state.settling().isEmpty();
+    }
+
+    /**
+     * Whether votes leave drained and stopping members. A leader of an older release would undo that, and its agent cannot read
+     * the messages. Only a voter can tell.
+     */
+    public boolean movesVotes(ClusterState state) {
+        return levels.allRead(state, FeatureLevel.THIRD);
+    }
+
+    /** Whether the voters or the Raft group are being changed, or are about to be. */
+    boolean changing(ClusterState state, long now) {
+        Set<NodeId> raft = consensus.raftMembers().keySet();
+        return state.settling().isPresent()
+                || !raft.equals(state.voters().orElseThrow().members().keySet())
+                || VoterPlanner.next(state, availability(state, now), self, raft, voterRules)
+                        .isPresent();
+    }
+
     /** How many failures the cluster survives, as this voter sees it. */
     public FailureTolerance failureTolerance(ClusterState state, long now) {
-        Set<NodeId> live = state.members().keySet().stream()
-                .filter(n -> peers.recent(n, liveSpan, now).isPresent())
-                .collect(Collectors.toSet());
-        Set<NodeId> raft = consensus.raftMembers().keySet();
-        boolean changing = state.settling().isPresent()
-                || !raft.equals(state.voters().orElseThrow().members().keySet())
-                || VoterPlanner.next(state, live, Set.of(), self, raft, voterRules)
-                        .isPresent();
-        return new QuorumHealth(state, raft, live, peers.eligible(liveSpan, now), changing, voterRules.most())
+        Set<NodeId> healthy = running(now);
+        ports.ifPresent(watch -> watch.blocked().stream()
+                .filter(port -> port.protocol() == PortWatch.Protocol.TCP && state.isVoter(port.from()))
+                .forEach(port -> healthy.remove(port.to())));
+        return new QuorumHealth(
+                        state,
+                        consensus.raftMembers().keySet(),
+                        healthy,
+                        peers.eligible(liveSpan, now),
+                        changing(state, now),
+                        voterRules.most())
                 .tolerance();
+    }
+
+    private SortedMap<NodeId, Consensus.RaftMember> live(long now) {
+        SortedMap<NodeId, Consensus.RaftMember> live = peers.live(liveSpan, now);
+        Set<NodeId> exited = stopping.exited(now);
+        live.keySet().removeIf(node -> exited.contains(node) && !node.equals(self));
+        return live;
+    }
+
+    private Availability availability(ClusterState state, long now) {
+        Set<NodeId> lost = state.members().keySet().stream()
+                .filter(n -> !peers.heardWithin(n, LOST_AFTER, now) && now - leadingSince > LOST_AFTER.toNanos())
+                .collect(Collectors.toSet());
+        Set<NodeId> unfit = new HashSet<>(stopping.all());
+        ports.ifPresent(watch -> unfit.addAll(watch.withoutTcp()));
+        Set<NodeId> drained = state.members().values().stream()
+                .filter(Member::drained)
+                .map(Member::id)
+                .collect(Collectors.toSet());
+        return new Availability(
+                live(now).keySet(),
+                lost,
+                unfit,
+                drained.isEmpty() || movesVotes(state) ? drained : Set.of(),
+                stopping.ifOneWaits(now));
     }
 
     /** A live voter that could lead instead of this node. */

@@ -58,7 +58,9 @@ public final class MembershipPlanner {
      *
      * @param raft the members of the Raft group
      * @param live members whose renewals arrive, with the number of their Raft peer
-     * @param lost members that have been silent for long
+     * @param nodes which members can vote
+     * @param recent live members that were heard since the voters last changed. Others may have failed while that was survivable
+     * @param retired whether the leader acknowledges nothing under the current voter set any more
      * @param heirs members that could lead next
      * @param suspectsOwnLink whether the leader's own link may be one that loses many datagrams
      * @param self the leader
@@ -70,7 +72,9 @@ public final class MembershipPlanner {
             ClusterState state,
             SortedMap<NodeId, RaftMember> raft,
             SortedMap<NodeId, RaftMember> live,
-            Set<NodeId> lost,
+            Availability nodes,
+            Set<NodeId> recent,
+            boolean retired,
             Successors heirs,
             boolean suspectsOwnLink,
             NodeId self,
@@ -84,7 +88,11 @@ public final class MembershipPlanner {
             return Optional.empty();
         }
         if (!voters.get().contains(view.self)) {
-            return transfer(view, voters.get(), view.heirs.all()).or(() -> Optional.of(new Step.StepDown()));
+            // A witness is no heir, but may be the only voter.
+            Stream<NodeId> others =
+                    view.live.keySet().stream().filter(n -> !view.nodes.unfit().contains(n));
+            return transfer(view, voters.get(), Stream.concat(view.heirs.all(), others))
+                    .or(() -> Optional.of(new Step.StepDown()));
         }
         return reconfigure(view, voters.get()).or(() -> drop(view)).or(() -> leaveHolder(view, voters.get()));
     }
@@ -107,11 +115,25 @@ public final class MembershipPlanner {
     }
 
     private static Optional<Step> changeVoters(View view, VoterSet voters) {
-        return VoterPlanner.next(view.state, view.live.keySet(), view.lost, view.self, view.raft.keySet(), view.rules)
+        return VoterPlanner.next(view.state, view.nodes, view.self, view.raft.keySet(), view.rules)
+                .or(() -> replaceRetiredSet(view, voters))
                 .map(change -> switch (change) {
                     case VoterPlanner.Change.Remove(NodeId node) -> propose(view, voters, voters.without(node));
                     case VoterPlanner.Change.Add(NodeId node) -> add(view, voters, node);
                 });
+    }
+
+    /** A single voter has retired its set for a change that did not commit. No lease is renewed until there is another set. */
+    private static Optional<VoterPlanner.Change> replaceRetiredSet(View view, VoterSet voters) {
+        if (!view.retired
+                || voters.members().size() > 1
+                || view.state.settling().isPresent()) {
+            return Optional.empty();
+        }
+        return view.live.keySet().stream()
+                .filter(n -> !voters.contains(n) && !VoterPlanner.isLeaving(view.state, n))
+                .min(Comparator.comparing(n -> !view.raft.containsKey(n)))
+                .map(VoterPlanner.Change.Add::new);
     }
 
     private static Step add(View view, VoterSet voters, NodeId node) {
@@ -144,19 +166,25 @@ public final class MembershipPlanner {
     private static Optional<NodeId> spareOutsideRaft(View view, VoterSet voters, NodeId newcomer) {
         Set<NodeId> then = new HashSet<>(voters.members().keySet());
         then.add(newcomer);
-        return view.state.members().values().stream()
-                .filter(m -> !m.leaving() && view.live.containsKey(m.id()))
-                .map(Member::id)
-                .filter(n -> !then.contains(n) && !view.raft.containsKey(n))
-                .min(new Zones(view.state, view.rules, then).fewestFirst());
+        Set<NodeId> departing = view.nodes.departing(view.state);
+        return view.state.members().keySet().stream()
+                .filter(n -> view.nodes.isSpare(view.state, n) && !then.contains(n) && !view.raft.containsKey(n))
+                .min(Comparator.<NodeId, Boolean>comparing(departing::contains)
+                        .thenComparing(new Zones(view.state, view.rules, then).fewestFirst()));
     }
 
-    /** Removes a node that is no voter from the Raft group. */
+    /** Removes a node that is no voter from the Raft group; a dead one first. */
     private static Optional<Step> trimRaft(View view, VoterSet voters, Predicate<NodeId> which) {
         return view.raft.keySet().stream()
-                .filter(n -> !voters.contains(n) && which.test(n))
-                .findFirst()
+                .filter(n -> !voters.contains(n) && which.test(n) && leavesQuorum(view, n))
+                .min(Comparator.comparing(view.nodes.live()::contains))
                 .map(extra -> new Step.ChangeRaft(without(view.raft, extra)));
+    }
+
+    /** Raft begins a removal without checking this, and cannot undo it. */
+    private static boolean leavesQuorum(View view, NodeId removed) {
+        Set<NodeId> rest = without(view.raft, removed).keySet();
+        return rest.stream().filter(view.recent::contains).count() > rest.size() / 2;
     }
 
     /**
@@ -172,9 +200,7 @@ public final class MembershipPlanner {
      * nodes that were prepared for it stay in the group.
      */
     private static boolean mayVoteSoon(View view, NodeId node) {
-        return view.state.settling().isPresent()
-                && view.live.containsKey(node)
-                && !VoterPlanner.isLeaving(view.state, node);
+        return view.state.settling().isPresent() && view.nodes.isSpare(view.state, node);
     }
 
     /** Hands leadership to the first of these nodes that can lead. */

@@ -87,6 +87,10 @@ public final class SessionExpiry {
         settle.settled(voter, reply.version());
     }
 
+    public void settleAnnounced(NodeId voter, Message.SettleNotice notice) {
+        settle.announced(voter, notice.version(), notice.within(), loop.now());
+    }
+
     /** The sessions that enough voters have closed. */
     public List<SessionId> closed(VoterSet voters) {
         return expiry.ready(voters.version());
@@ -94,7 +98,9 @@ public final class SessionExpiry {
 
     /** Whether enough voters of the former set have promised to acknowledge nothing under it. */
     public boolean isSettled(ClusterState state) {
-        return state.settling().filter(settle::ready).isPresent();
+        return state.settling()
+                .filter(former -> settle.ready(former, loop.now()))
+                .isPresent();
     }
 
     /** Nanoseconds until the first session is about to lapse; not positive if one is. */

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Chooses the next voter to add or to remove.
@@ -17,9 +18,21 @@ import java.util.Set;
  * members are there. A lost voter is replaced by first adding another member; but a voter that is dead and leaving is
  * removed first. New voters are taken from the zone with the fewest voters, and surplus ones are removed from the zone
  * with the most. No change is made after which the live voters would be no majority.
+ *
+ * <p>A voter that is {@linkplain Availability#departing departing} is replaced by a spare that stays. Without one, it keeps
+ * its vote as long as the voters that stay are a majority; otherwise the set shrinks until they are.
  */
 public final class VoterPlanner {
-    private VoterPlanner() {}
+    private final ClusterState state;
+    private final VoterSet voters;
+    private final Availability nodes;
+    private final NodeId leader;
+    private final VoterRules rules;
+    private final Zones zones;
+    private final Set<NodeId> departing;
+
+    /** The best first. */
+    private final List<NodeId> spares;
 
     /** Adds or removes one voter. */
     public sealed interface Change {
@@ -33,78 +46,107 @@ public final class VoterPlanner {
     /**
      * The next change towards the intended voters; empty if none can or need be made now.
      *
-     * @param live members whose renewals the leader has seen just now
-     * @param lost members that have been silent for so long that others may replace them
      * @param leader the node that leads; it is the last to be removed
      * @param preferred members to prefer as new voters, because they are already prepared for it
      * @param rules how many members, and which, become voters
      */
     public static Optional<Change> next(
-            ClusterState state,
-            Set<NodeId> live,
-            Set<NodeId> lost,
-            NodeId leader,
-            Set<NodeId> preferred,
-            VoterRules rules) {
+            ClusterState state, Availability nodes, NodeId leader, Set<NodeId> preferred, VoterRules rules) {
         if (state.voters().isEmpty() || state.settling().isPresent()) {
             return Optional.empty();
         }
-        VoterSet voters = state.voters().get();
-        Zones zones = new Zones(state, rules, voters.members().keySet());
-        List<NodeId> spares = state.members().values().stream()
-                .filter(m -> !m.leaving() && live.contains(m.id()) && !voters.contains(m.id()))
-                .map(Member::id)
-                .sorted(Comparator.<NodeId, Boolean>comparing(n -> !preferred.contains(n))
-                        .thenComparing(zones.fewestFirst()))
-                .toList();
-        List<NodeId> unwanted = unwanted(state, voters, live, lost, leader);
-        int size = voters.members().size();
-        Optional<Change> change;
-        if (size > rules.most()) {
-            // There are too many voters: the limit was lowered, or a lost voter has already been replaced.
-            change = firstSafeRemoval(unwanted.isEmpty() ? dispensable(voters, leader, zones) : unwanted, voters, live);
-        } else if (size % 2 == 0) {
-            if (!unwanted.isEmpty()) {
-                change = firstSafeRemoval(unwanted, voters, live);
-            } else if (!spares.isEmpty() && size < rules.most()) {
-                change = Optional.of(new Change.Add(spares.getFirst()));
-            } else {
-                change = firstSafeRemoval(dispensable(voters, leader, zones), voters, live);
-            }
-        } else if (!unwanted.isEmpty()) {
-            // If the dead voter stayed in the larger set, no other voter could fail, not even the new one.
-            change = firstSafeRemoval(gone(state, unwanted, live), voters, live)
-                    .or(() -> spares.isEmpty()
-                            ? firstSafeRemoval(leaving(state, unwanted), voters, live)
-                            : Optional.of(new Change.Add(spares.getFirst())));
-        } else {
-            change = spares.size() >= 2 && size + 2 <= rules.most()
-                    ? Optional.of(new Change.Add(spares.getFirst()))
-                    : Optional.empty();
-        }
-        return change.filter(c -> keepsLivingMajority(c, voters, live));
+        VoterPlanner planner = new VoterPlanner(state, nodes, leader, preferred, rules);
+        return planner.change().filter(planner::keepsLivingMajority);
     }
 
-    /** Voters to remove, because they are leaving or lost. Dead ones come first, and the leader last. */
-    private static List<NodeId> unwanted(
-            ClusterState state, VoterSet voters, Set<NodeId> live, Set<NodeId> lost, NodeId leader) {
-        return voters.members().keySet().stream()
-                .filter(v -> lost.contains(v) || isLeaving(state, v))
-                .sorted(Comparator.<NodeId, Boolean>comparing(live::contains)
+    private VoterPlanner(
+            ClusterState state, Availability nodes, NodeId leader, Set<NodeId> preferred, VoterRules rules) {
+        this.state = state;
+        this.voters = state.voters().orElseThrow();
+        this.nodes = nodes;
+        this.leader = leader;
+        this.rules = rules;
+        this.zones = new Zones(state, rules, voters.members().keySet());
+        this.departing = nodes.departing(state);
+        this.spares = state.members().keySet().stream()
+                .filter(n -> nodes.isSpare(state, n))
+                .sorted(Comparator.<NodeId, Boolean>comparing(departing::contains)
+                        .thenComparing(n -> !preferred.contains(n))
+                        .thenComparing(zones.fewestFirst()))
+                .toList();
+    }
+
+    private Optional<Change> change() {
+        List<NodeId> unwanted =
+                inOrderOfRemoval(voters().filter(v -> nodes.lost().contains(v) || isLeaving(state, v)));
+        int size = voters.members().size();
+        if (size > rules.most()) {
+            // There are too many voters: the limit was lowered, or a voter has already been replaced.
+            return firstSafeRemoval(unwanted.isEmpty() ? dispensable() : unwanted);
+        }
+        if (size % 2 == 0) {
+            if (!unwanted.isEmpty()) {
+                return firstSafeRemoval(unwanted);
+            }
+            return canGrowBy(1) ? addSpare() : firstSafeRemoval(dispensable());
+        }
+        if (hasDepartingVoter() && spares.stream().noneMatch(this::stays) && !stayingAreMajorityWith(List.of())) {
+            return firstSafeRemoval(dispensable());
+        }
+        if (!unwanted.isEmpty()) {
+            // If the dead voter stayed in the larger set, no other voter could fail, not even the new one.
+            return firstSafeRemoval(gone(unwanted))
+                    .or(() -> spares.isEmpty() ? firstSafeRemoval(leaving(unwanted)) : addSpare());
+        }
+        boolean replaces = hasDepartingVoter() && spares.stream().anyMatch(this::stays);
+        return replaces || canGrowBy(2) ? addSpare() : Optional.empty();
+    }
+
+    private Stream<NodeId> voters() {
+        return voters.members().keySet().stream();
+    }
+
+    private boolean stays(NodeId node) {
+        return nodes.live().contains(node) && !departing.contains(node) && !isLeaving(state, node);
+    }
+
+    private boolean hasDepartingVoter() {
+        return voters().anyMatch(v -> departing.contains(v) && nodes.live().contains(v));
+    }
+
+    private boolean stayingAreMajorityWith(List<NodeId> added) {
+        long staying =
+                Stream.concat(voters(), added.stream()).filter(this::stays).count();
+        return staying > (voters.members().size() + added.size()) / 2;
+    }
+
+    private boolean canGrowBy(int more) {
+        return spares.size() >= more
+                && voters.members().size() + more <= rules.most()
+                && stayingAreMajorityWith(spares.subList(0, more));
+    }
+
+    private Optional<Change> addSpare() {
+        return Optional.of(new Change.Add(spares.getFirst()));
+    }
+
+    /** Dead ones come first, and the leader last. */
+    private List<NodeId> inOrderOfRemoval(Stream<NodeId> some) {
+        return some.sorted(Comparator.<NodeId, Boolean>comparing(nodes.live()::contains)
                         .thenComparing(leader::equals)
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
     }
 
-    private static List<NodeId> leaving(ClusterState state, List<NodeId> unwanted) {
+    private List<NodeId> leaving(List<NodeId> unwanted) {
         boolean oneLeaves = unwanted.stream().anyMatch(v -> isLeaving(state, v));
         // A lost voter may still return. So it is removed only if another voter is leaving, and then before that one.
         return oneLeaves ? unwanted : List.of();
     }
 
-    private static List<NodeId> gone(ClusterState state, List<NodeId> unwanted, Set<NodeId> live) {
+    private List<NodeId> gone(List<NodeId> unwanted) {
         return unwanted.stream()
-                .filter(v -> isLeaving(state, v) && !live.contains(v))
+                .filter(v -> isLeaving(state, v) && !nodes.live().contains(v))
                 .toList();
     }
 
@@ -113,24 +155,25 @@ public final class VoterPlanner {
         return state.member(node).map(Member::leaving).orElse(true);
     }
 
-    private static List<NodeId> dispensable(VoterSet voters, NodeId leader, Zones zones) {
-        return voters.members().keySet().stream()
-                .filter(v -> !v.equals(leader))
-                .sorted(zones.mostFirst())
-                .toList();
+    private List<NodeId> dispensable() {
+        return hasDepartingVoter()
+                ? inOrderOfRemoval(voters().filter(v -> !stays(v)))
+                : voters().filter(v -> !v.equals(leader))
+                        .sorted(zones.mostFirst())
+                        .toList();
     }
 
-    private static Optional<Change> firstSafeRemoval(List<NodeId> candidates, VoterSet voters, Set<NodeId> live) {
+    private Optional<Change> firstSafeRemoval(List<NodeId> candidates) {
         return candidates.stream()
                 .<Change>map(Change.Remove::new)
-                .filter(c -> keepsLivingMajority(c, voters, live))
+                .filter(this::keepsLivingMajority)
                 .findFirst();
     }
 
-    private static boolean keepsLivingMajority(Change change, VoterSet voters, Set<NodeId> live) {
+    private boolean keepsLivingMajority(Change change) {
         long size = voters.members().size();
-        long living = voters.members().keySet().stream().filter(live::contains).count();
-        boolean isLive = live.contains(change.node());
+        long living = voters().filter(nodes.live()::contains).count();
+        boolean isLive = nodes.live().contains(change.node());
         return switch (change) {
             case Change.Add add -> living + (isLive ? 1 : 0) >= (size + 1) / 2 + 1;
             case Change.Remove remove -> size > 1 && living - (isLive ? 1 : 0) >= (size - 1) / 2 + 1;

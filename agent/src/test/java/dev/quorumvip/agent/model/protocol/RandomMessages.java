@@ -104,6 +104,16 @@ public final class RandomMessages {
                 new Message.Timings(uuid(), session(), some(20, this::timing).toList());
             case ASK_LEVEL -> new Message.AskLevel(uuid(), level());
             case LEVEL_REPLY -> new Message.LevelReply(uuid(), anyLong(), level(), level(), random.nextBoolean());
+            case SETTLE_NOTICE -> new Message.SettleNotice(uuid(), version(), duration());
+            case STOPPING -> new Message.Stopping(uuid(), anyLong());
+            case STOPPING_REPLY -> new Message.StoppingReply(uuid(), random.nextBoolean(), random.nextBoolean());
+            case PROBE -> new Message.Probe(uuid(), address());
+            case PROBE_REPLY -> new Message.ProbeReply(uuid(), random.nextBoolean());
+            case UNREACHABLE ->
+                new Message.Unreachable(
+                        uuid(),
+                        some(20, this::node).toList(),
+                        some(20, this::node).toList());
             case HELLO -> new Founding.Hello(node(), address());
             case PREPARE -> new Founding.Prepare(ballot());
             case PROMISE -> new Founding.Promise(ballot(), maybe(() -> new AcceptedFounder(ballot(), founder())));

@@ -10,6 +10,7 @@ import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import dev.quorumvip.agent.testkit.Ports;
 import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.api.EventType;
+import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FenceLayer;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.LeaderStatus;
@@ -104,6 +105,39 @@ class PageTest {
         browser.await(HEADLINE + " === 'vip-0 is on no machine'");
         assertThat(text("findings")).contains("no live machine may have it");
         assertThat(browser.complaints()).as("errors in the browser").isEmpty();
+    }
+
+    @Test
+    void showsHowManyFailuresAreSurvivedAndAtNoneWhatToDo() throws Exception {
+        plane.told = Optional.of(surviving(new FailureTolerance(1, false, null)));
+        browser.await("document.getElementById('summary').innerText.includes('The cluster survives 1 failure.')");
+        assertThat(text("headline")).isEqualTo("All is well");
+
+        plane.told =
+                Optional.of(surviving(new FailureTolerance(0, false, "node-1 is the only voter; add a third machine")));
+        browser.await(HEADLINE + " === 'The cluster survives 0 failures'");
+        assertThat(text("findings")).contains("node-1 is the only voter; add a third machine");
+    }
+
+    private static NodeStatus surviving(FailureTolerance tolerance) {
+        NodeStatus s = status(vips(1, i -> 1));
+        return new NodeStatus(
+                s.node(),
+                s.clusterId(),
+                s.state(),
+                s.quorum(),
+                s.leader(),
+                s.voterSetVersion(),
+                s.session(),
+                s.timing(),
+                s.fence(),
+                s.rebalancing(),
+                s.vips(),
+                s.members(),
+                s.warnings(),
+                null,
+                tolerance,
+                List.of());
     }
 
     @Test

@@ -72,6 +72,23 @@ class JoinHandlerTest {
     }
 
     @Test
+    void warnsOfANodeThatKeepsAskingAfterItWasAccepted() {
+        for (int second = 0; second <= 3; second++) {
+            assertThat(bench.ask(handler::warnings)).isEmpty();
+            join(JOIN);
+            log.commit();
+            bench.advance(Duration.ofSeconds(1));
+        }
+        assertThat(bench.ask(handler::warnings))
+                .singleElement()
+                .asString()
+                .contains("d at " + address(D), "open UDP port " + address(D).port());
+
+        bench.advance(Duration.ofSeconds(3));
+        assertThat(bench.ask(handler::warnings)).isEmpty();
+    }
+
+    @Test
     void replacesTheEarlierIdentityOfANode() {
         join(new Message.Join(D, "b", address(D), Optional.of(B)));
         assertThat(log.takeOnlyProposal()).containsExactly(new Command.SucceedMember(D, "b", address(D), B));

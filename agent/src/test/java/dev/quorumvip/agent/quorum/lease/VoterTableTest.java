@@ -39,6 +39,18 @@ class VoterTableTest {
     }
 
     @Test
+    void retiringASetTellsWhenItsLastAckExpiresAlsoAfterARestart() {
+        table.renew(S1, V1, P, 1_000);
+        table.renew(S2, V2, P, 2_000);
+        assertThat(table.retire(V1, 3_000)).isEqualTo(Duration.ofNanos(PROMISED - 2_000));
+        assertThat(table.renew(S1, V1, P, 3_000).refusal()).contains(RefusalReason.STALE_VOTER_SET);
+
+        VoterTable restarted = new VoterTable(table.record(), 4_000);
+        assertThat(restarted.hasRetired(V1)).isTrue();
+        assertThat(restarted.retire(V1, 4_000)).isEqualTo(Duration.ofNanos(PROMISED));
+    }
+
+    @Test
     void doesNotSayAfterARestartThatItClosedASessionToWhichItsPromiseMayStillHold() {
         table.renew(S1, V1, P, 1_000);
         table.close(S1, false, 1_000 + PROMISED - 1_000);

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.protocol.Message.CloseVerdict;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -136,13 +137,13 @@ class ExpiryWatchTest {
         assertThat(settle.tick(Optional.of(former), 1)).isEmpty();
         settle.settled(A, V1);
         settle.settled(new NodeId(4), V1);
-        assertThat(settle.ready(former)).isFalse();
+        assertThat(settle.ready(former, 0)).isFalse();
         settle.settled(B, V1.next());
-        assertThat(settle.ready(former)).isFalse();
+        assertThat(settle.ready(former, 0)).isFalse();
         settle.settled(B, V1);
-        assertThat(settle.ready(former)).isTrue();
+        assertThat(settle.ready(former, 0)).isTrue();
         settle.tick(Optional.empty(), 30);
-        assertThat(settle.ready(former)).isFalse();
+        assertThat(settle.ready(former, 0)).isFalse();
     }
 
     /** Of two voters one may be lost for good when they grow to three. */
@@ -151,11 +152,25 @@ class ExpiryWatchTest {
         SettleWatch settle = new SettleWatch(20);
         VoterSet former = voters(V1, A, B);
         settle.tick(Optional.of(former), 0);
-        assertThat(settle.ready(former)).isFalse();
+        assertThat(settle.ready(former, 0)).isFalse();
         settle.settled(C, V1);
-        assertThat(settle.ready(former)).isFalse();
+        assertThat(settle.ready(former, 0)).isFalse();
         settle.settled(A, V1);
-        assertThat(settle.ready(former)).isTrue();
+        assertThat(settle.ready(former, 0)).isTrue();
+    }
+
+    @Test
+    void aNoticeSettlesAfterItsTimeAlsoUnderTheNextLeader() {
+        SettleWatch settle = new SettleWatch(20);
+        VoterSet former = voters(V1, A);
+        settle.announced(A, V1, Duration.ofNanos(1_000), 0);
+        settle.clear();
+        settle.tick(Optional.of(former), 0);
+
+        assertThat(settle.ready(former, 1_000))
+                .as("the voter's clock may be slower")
+                .isFalse();
+        assertThat(settle.ready(former, 1_001)).isTrue();
     }
 
     private void untilClosing() {

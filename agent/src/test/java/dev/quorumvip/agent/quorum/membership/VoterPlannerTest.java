@@ -17,6 +17,7 @@ import dev.quorumvip.agent.quorum.membership.MembershipPlanner.Step;
 import dev.quorumvip.agent.quorum.membership.MembershipPlanner.Successors;
 import dev.quorumvip.agent.quorum.membership.VoterPlanner.Change;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -25,8 +26,11 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class VoterPlannerTest {
@@ -96,8 +100,7 @@ class VoterPlannerTest {
                 .contains(new Change.Add(new NodeId(5)));
         assertThat(VoterPlanner.next(
                         state,
-                        nodes(1, 2, 3, 4, 5, 6),
-                        nodes(),
+                        available(nodes(1, 2, 3, 4, 5, 6), nodes()),
                         LEADER,
                         nodes(4),
                         new VoterRules(7, VoterRules.DEFAULT_ZONE_LABEL)))
@@ -110,7 +113,11 @@ class VoterPlannerTest {
         ClusterState state = zoned(state(5, 3), "", "", "a", "", "a");
         assertThat(next(state, nodes(1, 2, 3, 4, 5), nodes())).contains(new Change.Add(new NodeId(5)));
         assertThat(VoterPlanner.next(
-                        state, nodes(1, 2, 3, 4, 5), nodes(), LEADER, nodes(), new VoterRules(7, "another/label")))
+                        state,
+                        available(nodes(1, 2, 3, 4, 5), nodes()),
+                        LEADER,
+                        nodes(),
+                        new VoterRules(7, "another/label")))
                 .as("by a label that nobody has")
                 .contains(new Change.Add(new NodeId(4)));
     }
@@ -125,6 +132,123 @@ class VoterPlannerTest {
     void theCompanionInTheRaftGroupIsTheNextVoterByItsZone() {
         ClusterState state = zoned(state(5, 1), "a", "a", "a", "b", "c");
         assertThat(step(state, raft(1, 4), nodes(1, 2, 3, 4, 5))).contains(new Step.ChangeRaft(raft(1, 4, 5)));
+    }
+
+    /** Nodes 1 to {@code members} are members, and 1 to {@code voters} vote at first. Node 1 leads. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            # case                                      | members | voters | dead | drained | stopping | unfit | voters at last
+            the only voter is drained                   | 2 | 1 |   | 1     |       |     | 2
+            the only voter stops                        | 2 | 1 |   |       | 1     |     | 2
+            the spare is drained                        | 2 | 1 |   | 2     |       |     | 1
+            both are drained                            | 2 | 1 |   | 1 2   |       |     | 1
+            a drained spare is better than none         | 2 | 1 |   | 2     | 1     |     | 2
+            the spare is dead                           | 2 | 1 | 2 | 1     |       |     | 1
+            the spare cannot be reached                 | 2 | 1 |   | 1     |       | 2   | 1
+            one of three is drained                     | 3 | 3 |   | 2     |       |     | 1 2 3
+            one of three is drained and off             | 3 | 3 | 2 | 2     |       |     | 1 2 3
+            two of three are drained                    | 3 | 3 |   | 1 2   |       |     | 3
+            one is dead and one drained                 | 3 | 3 | 3 | 1     |       |     | 2
+            two of three stop                           | 3 | 3 |   |       | 1 3   | 1 3 | 2
+            all stop                                    | 3 | 3 |   |       | 1 2 3 | 1 2 3 | 1 2 3
+            a spare replaces a drained voter            | 4 | 3 |   | 1     |       |     | 2 3 4
+            a drained spare replaces no drained voter   | 4 | 3 |   | 1 4   |       |     | 1 2 3
+            three of five are drained                   | 5 | 5 |   | 1 2 3 |       |     | 1 4 5
+            a drained member completes three            | 3 | 1 |   | 2     |       |     | 1 2 3
+            two drained members do not                  | 3 | 1 |   | 2 3   |       |     | 1
+            nor does one that cannot be reached         | 3 | 1 |   |       |       | 3   | 1
+            which is passed over                        | 4 | 1 |   |       |       | 2   | 1 3 4
+            """)
+    void votesEndUpWithMembersThatStay(
+            String name,
+            int members,
+            int voters,
+            @Nullable String dead,
+            @Nullable String drained,
+            @Nullable String stopping,
+            @Nullable String unfit,
+            String atLast) {
+        Set<NodeId> live = nodes(LongStream.rangeClosed(1, members).toArray());
+        live.removeAll(listed(dead));
+        Availability availability = new Availability(live, nodes(), listed(unfit), listed(drained), listed(stopping));
+
+        assertThat(votersAtLast(state(members, voters), availability)).isEqualTo(listed(atLast));
+    }
+
+    @Test
+    void whateverIsDrainedTheChangesEndAndTheOthersAreAMajority() {
+        for (int members = 2; members <= 6; members++) {
+            Set<NodeId> all = nodes(LongStream.rangeClosed(1, members).toArray());
+            for (int voters = 1; voters <= Math.min(members, 5); voters++) {
+                for (int bits = 0; bits < (1 << members) - 1; bits++) {
+                    Set<NodeId> drained = nodes(BitSet.valueOf(new long[] {bits}).stream()
+                            .mapToLong(n -> n + 1L)
+                            .toArray());
+                    Set<NodeId> atLast = votersAtLast(
+                            state(members, voters), new Availability(all, nodes(), nodes(), drained, nodes()));
+
+                    assertThat(2 * atLast.stream().filter(drained::contains).count())
+                            .as("%d of %d vote, %s drained: %s", voters, members, drained, atLast)
+                            .isLessThan(atLast.size());
+                }
+            }
+        }
+    }
+
+    @Test
+    void aSingleVoterThatHasRetiredItsSetChangesItWithAnyMember() {
+        ClusterState one = state(3, 1);
+        SortedMap<NodeId, RaftMember> live = raft(1, 3);
+
+        assertThat(MembershipPlanner.next(new MembershipPlanner.View(
+                        one,
+                        raft(1, 2, 3),
+                        live,
+                        available(live.keySet(), nodes()),
+                        live.keySet(),
+                        true,
+                        new Successors(nodes(), nodes()),
+                        false,
+                        LEADER,
+                        Optional.of(ReconfigurationEpoch.NONE),
+                        new ReconfigurationEpoch(1, 1),
+                        VoterRules.DEFAULT)))
+                .contains(new Step.Propose(
+                        changeTo(one, one.voters().orElseThrow().with(new NodeId(3), address(3)))));
+    }
+
+    private static Set<NodeId> votersAtLast(ClusterState first, Availability availability) {
+        ClusterState state = first;
+        for (int changes = 0; changes < 12; changes++) {
+            VoterSet voters = state.voters().orElseThrow();
+            NodeId leader = voters.members().firstKey();
+            Optional<Change> change = VoterPlanner.next(state, availability, leader, Set.of(), VoterRules.DEFAULT);
+            if (change.isEmpty()) {
+                return voters.members().keySet();
+            }
+            NodeId node = change.get().node();
+            VoterSet next = voters.contains(node) ? voters.without(node) : voters.with(node, address(node.value()));
+            state = state.apply(changeTo(state, next))
+                    .state()
+                    .apply(new Command.Settled(next.version()))
+                    .state();
+        }
+        throw new AssertionError("the changes do not end: " + availability);
+    }
+
+    private static Command changeTo(ClusterState state, VoterSet next) {
+        return new Command.ChangeVoters(
+                ReconfigurationEpoch.NONE, state.voters().orElseThrow().version(), next.members());
+    }
+
+    private static Set<NodeId> listed(@Nullable String numbers) {
+        return numbers == null
+                ? nodes()
+                : nodes(Stream.of(numbers.split(" ")).mapToLong(Long::parseLong).toArray());
+    }
+
+    private static Availability available(Set<NodeId> live, Set<NodeId> lost) {
+        return new Availability(live, lost, Set.of(), Set.of(), Set.of());
     }
 
     private static VoterRules atMost(int most) {
@@ -145,7 +269,7 @@ class VoterPlannerTest {
     }
 
     private static Optional<Change> next(ClusterState state, Set<NodeId> live, Set<NodeId> lost, VoterRules rules) {
-        return VoterPlanner.next(state, live, lost, LEADER, Set.of(), rules);
+        return VoterPlanner.next(state, available(live, lost), LEADER, Set.of(), rules);
     }
 
     @Test
@@ -249,6 +373,12 @@ class VoterPlannerTest {
     }
 
     @Test
+    void keepsARaftPeerWithoutWhichTheGroupHasNoQuorum() {
+        assertThat(step(state(3, 1), raft(1, 2, 3), nodes(1, 2))).contains(new Step.ChangeRaft(raft(1, 2)));
+        assertThat(step(state(3, 1), raft(1, 2, 3), nodes(1))).isEmpty();
+    }
+
+    @Test
     void aLeaderChangesTheRaftGroupAndTheVotersOnlyInAnEpochOfItsOwn() {
         ReconfigurationEpoch former = new ReconfigurationEpoch(4, 1);
         ReconfigurationEpoch own = new ReconfigurationEpoch(5, 1);
@@ -342,7 +472,9 @@ class VoterPlannerTest {
                 state,
                 raft(1, 2, 3),
                 raft(1, 2, 3),
-                Set.of(),
+                available(nodes(1, 2, 3), nodes()),
+                nodes(1, 2, 3),
+                false,
                 new Successors(heirs, heirs),
                 true,
                 LEADER,
@@ -387,7 +519,7 @@ class VoterPlannerTest {
     }
 
     private static Optional<Change> next(ClusterState state, Set<NodeId> live, Set<NodeId> lost) {
-        return VoterPlanner.next(state, live, lost, LEADER, Set.of(), VoterRules.DEFAULT);
+        return VoterPlanner.next(state, available(live, lost), LEADER, Set.of(), VoterRules.DEFAULT);
     }
 
     private static Optional<Step> step(ClusterState state, SortedMap<NodeId, RaftMember> raft, Set<NodeId> live) {
@@ -413,7 +545,18 @@ class VoterPlannerTest {
             Optional<ReconfigurationEpoch> own,
             ReconfigurationEpoch next) {
         return MembershipPlanner.next(new MembershipPlanner.View(
-                state, raft, running, Set.of(), heirs, false, LEADER, own, next, VoterRules.DEFAULT));
+                state,
+                raft,
+                running,
+                available(running.keySet(), nodes()),
+                running.keySet(),
+                false,
+                heirs,
+                false,
+                LEADER,
+                own,
+                next,
+                VoterRules.DEFAULT));
     }
 
     /** A cluster of {@code members} nodes of which the first {@code voters} vote, settled. */

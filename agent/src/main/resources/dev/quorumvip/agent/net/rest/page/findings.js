@@ -15,6 +15,7 @@ export function findingsOf(status) {
         ...ofNowhere(status.vips),
         ...ofMoving(status.vips),
         ...ofMachines(status),
+        ...ofTolerance(status.failureTolerance),
         ...ofHealth(status.vips),
     ];
     return findings.sort((one, other) => LEVELS.indexOf(one.level) - LEVELS.indexOf(other.level));
@@ -85,6 +86,13 @@ function ofMachines(status) {
         headline,
         detail: `${warning.charAt(0).toUpperCase()}${warning.slice(1)}.`,
     }));
+}
+
+function ofTolerance(tolerance) {
+    if (tolerance?.failures !== 0) {
+        return [];
+    }
+    return [{ level: 'notice', headline: 'The cluster survives 0 failures', detail: `Reason: ${tolerance.advice}.` }];
 }
 
 /** A machine that could not take over: no harm yet. One whose checks have not said yet is about to. */

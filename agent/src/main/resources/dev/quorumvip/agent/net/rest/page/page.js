@@ -274,6 +274,10 @@ function drawMove(move, longest) {
 
 // All of it
 
+function survives(tolerance) {
+    return tolerance ? ` The cluster survives ${tolerance.failures} ${tolerance.failures === 1 ? 'failure' : 'failures'}.` : '';
+}
+
 function draw(status) {
     const findings = findingsOf(status);
     const inCluster = status.state === 'MEMBER';
@@ -281,7 +285,7 @@ function draw(status) {
     drawVerdict(
         worst?.level ?? 'well',
         worst?.headline ?? (inCluster && status.vips.length === 0 ? 'Ready' : 'All is well'),
-        inCluster ? summaryOf(status) : '',
+        inCluster ? summaryOf(status) + survives(status.failureTolerance) : '',
         findings,
     );
     drawMachines(status);

@@ -1,0 +1,212 @@
+package dev.quorumvip.agent.quorum.membership;
+
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Outbox;
+import dev.quorumvip.agent.runtime.log.Consensus;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Delays the end of a stopping agent while the cluster needs its vote.
+ *
+ * <pre>
+ * After the stop has begun: tell the members, and ask whether they stay. Repeat that until the end.
+ * After a majority has answered that it stays: end. That takes one round trip, and changes no voters.
+ * Otherwise the leader moves the votes to members that stay. After it has: end.
+ * After it is clear that no vote can be moved, or after {@link #LIMIT}: end all the same.
+ * </pre>
+ *
+ * Only answers to this node's own question count. So of agents that stop at the same time, the last to ask knows of all others.
+ */
+public final class Departure {
+    private static final Logger LOG = LoggerFactory.getLogger(Departure.class);
+
+    /** Well below the 15 s after which systemd kills the agent. */
+    public static final Duration LIMIT = Duration.ofSeconds(8);
+
+    /** Moving a vote takes one promise and a few log entries. With a longer promise it would end halfway. */
+    private static final Duration LONGEST_PROMISE = Duration.ofSeconds(5);
+
+    private static final Duration ASK_AGAIN = Duration.ofMillis(50);
+
+    /** How long an answer counts, and how long this node waits while no vote moves. */
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    private record Answer(boolean stays, long at) {}
+
+    private final NodeId self;
+    private final UUID clusterId;
+    private final AgentLoop loop;
+    private final Outbox outbox;
+    private final Consensus consensus;
+    private final MembershipController membership;
+    private final Duration promise;
+    private final Map<NodeId, Answer> answers = new HashMap<>();
+    private final CompletableFuture<Void> done = new CompletableFuture<>();
+    private boolean stopping;
+    private boolean asking;
+    private boolean waiting;
+    private long begunAt;
+
+    /** When votes were last seen to move. */
+    private long movingAt;
+
+    /** @param promise how long voters keep their promises to this node */
+    public Departure(
+            NodeId self,
+            UUID clusterId,
+            AgentLoop loop,
+            Outbox outbox,
+            Consensus consensus,
+            MembershipController membership,
+            Duration promise) {
+        this.self = self;
+        this.clusterId = clusterId;
+        this.loop = loop;
+        this.outbox = outbox;
+        this.consensus = consensus;
+        this.membership = membership;
+        this.promise = promise;
+    }
+
+    /**
+     * Completes when this agent may end.
+     *
+     * @param epoch of this node's last session
+     * @param known the newest voters that this node knows of
+     * @param understood whether the cluster's feature level is known to allow the messages
+     */
+    public CompletableFuture<Void> begin(long epoch, VoterSet known, boolean understood) {
+        if (stopping) {
+            return done;
+        }
+        stopping = true;
+        begunAt = loop.now();
+        movingAt = begunAt;
+        ClusterState state = consensus.applied().state();
+        Message.Stopping message = new Message.Stopping(clusterId, epoch);
+        if (!understood && !(state.isVoter(self) && membership.movesVotes(state))) {
+            done.complete(null);
+        } else if (state.founded() && isNeeded(state, Set.of()) && promise.compareTo(LONGEST_PROMISE) <= 0) {
+            asking = true;
+            ask(message);
+        } else {
+            known.members().forEach((voter, address) -> {
+                if (!voter.equals(self)) {
+                    outbox.send(address, message);
+                }
+            });
+            done.complete(null);
+        }
+        return done;
+    }
+
+    /** Another node is stopping. */
+    public void asked(NodeId node, ClusterAddress from, Message.Stopping message) {
+        membership.stopping(node, message.epoch());
+        outbox.send(from, new Message.StoppingReply(clusterId, !stopping, membership.dismisses(node)));
+        answers.put(node, new Answer(false, loop.now()));
+    }
+
+    public void answered(NodeId node, Message.StoppingReply reply) {
+        answers.put(node, new Answer(reply.stays(), loop.now()));
+        if (asking && reply.dismissed()) {
+            end();
+        } else if (asking) {
+            decide();
+        }
+    }
+
+    private void ask(Message.Stopping message) {
+        if (!asking) {
+            return;
+        }
+        membership.stopping(self, message.epoch());
+        outbox.sendToAll(
+                consensus.applied().state().members().values().stream()
+                        .filter(member -> !member.id().equals(self))
+                        .map(Member::address)
+                        .toList(),
+                message);
+        decide();
+        loop.after(ASK_AGAIN, () -> ask(message));
+    }
+
+    private void decide() {
+        long now = loop.now();
+        ClusterState state = consensus.applied().state();
+        answers.values().removeIf(answer -> now - answer.at > PATIENCE.toNanos());
+        Set<NodeId> staying = answers.entrySet().stream()
+                .filter(e -> e.getValue().stays && !VoterPlanner.isLeaving(state, e.getKey()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+        if (!state.founded() || !isNeeded(state, staying)) {
+            end();
+        } else if (now - begunAt >= LIMIT.toNanos()) {
+            giveUp("the votes were not moved in time");
+        } else if (membership.changing(state, now) && hasQuorum()) {
+            movingAt = now;
+            if (!waiting) {
+                waiting = true;
+                LOG.info("the cluster needs this node's vote: waiting until it has moved to another member");
+            }
+        } else if (allHaveAnswered(now) && (staying.isEmpty() || now - movingAt >= PATIENCE.toNanos())) {
+            giveUp("no other member can take its vote");
+        }
+    }
+
+    /** Whether the cluster stops if only {@code staying} run, and this node's vote makes a difference to that. */
+    private boolean isNeeded(ClusterState state, Set<NodeId> staying) {
+        VoterSet voters = state.voters().orElseThrow();
+        return (voters.contains(self) && !voters.isMajority(staying))
+                || (consensus.raftMembers().containsKey(self) && !isRaftMajority(staying))
+                || state.settling()
+                        .filter(former -> former.contains(self) && !former.needsOneOf(staying))
+                        .isPresent();
+    }
+
+    private boolean allHaveAnswered(long now) {
+        return membership.running(now).stream().allMatch(answers::containsKey);
+    }
+
+    private boolean hasQuorum() {
+        Set<NodeId> present = new HashSet<>(answers.keySet());
+        present.add(self);
+        return isRaftMajority(present);
+    }
+
+    private boolean isRaftMajority(Set<NodeId> nodes) {
+        Set<NodeId> raft = consensus.raftMembers().keySet();
+        return raft.stream().filter(nodes::contains).count() > raft.size() / 2;
+    }
+
+    private void end() {
+        if (waiting) {
+            LOG.info("the cluster no longer needs this node's vote");
+        }
+        asking = false;
+        done.complete(null);
+    }
+
+    private void giveUp(String reason) {
+        if (consensus.applied().state().members().size() > 1) {
+            LOG.atWarn().addKeyValue("reason", reason).log("the cluster has no quorum without this node");
+        }
+        asking = false;
+        done.complete(null);
+    }
+}

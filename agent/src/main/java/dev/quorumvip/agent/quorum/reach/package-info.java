@@ -1,0 +1,5 @@
+/** Whether the members reach each other's cluster ports. */
+@NullMarked
+package dev.quorumvip.agent.quorum.reach;
+
+import org.jspecify.annotations.NullMarked;

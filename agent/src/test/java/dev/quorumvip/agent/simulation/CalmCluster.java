@@ -1,0 +1,139 @@
+package dev.quorumvip.agent.simulation;
+
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.api.FailureTolerance;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** A simulated cluster with one VIP, to which only that happens which a test asks for. Machines are numbered from 0, the founder. */
+final class CalmCluster {
+    /** Longer than a lost voter is waited for, and two changes of voters. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private static final Duration STEP = Duration.ofMillis(100);
+
+    final SingleHolderSimulation world;
+    private final InetAddress vip;
+
+    /** @param mail what becomes of each message; empty if it is lost */
+    CalmCluster(int machines, FailoverProfile profile, Function<Message.InCluster, Optional<Message.InCluster>> mail) {
+        StormPlan plan = new StormPlan(
+                Collections.nCopies(machines, new StormPlan.Machine(profile.timing(), true, 1, "a")),
+                1,
+                true,
+                false,
+                Duration.ofSeconds(1),
+                1,
+                1,
+                false,
+                new StormPlan.Wire(0, 0, 0, 0));
+        world = new SingleHolderSimulation(1, Sabotage.NONE, random -> plan);
+        world.network.filter(mail);
+        world.raft.requireMajority();
+        world.found();
+        vip = state().vip(VipWishes.name(0))
+                .orElseThrow()
+                .definition()
+                .addresses()
+                .getFirst()
+                .ip();
+        world.machines().forEach(machine -> world.time.every(SingleHolderSimulation.TICK, machine::tick));
+        world.raft.start();
+    }
+
+    ClusterState state() {
+        return world.raft.log.newest();
+    }
+
+    SimulatedMachine machine(int number) {
+        return world.machines().get(number);
+    }
+
+    /** Starts the machines from {@code first} to {@code last}. */
+    void join(int first, int last) {
+        IntStream.rangeClosed(first, last).forEach(number -> world.join(machine(number)));
+    }
+
+    /** Starts the first machines, and waits until the founder serves and nothing changes any more. */
+    void form(int machines) {
+        join(0, 0);
+        world.time.passUntil(() -> state().isHolder(machine(0).node));
+        join(1, machines - 1);
+        awaitRest();
+    }
+
+    void drain(int number) {
+        world.raft.append(List.of(new Command.DrainMember(machine(number).node, true)));
+    }
+
+    void remove(int number) {
+        world.raft.append(List.of(new Command.StartRemoval(machine(number).node)));
+    }
+
+    /** The machine goes on running, and reaches nobody. */
+    void cutOff(int number) {
+        world.network.split(Set.of(machine(number)), SimulatedNetwork.Split.BOTH_WAYS, Duration.ofDays(1));
+        Optional.ofNullable(machine(number).life()).ifPresent(life -> world.raft.leave(life.replica()));
+    }
+
+    /** What the voters say whose replicas are up to date. */
+    List<FailureTolerance> statements() {
+        return world.machines().stream()
+                .flatMap(machine -> Optional.ofNullable(machine.life()).stream())
+                .filter(life -> life.replica().index() == world.raft.log.lastIndex())
+                .flatMap(life -> life.failureTolerance().stream())
+                .toList();
+    }
+
+    void awaitRest() {
+        world.time.pass(Duration.ofSeconds(1));
+        boolean rests = await(() -> !statements().isEmpty()
+                && statements().stream().noneMatch(FailureTolerance::changing)
+                && servesWithout());
+        if (!rests) {
+            throw new AssertionError("no rest\n" + story());
+        }
+    }
+
+    /** Whether the VIP is soon served by another machine than these, and stays so for longer than a lease. */
+    boolean comesToServeWithout(int... lost) {
+        return await(() -> {
+            if (!servesWithout(lost)) {
+                return false;
+            }
+            world.time.pass(world.plan.longestPromise().multipliedBy(2));
+            return servesWithout(lost);
+        });
+    }
+
+    private boolean servesWithout(int... lost) {
+        return world.machines().stream()
+                .filter(machine -> IntStream.of(lost).noneMatch(number -> number == machine.number))
+                .anyMatch(machine -> machine.kernel.serves(vip));
+    }
+
+    boolean await(BooleanSupplier condition) {
+        long end = world.time.now() + PATIENCE.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (world.time.now() > end) {
+                return false;
+            }
+            world.time.pass(STEP);
+        }
+        return true;
+    }
+
+    String story() {
+        return world.machines() + "\n" + String.join("\n", world.story());
+    }
+}

@@ -1,0 +1,236 @@
+package dev.quorumvip.agent.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+/** The cluster goes on serving through planned work, and through the loss of one machine at any step of it. */
+class VoterChangesSimulationTest {
+    private static final List<Logger> LOGGERS = List.of(
+            (Logger) LoggerFactory.getLogger("dev.quorumvip.agent"), (Logger) LoggerFactory.getLogger("io.micrometer"));
+
+    /** By then all replicas have applied an entry. */
+    private static final Duration APPLIED = Duration.ofMillis(40);
+
+    private interface Mail extends Function<Message.InCluster, Optional<Message.InCluster>> {}
+
+    private static final Mail INTACT = Optional::of;
+
+    /** Each agent takes the others for 0.2.0, which switches the rules for drained and stopping members off. */
+    private static Optional<Message.InCluster> olderRelease(Message.InCluster message) {
+        return Optional.of(
+                message instanceof Message.LevelReply reply
+                        ? new Message.LevelReply(
+                                reply.clusterId(), reply.epoch(), reply.told(), FeatureLevel.SECOND, reply.restarted())
+                        : message);
+    }
+
+    private enum Work {
+        FOUNDING(3, 0),
+        GROWING_TO_THREE(3, 2),
+        GROWING_TO_FIVE(5, 3),
+        REPLACING_A_DRAINED_VOTER(4, 4),
+        SHRINKING_TO_THREE(5, 5),
+        SHRINKING_TO_ONE(3, 3);
+
+        private final int machines;
+
+        /** How many of them are members before. */
+        private final int before;
+
+        Work(int machines, int before) {
+            this.machines = machines;
+            this.before = before;
+        }
+
+        void begin(CalmCluster cluster) {
+            switch (this) {
+                case FOUNDING, GROWING_TO_THREE, GROWING_TO_FIVE -> cluster.join(before, machines - 1);
+                case REPLACING_A_DRAINED_VOTER -> cluster.drain(0);
+                case SHRINKING_TO_THREE, SHRINKING_TO_ONE -> cluster.remove(0);
+            }
+        }
+    }
+
+    @BeforeAll
+    static void beQuiet() {
+        LOGGERS.forEach(logger -> logger.setLevel(Level.OFF));
+    }
+
+    @AfterAll
+    static void speakAgain() {
+        LOGGERS.forEach(logger -> logger.setLevel(null));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theOthersServeAfterTheLossOfAnyMachineAtAnyStep(Work work) {
+        assertThat(loseEachMachineAtEachStep(work, FailoverProfile.BALANCED, INTACT, work.machines))
+                .as("losses that had to be survived")
+                .isGreaterThanOrEqualTo(work.machines);
+    }
+
+    @Test
+    void withoutTheNoticeTheLossOfTheFounderIsNotSurvived() {
+        Mail noNotice = message -> Optional.of(message).filter(m -> !(m instanceof Message.SettleNotice));
+
+        assertThatThrownBy(() -> loseEachMachineAtEachStep(Work.FOUNDING, FailoverProfile.BALANCED, noNotice, 1))
+                .isInstanceOf(NotInPlaceError.class);
+    }
+
+    @Test
+    void withoutWaitingAsTheNoticeSaysTheFounderServesBeyondItsGrant() {
+        Mail noWait = message -> Optional.of(
+                message instanceof Message.SettleNotice notice
+                        ? new Message.SettleNotice(notice.clusterId(), notice.version(), Duration.ZERO)
+                        : message);
+
+        assertThat(loseEachMachineAtEachStep(Work.GROWING_TO_THREE, FailoverProfile.CONSERVATIVE, INTACT, 1))
+                .isPositive();
+        assertThatThrownBy(
+                        () -> loseEachMachineAtEachStep(Work.GROWING_TO_THREE, FailoverProfile.CONSERVATIVE, noWait, 1))
+                .hasMessageContaining("to which the log has not assigned it");
+    }
+
+    /**
+     * Cuts each of the first machines off at each log entry of the work: when all have applied it, and while one voter
+     * becomes three also when it commits.
+     *
+     * @return how many of these losses had to be survived
+     */
+    private static int loseEachMachineAtEachStep(Work work, FailoverProfile profile, Mail mail, int victims) {
+        CalmCluster undisturbed = prepared(work, profile, mail);
+        int first = undisturbed.world.raft.log.lastIndex() + 1;
+        work.begin(undisturbed);
+        undisturbed.awaitRest();
+        int owed = 0;
+        for (int entry = first; entry <= undisturbed.world.raft.log.lastIndex(); entry++) {
+            for (int victim = 0; victim < victims; victim++) {
+                for (Duration delay : work.before < 3 ? List.of(Duration.ZERO, APPLIED) : List.of(APPLIED)) {
+                    owed += lose(work, prepared(work, profile, mail), entry, delay, victim) ? 1 : 0;
+                }
+            }
+        }
+        return owed;
+    }
+
+    /** Returns whether the loss had to be survived: a voter said so, or one voter is becoming three. */
+    private static boolean lose(Work work, CalmCluster cluster, int entry, Duration delay, int victim) {
+        work.begin(cluster);
+        cluster.world.time.passUntil(() -> cluster.world.raft.log.lastIndex() >= entry);
+        cluster.world.time.pass(delay);
+        boolean owed = cluster.statements().stream().anyMatch(said -> said.failures() > 0)
+                || (work.before < 3 && voters(cluster).members().size() > 1);
+        if (owed) {
+            cluster.cutOff(victim);
+            if (!cluster.comesToServeWithout(victim)) {
+                throw new NotInPlaceError(
+                        "machine " + victim + " was lost " + delay + " after entry " + entry + "\n" + cluster.story());
+            }
+        }
+        return owed;
+    }
+
+    private static CalmCluster prepared(Work work, FailoverProfile profile, Mail mail) {
+        CalmCluster cluster = new CalmCluster(work.machines, profile, mail);
+        if (work.before > 0) {
+            cluster.form(work.before);
+            // A leader leaves new sessions alone for a while.
+            cluster.world.time.pass(profile.timing().leaseDuration().multipliedBy(2));
+        }
+        return cluster;
+    }
+
+    @ParameterizedTest(name = "{1} of {0}")
+    @CsvSource({"2, 1", "3, 2", "4, 3", "5, 3", "5, 4"})
+    void drainedMachinesCanBeSwitchedOff(int machines, int drained) {
+        assertThat(servesAfterDrain(machines, drained, INTACT)).isTrue();
+        assertThat(servesAfterDrain(machines, drained, VoterChangesSimulationTest::olderRelease))
+                .as("without the rule")
+                .isFalse();
+    }
+
+    private static boolean servesAfterDrain(int machines, int drained, Mail mail) {
+        CalmCluster cluster = formed(machines, mail);
+        int[] off = IntStream.range(0, drained).toArray();
+        IntStream.of(off).forEach(cluster::drain);
+        cluster.awaitRest();
+        IntStream.of(off).forEach(number -> cluster.machine(number).kill());
+        return cluster.comesToServeWithout(off);
+    }
+
+    @ParameterizedTest(name = "all but one of {0}, {1} ms apart")
+    @CsvSource({"2, 0", "3, 0", "3, 1", "3, 200", "3, 700", "3, 15000", "5, 0", "5, 400", "5, 15000"})
+    void theLastMachineServesWhenAllOthersHaveStopped(int machines, int apart) {
+        for (int last = 0; last < machines; last++) {
+            assertThat(servesAfterStops(machines, last, apart, INTACT))
+                    .as("machine %d", last)
+                    .isTrue();
+        }
+        assertThat(servesAfterStops(machines, machines - 1, apart, VoterChangesSimulationTest::olderRelease))
+                .as("without the rule")
+                .isFalse();
+    }
+
+    private static boolean servesAfterStops(int machines, int last, int apart, Mail mail) {
+        CalmCluster cluster = formed(machines, mail);
+        int[] stopped = IntStream.range(0, machines).filter(n -> n != last).toArray();
+        for (int number : stopped) {
+            cluster.machine(number).terminate();
+            cluster.world.time.pass(Duration.ofMillis(apart));
+        }
+        cluster.await(
+                () -> IntStream.of(stopped).noneMatch(n -> cluster.machine(n).runs()));
+        return cluster.comesToServeWithout(stopped);
+    }
+
+    @ParameterizedTest(name = "{0} of 3")
+    @ValueSource(ints = {1, 3})
+    void theStopOfOneOrOfAllIsQuickAndChangesNoVoters(int stopping) {
+        for (int first = 0; first < 3; first++) {
+            CalmCluster cluster = formed(3, INTACT);
+            VoterSet before = voters(cluster);
+            List<SimulatedMachine> stopped = new ArrayList<>();
+            for (int i = 0; i < stopping; i++) {
+                stopped.add(cluster.machine((first + i) % 3));
+                stopped.getLast().terminate();
+                cluster.world.time.pass(Duration.ofMillis(20));
+            }
+            cluster.world.time.pass(stopping == 1 ? Duration.ofMillis(100) : Duration.ofMillis(2_100));
+            assertThat(stopped).noneMatch(SimulatedMachine::runs);
+
+            cluster.world.time.pass(Duration.ofSeconds(15));
+            assertThat(voters(cluster)).isEqualTo(before);
+        }
+    }
+
+    private static CalmCluster formed(int machines, Mail mail) {
+        CalmCluster cluster = new CalmCluster(machines, FailoverProfile.BALANCED, mail);
+        cluster.form(machines);
+        return cluster;
+    }
+
+    private static VoterSet voters(CalmCluster cluster) {
+        return cluster.state().voters().orElseThrow();
+    }
+}
