@@ -59,6 +59,11 @@ bool ever_promised[NODES];        /* on disk, for the quarantine: the longest pr
 byte quarantine[NODES];           /* ticks */
 bool up[NODES];
 
+#ifdef NOTICE
+byte notice_set;                  /* the version that a single voter has announced to settle, or NONE */
+byte notice_left;                 /* ticks until the others count it as settled */
+#endif
+
 #define closed_by(v, n)      closed[(v) * HOLDERS + (n)]
 #define promise_of(v, n, w)  promised[((v) * HOLDERS + (n)) * VERSIONS + (w) - 1]
 

@@ -171,6 +171,21 @@
 #define replaces_older false
 #endif
 
+#define larger(a, b) ((a) > (b) -> (a) : (b))
+#if defined(BREAK_NOTICE_WITHOUT_WAIT)        /* a single voter's notice counts at once */
+#define notice_wait(v) 0
+#elif defined(BREAK_NOTICE_IN_QUARANTINE)     /* it leaves out the acks that the voter forgot in a restart */
+#define notice_wait(v) promise_of(v, 0, version)
+#else
+#define notice_wait(v) larger(promise_of(v, 0, version), quarantine[v])
+#endif
+
+#ifdef BREAK_ACK_AFTER_NOTICE                 /* the voter goes on acknowledging under the set */
+#define retired_by_notice(v) settled[v]
+#else
+#define retired_by_notice(v) version
+#endif
+
 /* -- Sessions -- */
 
 #ifdef BREAK_LATE_DUPLICATE_OPEN

@@ -64,6 +64,24 @@ inline settle(v, w) {
 #define may_say_settled(v, w) (settling && version == (w) + 1 && settled[v] < (w) && member(voters[w], v) \
         && may_settle(v) && nothing_out(v, w))
 
+#ifdef NOTICE
+/* A single voter retires its set before the change commits, which it may never do, and says how long the others must wait. */
+#define may_announce(v) (notice_set == NONE && version < VERSIONS && voters[version] == 1 << (v) && settled[v] < version)
+
+inline announce(v) {
+    settled[v] = retired_by_notice(v);
+    notice_set = version;
+    notice_left = notice_wait(v);
+    printf("%d     voter announces that it has settled set %d in %d ticks\n", v, version, notice_left)
+}
+
+inline notice_is_due() {
+    said_settled[notice_set] = voters[notice_set];
+    printf("log   the time of the notice for set %d is over\n", notice_set);
+    notice_set = NONE
+}
+#endif
+
 proctype Voter(byte v) {
     do
 #define FOR_HOLDER(n) \
@@ -76,6 +94,10 @@ proctype Voter(byte v) {
 #endif
 #if VERSIONS > 1
     :: d_step { running_voter(v) && may_say_settled(v, 1) -> settle(v, 1) }
+#endif
+#ifdef NOTICE
+    :: d_step { running_voter(v) && may_announce(v) -> announce(v) }
+    :: d_step { v == 0 && notice_set != NONE && notice_left == 0 -> notice_is_due() }
 #endif
 #if VERSIONS > 2
     :: d_step { running_voter(v) && may_say_settled(v, 2) -> settle(v, 2) }

@@ -9,6 +9,9 @@ inline tick() {
     for (i : 0 .. NODES - 1) {
         one_less(quarantine[i])
     }
+#ifdef NOTICE
+    one_less(notice_left);
+#endif
     for (i : 0 .. HOLDERS - 1) {
         one_less(lease[i]);
         if
