@@ -21,7 +21,7 @@ final class Reasons {
             case "SESSION_EXPIRED" -> "its machine was dead, cut off or paused";
             case "NODE_RESTARTED" -> "its agent was started again";
             case "NODE_STOPPING" -> "its agent was told to stop";
-            case "INTERFACE_LOST" -> "its link was down or lost many packets";
+            case "INTERFACE_LOST" -> "its link was down, cut off or lost many packets";
             case "BIND_FAILED" -> "it could not be put on the interface";
             case "VIP_CHANGED" -> "its definition was changed";
             case "VIP_DELETED" -> "it was deleted";

@@ -167,7 +167,12 @@ abstract class AgentControlPlane implements ControlPlane {
                 yield new ConflictException(
                         "address",
                         ProblemReason.ADDRESS_IN_USE,
-                        "another virtual IP has " + addresses + ", or has not let go of it yet");
+                        "another virtual IP has " + addresses + ", or has not let go of it yet"
+                                + (definition.addresses().stream()
+                                                .anyMatch(
+                                                        address -> address.ip().isLinkLocalAddress())
+                                        ? ". To share a link-local address, both must name different interfaces, at feature level 3"
+                                        : ""));
             }
         };
     }

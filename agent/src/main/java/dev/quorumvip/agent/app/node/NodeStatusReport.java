@@ -281,6 +281,7 @@ final class NodeStatusReport {
                     "interface " + config.iface() + " is missing, down or without carrier: this node can hold no VIP");
         }
         cluster.map(ClusterMember::answersAstray).ifPresent(warnings::addAll);
+        cluster.map(member -> member.segment().warnings()).ifPresent(warnings::addAll);
         parts.ports()
                 .problem()
                 .ifPresent(why ->

@@ -68,6 +68,9 @@ class AddedAddressTest {
                             new NeighbourClaim(TWO.ip(), new MacAddress(9), NeighbourClaim.Kind.ANSWER)));
         }
         assertThat(bound()).containsExactly(ONE.ip(), THREE.ip());
+        assertThat(bench.loop.ask(bench.cluster().segment()::warnings))
+                .containsExactly(
+                        "virtual IP web is served without its new address 192.0.2.101: 00:00:00:00:00:09 has it");
         assertThat(web().added()).contains(List.of(TWO.ip()));
 
         bench.confirmedFor(Duration.ofSeconds(10));
@@ -86,6 +89,10 @@ class AddedAddressTest {
 
         assertThat(bound()).containsExactly(ONE.ip());
         assertThat(web().added()).contains(List.of(TWO.ip()));
+        assertThat(bench.loop.ask(bench.cluster().segment()::warnings))
+                .singleElement()
+                .asString()
+                .contains("web", "192.0.2.101", "cannot bind it");
         assertThat(bench.ports.takeSent())
                 .filteredOn(sent -> sent.packet() instanceof ArpPacket arp && arp.isProbe())
                 .as("two attempts of three probes")

@@ -10,6 +10,7 @@ import dev.quorumvip.agent.serving.holder.StrayAddress;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourPacket;
+import dev.quorumvip.api.IpText;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -124,6 +125,20 @@ final class AddedAddresses {
     /** The addresses that are being probed, or will be. */
     Stream<InetAddress> askedFor() {
         return additions.values().stream().filter(a -> !a.cleared).map(a -> a.ip);
+    }
+
+    /** A sentence for each address that has failed at least once, and is not bound. */
+    List<String> warnings() {
+        return additions.values().stream()
+                .filter(addition -> !addition.cleared && addition.pauseNanos > FIRST_PAUSE.toNanos())
+                .map(addition -> "virtual IP %s is served without its new address %s: %s"
+                        .formatted(
+                                addition.vip.vip(),
+                                IpText.of(addition.ip),
+                                addition.conflict == null
+                                        ? "this node has no usable interface for it, or cannot bind it (see its log)"
+                                        : addition.conflict.mac() + " has it"))
+                .toList();
     }
 
     /** Addresses that were cleared could not be bound. */

@@ -181,6 +181,10 @@ final class ConflictDetector {
         sift();
     }
 
+    List<String> warnings() {
+        return added.warnings();
+    }
+
     /** Added addresses could not be bound. They are left out, and tried again later. */
     void notBound(GrantNumber grant, List<InetAddress> ips) {
         added.notBound(grant, ips, loop.now());

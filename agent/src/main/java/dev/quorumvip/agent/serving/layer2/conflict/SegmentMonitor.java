@@ -278,6 +278,11 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         conflicts.notBound(grant, ips);
     }
 
+    /** Warnings, in sentences, about addresses that were added to held VIPs and cannot be served. */
+    public List<String> warnings() {
+        return conflicts.warnings();
+    }
+
     /** The session has ended. */
     public void clear() {
         conflicts.clear();

@@ -5,7 +5,7 @@ const OF_MOVE = {
     SESSION_EXPIRED: 'its machine was dead, cut off or paused',
     NODE_RESTARTED: 'its agent was started again',
     NODE_STOPPING: 'its agent was told to stop',
-    INTERFACE_LOST: 'its link was down or lost many packets',
+    INTERFACE_LOST: 'its link was down, cut off or lost many packets',
     BIND_FAILED: 'it could not be put on the interface',
     VIP_CHANGED: 'its definition was changed',
     VIP_DELETED: 'it was deleted',
