@@ -27,6 +27,7 @@ import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.ProblemReason;
+import dev.quorumvip.api.QuorumState;
 import dev.quorumvip.api.RebalancePolicy;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;
@@ -100,6 +101,9 @@ abstract class AgentControlPlane implements ControlPlane {
         for (Map.Entry<String, VipDefinition> vip : changes.set().entrySet()) {
             checkTiming(vip.getValue(), vip.getKey() + ".");
             checkLevel(vip.getValue(), vip.getKey() + ".");
+        }
+        if (dryRun && standing().quorum().state() != QuorumState.CONFIRMED) {
+            throw new NoQuorumException("no majority of the voters answers");
         }
         FeatureLevelStatus level = featureLevel().orElse(null);
         Command.Transaction transaction = ChangeSetCheck.transaction(changes, vips(), level, dryRun);
