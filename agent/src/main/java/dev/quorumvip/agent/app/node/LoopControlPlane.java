@@ -16,6 +16,7 @@ import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.Readiness;
+import dev.quorumvip.api.SubnetList;
 import dev.quorumvip.api.VipStatus;
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +40,7 @@ final class LoopControlPlane extends AgentControlPlane {
     private final Supplier<HealthReport> health;
     private final EventLog events;
     private final NodeLifecycle residence;
+    private final Supplier<SubnetList> subnets;
 
     LoopControlPlane(
             AgentParts parts,
@@ -53,6 +55,7 @@ final class LoopControlPlane extends AgentControlPlane {
         this.health = health;
         this.events = events;
         this.residence = residence;
+        this.subnets = () -> LocalSubnets.read(parts.links(), parts.addresses());
         this.views = new Views(parts.self().value(), parts.consensus(), loop);
     }
 
@@ -158,6 +161,11 @@ final class LoopControlPlane extends AgentControlPlane {
     @Override
     public HealthReport health() {
         return health.get();
+    }
+
+    @Override
+    public SubnetList subnets() {
+        return subnets.get();
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.RebalancePolicy;
+import dev.quorumvip.api.SubnetList;
 import dev.quorumvip.api.VipStatus;
 import java.net.InetAddress;
 import java.util.List;
@@ -111,6 +112,9 @@ public interface ControlPlane extends Probes {
 
     /** The results of the health checks that this node runs. */
     HealthReport health();
+
+    /** The subnets of this machine. */
+    SubnetList subnets();
 
     /**
      * The cluster's latest events.

@@ -24,6 +24,7 @@ record V1Routes(ControlPlane plane, VipRequestValidator validator, SharedReads s
                 .add("POST", "/v1/apply", this::apply)
                 .add("POST", "/v1/rebalance", change(this::rebalance))
                 .add("GET", "/v1/health", request -> Response.json(200, plane.health()))
+                .add("GET", "/v1/subnets", request -> Response.json(200, plane.subnets()))
                 .add("GET", "/v1/members", request -> Response.json(200, new MemberList(plane.members())))
                 .add("GET", "/v1/members/{id}", this::member)
                 .add("POST", "/v1/members/{id}/drain", change(request -> plane.drainMember(id(request), true)))

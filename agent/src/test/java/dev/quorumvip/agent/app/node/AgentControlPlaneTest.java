@@ -37,6 +37,7 @@ import dev.quorumvip.api.Readiness;
 import dev.quorumvip.api.RebalanceStatus;
 import dev.quorumvip.api.Role;
 import dev.quorumvip.api.SessionState;
+import dev.quorumvip.api.SubnetList;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
 import java.net.InetAddress;
@@ -201,6 +202,11 @@ class AgentControlPlaneTest {
 
     private AgentControlPlane planeThatSees(Optional<View> view) {
         return new AgentControlPlane(log, FailoverProfile.BALANCED.timing()) {
+            @Override
+            public SubnetList subnets() {
+                return new SubnetList(Map.of());
+            }
+
             @Override
             public NodeStatus status() {
                 throw new AssertionError("nobody asks for it here");

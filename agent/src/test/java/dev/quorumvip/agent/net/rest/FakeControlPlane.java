@@ -33,6 +33,7 @@ import dev.quorumvip.api.Role;
 import dev.quorumvip.api.SessionState;
 import dev.quorumvip.api.SessionStatus;
 import dev.quorumvip.api.SightingStatus;
+import dev.quorumvip.api.SubnetList;
 import dev.quorumvip.api.TimingStatus;
 import dev.quorumvip.api.TransitionTimes;
 import dev.quorumvip.api.VipHealthStatus;
@@ -306,6 +307,12 @@ public final class FakeControlPlane implements ControlPlane {
     @Override
     public FakeRecoveryPlane recovery() {
         return recovery;
+    }
+
+    @Override
+    public SubnetList subnets() {
+        faultOrHang();
+        return new SubnetList(Map.of("eth0", List.of("10.0.0.0/24")));
     }
 
     @Override
