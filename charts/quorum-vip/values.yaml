@@ -36,6 +36,8 @@ agent:
   tolerations:
     - operator: Exists
   affinity: {}
+  # An upgrade that takes the agent off half of the voters or more is refused, with the safe order. true skips that check.
+  allowRemovingVoters: false
   # {type: spc_t} on nodes with SELinux in enforcing mode, where the agent may not use its directory otherwise.
   seLinuxOptions: {}
   priorityClassName: system-node-critical
@@ -92,12 +94,19 @@ operator:
   podAnnotations: {}
   podLabels: {}
   extraEnv: []
+  # Virtual IPs fail over without the operator. With a budget, the last node that can run it cannot be drained.
   podDisruptionBudget:
-    enabled: true
+    enabled: false
   serviceAccount:
     # If empty, the chart makes one.
     name: ""
     annotations: {}
+
+# VirtualIPPools, each name with its spec. For example: {lan: {addresses: [192.0.2.100-192.0.2.120]}}
+pools: {}
+
+# Whether helm template prints the CRDs. Set it to false if your tool adds the directory crds/ itself and rejects duplicates.
+renderCrds: true
 
 # Services of type LoadBalancer.
 services:

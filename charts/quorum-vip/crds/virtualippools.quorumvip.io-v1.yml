@@ -771,7 +771,7 @@ spec:
                   \ absent if the pool has none."
                 type: "integer"
               conditions:
-                description: "Accepted and AddressesAvailable."
+                description: "Accepted, AddressesAvailable and Overlapping."
                 items:
                   description: "One aspect of the pool's state."
                   properties:

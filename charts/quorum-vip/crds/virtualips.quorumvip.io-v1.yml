@@ -32,10 +32,14 @@ spec:
       name: "QUORUM"
       priority: 0
       type: "string"
-    - jsonPath: ".status.lastTransition.boundAt"
+    - jsonPath: ".status.lastFailoverAt"
       name: "LAST-FAILOVER"
       priority: 0
       type: "date"
+    - jsonPath: ".status.quorum.survivesFailures"
+      name: "SURVIVES"
+      priority: 0
+      type: "integer"
     - jsonPath: ".metadata.creationTimestamp"
       name: "AGE"
       priority: 0
@@ -60,6 +64,14 @@ spec:
       name: "ELIGIBLE"
       priority: 1
       type: "string"
+    - jsonPath: ".status.quorum.voters"
+      name: "VOTERS"
+      priority: 1
+      type: "string"
+    - jsonPath: ".status.quorum.spares"
+      name: "SPARES"
+      priority: 1
+      type: "string"
     name: "v1alpha1"
     schema:
       openAPIV3Schema:
@@ -69,12 +81,13 @@ spec:
             description: "The virtual IP that you want."
             properties:
               addresses:
-                description: "One to eight addresses, each with its prefix, such as\
-                  \ 192.0.2.5/24 or 2001:db8::5/64. They are always on the same node."
+                description: "One to 64 addresses, each with its prefix, such as 192.0.2.5/24\
+                  \ or 2001:db8::5/64. They are always on the same node. More than\
+                  \ 8 need agents of 0.3.0."
                 items:
                   maxLength: 49
                   type: "string"
-                maxItems: 8
+                maxItems: 64
                 minItems: 1
                 type: "array"
                 x-kubernetes-list-type: "atomic"
@@ -757,8 +770,8 @@ spec:
                 type: "array"
                 x-kubernetes-list-type: "atomic"
               conditions:
-                description: "Accepted, Programmed, Ready, QuorumAvailable, HolderHealthy\
-                  \ and AddressConflict."
+                description: "Accepted, Programmed, Ready, QuorumAvailable, HolderHealthy,\
+                  \ AddressConflict and FaultTolerant."
                 items:
                   description: "One aspect of the virtual IP's state."
                   properties:
@@ -822,6 +835,11 @@ spec:
                 required:
                 - "node"
                 type: "object"
+              lastFailoverAt:
+                description: "When the virtual IP last moved from one node to another.\
+                  \ Absent until it has."
+                format: "date-time"
+                type: "string"
               lastSeen:
                 description: "The last confirmed holder. Only present while nothing\
                   \ confirms where the virtual IP is now."
@@ -895,6 +913,27 @@ spec:
               observedGeneration:
                 description: "The metadata.generation that this status describes."
                 type: "integer"
+              quorum:
+                description: "Which nodes vote, and how many failures the cluster\
+                  \ survives. Absent without a quorum."
+                properties:
+                  spares:
+                    description: "The members that do not vote; at most 100 are listed."
+                    items:
+                      type: "string"
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                  survivesFailures:
+                    description: "How many more nodes may fail while virtual IPs are\
+                      \ still served."
+                    type: "integer"
+                  voters:
+                    description: "The nodes that vote."
+                    items:
+                      type: "string"
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                type: "object"
               revision:
                 description: "The revision of the definition that the agents have."
                 type: "integer"

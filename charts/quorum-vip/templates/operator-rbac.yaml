@@ -8,10 +8,11 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- $labels | nindent 4 }}
-  {{- with .Values.operator.serviceAccount.annotations }}
   annotations:
+    helm.sh/resource-policy: keep
+    {{- with .Values.operator.serviceAccount.annotations }}
     {{- toYaml . | nindent 4 }}
-  {{- end }}
+    {{- end }}
 automountServiceAccountToken: false
 ---
 {{- end }}
@@ -26,9 +27,6 @@ rules:
   - apiGroups: [quorumvip.io]
     resources: [virtualips]
     verbs: [get, list, watch, create, update, patch, delete]
-  - apiGroups: [quorumvip.io]
-    resources: [virtualips/status]
-    verbs: [patch]
   # Addresses for Services of type LoadBalancer.
   - apiGroups: [quorumvip.io]
     resources: [virtualippools]
@@ -66,6 +64,39 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
   name: {{ $operator }}
+subjects:
+  - kind: ServiceAccount
+    name: {{ include "quorum-vip.operatorServiceAccount" . }}
+    namespace: {{ .Release.Namespace }}
+---
+# Outlasts helm uninstall, as the service account does: the operator is stopped after its other rights are gone, and then sets
+# the status of all VirtualIPs to Unknown.
+{{- $status := printf "%s-status-%s" $operator .Release.Namespace }}
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: {{ $status }}
+  labels:
+    {{- $labels | nindent 4 }}
+  annotations:
+    helm.sh/resource-policy: keep
+rules:
+  - apiGroups: [quorumvip.io]
+    resources: [virtualips/status]
+    verbs: [patch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: {{ $status }}
+  labels:
+    {{- $labels | nindent 4 }}
+  annotations:
+    helm.sh/resource-policy: keep
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: {{ $status }}
 subjects:
   - kind: ServiceAccount
     name: {{ include "quorum-vip.operatorServiceAccount" . }}

@@ -41,6 +41,15 @@ spec:
           annotations:
             summary: No agent reaches a majority of the voters
             description: No virtual IP is served, except those with onQuorumLoss Keep. Bring the voters' nodes back, with their data directories.
+        # Agents that do not vote, or have no quorum, report NaN, which max ignores.
+        - alert: QuorumVipSurvivesNoFailure
+          expr: max(quorumvip_failure_tolerance) == 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: The cluster survives no further failure
+            description: One more lost node can stop all virtual IPs. The condition FaultTolerant of any VirtualIP says what to do.
         - alert: QuorumVipNodeWithoutQuorum
           expr: quorumvip_quorum == 0 and on() max(quorumvip_quorum) == 1
           for: 1m

@@ -7,9 +7,6 @@ rules:
   resources: [virtualips]
   verbs: [get, list, watch, create, update, patch, delete]
 - apiGroups: [quorumvip.io]
-  resources: [virtualips/status]
-  verbs: [patch]
-- apiGroups: [quorumvip.io]
   resources: [virtualippools]
   verbs: [list, watch]
 - apiGroups: [quorumvip.io]
@@ -35,6 +32,20 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
 metadata: {name: quorum-vip-operator}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: quorum-vip-operator}
+subjects: [{kind: ServiceAccount, name: quorum-vip-operator, namespace: quorum-vip}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: quorum-vip-operator-status-quorum-vip}
+rules:
+- apiGroups: [quorumvip.io]
+  resources: [virtualips/status]
+  verbs: [patch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: quorum-vip-operator-status-quorum-vip}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: quorum-vip-operator-status-quorum-vip}
 subjects: [{kind: ServiceAccount, name: quorum-vip-operator, namespace: quorum-vip}]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

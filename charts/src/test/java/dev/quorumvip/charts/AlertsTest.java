@@ -41,6 +41,8 @@ class AlertsTest {
     private static final String UP_A = "up{job='quorum-vip/quorum-vip-agent',node='a'}";
     private static final String QUORUM_A = "quorumvip_quorum{node='a'}";
     private static final String QUORUM_B = "quorumvip_quorum{node='b'}";
+    private static final String TOLERANCE = "quorumvip_failure_tolerance{node='a'}";
+    private static final String TOLERANCE_OF_SPARE = "quorumvip_failure_tolerance{node='b'}";
     private static final String HOLDER_A = "quorumvip_vip_holder{node='a',vip='web'}";
     private static final String HOLDER_B = "quorumvip_vip_holder{node='b',vip='web'}";
     private static final String KEPT = "quorumvip_vip_kept_without_quorum{node='a',vip='web'}";
@@ -57,6 +59,8 @@ class AlertsTest {
             Map.entry(UP_A, ONE),
             Map.entry(QUORUM_A, ONE),
             Map.entry(QUORUM_B, ONE),
+            Map.entry(TOLERANCE, ONE),
+            Map.entry(TOLERANCE_OF_SPARE, "NaN ".repeat(71).strip()),
             Map.entry(HOLDER_A, ONE),
             Map.entry(HOLDER_B, ZERO),
             Map.entry(KEPT, ZERO),
@@ -82,6 +86,7 @@ class AlertsTest {
                 arguments("AgentDown", Map.of(UP_A, ZERO)),
                 arguments("AllAgentsDown", Map.of(QUORUM_A, GONE, QUORUM_B, GONE)),
                 arguments("NoQuorum", Map.of(QUORUM_A, ZERO, QUORUM_B, ZERO)),
+                arguments("SurvivesNoFailure", Map.of(TOLERANCE, ZERO)),
                 arguments("NodeWithoutQuorum", Map.of(QUORUM_B, ZERO)),
                 arguments("LeaseKeepsExpiring", Map.of(EXPIRIES, "0x65 1 2 3 3 3")),
                 arguments("WithoutHolder", Map.of(HOLDER_A, ZERO)),

@@ -54,7 +54,7 @@ final class Chart {
                 Files.writeString(
                         target,
                         text.replaceAll("(?m)^kubeVersion:.*$", "")
-                                .replaceAll("lookup \"v1\" \"Secret\" [^}]* \\}\\}", "dict }}"));
+                                .replaceAll("lookup \"v1\" \"\\w+\" [^ ]+ [^ )]+", "dict"));
             }
             return copy;
         } catch (IOException e) {
@@ -74,7 +74,15 @@ final class Chart {
 
     /** The same, with secrets of its own. */
     static Rendered renderAnew(String... values) {
-        return render(COPY, values);
+        // The CRDs take most of the time to parse, and have their own tests.
+        return render(
+                COPY,
+                Stream.concat(Stream.of("renderCrds=false"), Stream.of(values)).toArray(String[]::new));
+    }
+
+    /** All that {@code helm template} prints with the default values. */
+    static String template() {
+        return render(COPY).yaml();
     }
 
     /** What Helm makes of a chart of somebody else's that depends on this one, if {@code quorum-vip.enabled}. */

@@ -49,6 +49,7 @@ class ChartTest {
                 List.of("services.withoutClass=true", "services.honourExcludeLabel=false", "services.portsOnly=false"),
                 List.of("services.egressExcept[0]=10.0.0.0/8", "services.egressExcept[1]=2001:db8::/32"),
                 List.of("agent.seLinuxOptions.type=spc_t", "agent.seLinuxOptions.level=s0"),
+                List.of("operator.podDisruptionBudget.enabled=true"),
                 List.of("tls.mode=cert-manager"),
                 List.of("tls.mode=cert-manager", "tls.certManager.issuerRef.name=mine"),
                 List.of("tls.mode=existing", "tls.existing.agentSecret=a", "tls.existing.operatorSecret=o"),
@@ -198,7 +199,8 @@ class ChartTest {
 
     private static Map<String, List<PolicyRule>> rights(Rendered rendered) {
         Map<String, List<PolicyRule>> rights = new TreeMap<>();
-        rendered.all(ClusterRole.class).forEach(role -> rights.put("everywhere", role.getRules()));
+        rendered.all(ClusterRole.class)
+                .forEach(role -> rights.put(role.getMetadata().getName(), role.getRules()));
         rendered.all(Role.class)
                 .forEach(role -> rights.put("in " + role.getMetadata().getNamespace(), role.getRules()));
         return rights;
@@ -276,10 +278,14 @@ class ChartTest {
 
     @Test
     void oneOperatorHasNoBudgetAndAnAccountOfOnesOwnIsNotMade() {
-        Rendered rendered = Chart.render("operator.replicas=1", "operator.serviceAccount.name=mine");
+        Rendered rendered = Chart.render(
+                "operator.replicas=1",
+                "operator.podDisruptionBudget.enabled=true",
+                "operator.serviceAccount.name=mine");
         assertThat(rendered.all(PodDisruptionBudget.class)).isEmpty();
         assertThat(rendered.all(ServiceAccount.class)).isEmpty();
-        assertThat(Chart.render().all(PodDisruptionBudget.class)).hasSize(1);
+        assertThat(Chart.render("operator.podDisruptionBudget.enabled=true").all(PodDisruptionBudget.class))
+                .hasSize(1);
     }
 
     @Test

@@ -26,6 +26,8 @@ class ValuesSchemaTest {
                 "image.digest=sha256:1 | digest",
                 "image.pullPolicy=Sometimes | pullPolicy",
                 "services.egressExcept[0]=web | egressExcept",
+                "pools.lan.autoAssign=false | addresses",
+                "pools.lan.adresses[0]=192.0.2.0/24 | adresses",
                 "tls.mode=none | mode",
                 "tls.mode=existing | agentSecret",
                 "tls.certManager.duration=long | duration",

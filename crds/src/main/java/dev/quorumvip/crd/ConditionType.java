@@ -20,6 +20,12 @@ public final class ConditionType {
     /** Whether a machine that should not has one of the addresses. */
     public static final String ADDRESS_CONFLICT = "AddressConflict";
 
+    /** Whether the cluster survives the failure of any one node. */
+    public static final String FAULT_TOLERANT = "FaultTolerant";
+
+    /** Whether a pool has addresses that another pool has too. */
+    public static final String OVERLAPPING = "Overlapping";
+
     /** Whether a pool has addresses left. */
     public static final String ADDRESSES_AVAILABLE = "AddressesAvailable";
 

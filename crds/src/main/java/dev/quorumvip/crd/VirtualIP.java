@@ -22,13 +22,16 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "HOLDER", jsonPath = ".status.holder.node")
 @AdditionalPrinterColumn(name = "READY", jsonPath = ".status.conditions[?(@.type=='Ready')].status")
 @AdditionalPrinterColumn(name = "QUORUM", jsonPath = ".status.conditions[?(@.type=='QuorumAvailable')].status")
-@AdditionalPrinterColumn(name = "LAST-FAILOVER", jsonPath = ".status.lastTransition.boundAt", type = Type.DATE)
+@AdditionalPrinterColumn(name = "LAST-FAILOVER", jsonPath = ".status.lastFailoverAt", type = Type.DATE)
+@AdditionalPrinterColumn(name = "SURVIVES", jsonPath = ".status.quorum.survivesFailures", type = Type.INTEGER)
 @AdditionalPrinterColumn(name = "AGE", jsonPath = ".metadata.creationTimestamp", type = Type.DATE)
 @AdditionalPrinterColumn(name = "INTERFACE", jsonPath = ".status.holder.interface", priority = 1)
 @AdditionalPrinterColumn(name = "MAC", jsonPath = ".status.holder.mac", priority = 1)
 @AdditionalPrinterColumn(name = "REASON", jsonPath = ".status.conditions[?(@.type=='Ready')].reason", priority = 1)
 @AdditionalPrinterColumn(name = "TRANSITIONS", jsonPath = ".status.transitions", type = Type.INTEGER, priority = 1)
 @AdditionalPrinterColumn(name = "ELIGIBLE", jsonPath = ".status.eligibleNodes", priority = 1)
+@AdditionalPrinterColumn(name = "VOTERS", jsonPath = ".status.quorum.voters", priority = 1)
+@AdditionalPrinterColumn(name = "SPARES", jsonPath = ".status.quorum.spares", priority = 1)
 @ValidationRule(
         value = "self.metadata.name.size() <= 63 && self.metadata.name.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?$')",
         message = "metadata.name must be 1 to 63 of a-z, 0-9 and '-', and begin and end with a letter or digit")

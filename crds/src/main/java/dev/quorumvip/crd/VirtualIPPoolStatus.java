@@ -33,7 +33,7 @@ public record VirtualIPPoolStatus(
         @Nullable
         Long availableIPv6,
 
-        @JsonPropertyDescription("Accepted and AddressesAvailable.")
+        @JsonPropertyDescription("Accepted, AddressesAvailable and Overlapping.")
         List<Condition> conditions) {
     /** Conditions that are null are none. */
     public VirtualIPPoolStatus {

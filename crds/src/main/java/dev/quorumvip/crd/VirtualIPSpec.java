@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
         reason = "FieldValueForbidden")
 public record VirtualIPSpec(
         @JsonPropertyDescription(
-                "One to eight addresses, each with its prefix, such as 192.0.2.5/24 or 2001:db8::5/64. They are always on the same node.")
+                "One to 64 addresses, each with its prefix, such as 192.0.2.5/24 or 2001:db8::5/64. They are always on the same node. More than 8 need agents of 0.3.0.")
         @Required
-        @Size(min = 1, max = 8)
+        @Size(min = 1, max = 64)
         @ValidationRule(
                 value = AddressRules.FORM,
                 messageExpression = AddressRules.FORM_SAYS,

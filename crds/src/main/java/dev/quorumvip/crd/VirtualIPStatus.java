@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.kubernetes.api.model.Condition;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -46,13 +47,41 @@ public record VirtualIPStatus(
         @Nullable
         LastSeen lastSeen,
 
-        @JsonPropertyDescription("Accepted, Programmed, Ready, QuorumAvailable, HolderHealthy and AddressConflict.")
-        List<Condition> conditions) {
+        @JsonPropertyDescription(
+                "Accepted, Programmed, Ready, QuorumAvailable, HolderHealthy, AddressConflict and FaultTolerant.")
+        List<Condition> conditions,
+
+        @JsonPropertyDescription("When the virtual IP last moved from one node to another. Absent until it has.")
+        @Nullable
+        Instant lastFailoverAt,
+
+        @JsonPropertyDescription(
+                "Which nodes vote, and how many failures the cluster survives. Absent without a quorum.")
+        @Nullable
+        QuorumStatus quorum) {
     /** Lists that are null are empty. */
     public VirtualIPStatus {
         addresses = addresses == null ? List.of() : List.copyOf(addresses);
         eligibleNodes = eligibleNodes == null ? List.of() : List.copyOf(eligibleNodes);
         nodes = nodes == null ? List.of() : List.copyOf(nodes);
         conditions = conditions == null ? List.of() : List.copyOf(conditions);
+    }
+
+    /** With only the fields of 0.2.0. */
+    public VirtualIPStatus withoutNewerFields() {
+        return new VirtualIPStatus(
+                observedGeneration,
+                revision,
+                addresses,
+                addressSummary,
+                holder,
+                eligibleNodes,
+                transitions,
+                lastTransition,
+                nodes,
+                lastSeen,
+                conditions,
+                null,
+                null);
     }
 }

@@ -12,7 +12,7 @@ final class LargestSpec {
     private LargestSpec() {}
 
     static String yaml() {
-        return "{addresses: [" + listed(8, i -> "\"2001:0db8:aaaa:bbbb:cccc:dddd:eeee:%04x/64\"".formatted(i))
+        return "{addresses: [" + listed(64, i -> "\"2001:0db8:aaaa:bbbb:cccc:dddd:eeee:%04x/64\"".formatted(i))
                 + "], preferredNodes: [" + listed(50, i -> "n%02d".formatted(i) + DOMAIN)
                 + "], nodeSelector: {"
                 + listed(16, i -> "l%02d".formatted(i) + DOMAIN + "/" + "k".repeat(63) + ": " + "v".repeat(63))

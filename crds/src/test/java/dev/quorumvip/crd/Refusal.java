@@ -1,6 +1,8 @@
 package dev.quorumvip.crd;
 
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -49,10 +51,11 @@ record Refusal(String what, String spec, String message) {
                         "{addresses: []}",
                         "spec.addresses: Invalid value: 0: spec.addresses in body should have at least 1 items"),
                 new Refusal(
-                        "nine addresses",
-                        "{addresses: [10.0.0.1/24, 10.0.0.2/24, 10.0.0.3/24, 10.0.0.4/24, 10.0.0.5/24, 10.0.0.6/24,"
-                                + " 10.0.0.7/24, 10.0.0.8/24, 10.0.0.9/24]}",
-                        "spec.addresses: Too many: 9: must have at most 8 items"),
+                        "65 addresses",
+                        IntStream.rangeClosed(1, 65)
+                                .mapToObj("10.0.0.%d/24"::formatted)
+                                .collect(Collectors.joining(", ", "{addresses: [", "]}")),
+                        "spec.addresses: Too many: 65: must have at most 64 items"),
                 address("no prefix", "192.0.2.5", "'192.0.2.5' is not ADDRESS/PREFIX, such as 192.0.2.5/24"),
                 address("a host name", "web.example/24", "'web.example/24' is not ADDRESS/PREFIX"),
                 address("a leading zero", "192.0.02.5/24", "'192.0.02.5/24' is not ADDRESS/PREFIX"),

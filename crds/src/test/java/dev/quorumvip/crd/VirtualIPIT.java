@@ -272,12 +272,12 @@ class VirtualIPIT {
         KUBE.admin().resource(vip).updateStatus();
 
         assertThat(KUBE.server().kubectl().run("get", "virtualips")).matches("""
-                        NAME +ADDRESS +HOLDER +READY +QUORUM +LAST-FAILOVER +AGE
-                        web +192\\.0\\.2\\.5/24,2001:db8::5/64 +n1 +True +True +[0-9]+[a-z0-9]* +[0-9]+s
+                        NAME +ADDRESS +HOLDER +READY +QUORUM +LAST-FAILOVER +SURVIVES +AGE
+                        web +192\\.0\\.2\\.5/24,2001:db8::5/64 +n1 +True +True +[0-9]+[a-z0-9]* +1 +[0-9]+s
                         """);
         assertThat(KUBE.server().kubectl().run("get", "vip", "-o", "wide")).matches("""
-                        NAME .* AGE +INTERFACE +MAC +REASON +TRANSITIONS +ELIGIBLE
-                        web .* eth0 +02:4d:00:00:00:01 +Held +7 +\\["n1","n2"\\]
+                        NAME .* AGE +INTERFACE +MAC +REASON +TRANSITIONS +ELIGIBLE +VOTERS +SPARES
+                        web .* eth0 +02:4d:00:00:00:01 +Held +7 +\\["n1","n2"\\] +\\["n1","n2","n3"\\] +\\["n4"\\]
                         """);
         assertThat(KUBE.server().kubectl().run("get", "quorumvip")).contains("192.0.2.5/24,2001:db8::5/64");
     }
@@ -308,7 +308,9 @@ class VirtualIPIT {
                         new NodeStatus("n2", true, List.of(), "02:4d:00:00:00:01"),
                         new NodeStatus("n3", false, List.of("HEALTH_CHECK_FAILED"), null)),
                 null,
-                List.of(condition(ConditionType.READY, "Held"), condition(ConditionType.QUORUM_AVAILABLE, "Majority")));
+                List.of(condition(ConditionType.READY, "Held"), condition(ConditionType.QUORUM_AVAILABLE, "Majority")),
+                bound,
+                new QuorumStatus(1, List.of("n1", "n2", "n3"), List.of("n4")));
     }
 
     private static Condition condition(String type, String reason) {

@@ -109,7 +109,9 @@ class VirtualIPJsonTest {
                 null,
                 List.of(),
                 null,
-                List.of());
+                List.of(),
+                null,
+                null);
 
         String json = JSON.asJson(status);
 

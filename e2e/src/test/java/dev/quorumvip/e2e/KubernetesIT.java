@@ -6,6 +6,8 @@ import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.crd.HolderStatus;
 import dev.quorumvip.crd.TransitionStatus;
 import dev.quorumvip.crd.VirtualIPStatus;
+import dev.quorumvip.e2e.agent.Launcher;
+import dev.quorumvip.e2e.kube.ControlPlane;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
@@ -60,6 +62,7 @@ class KubernetesIT extends KubernetesFixture {
         assertThat(told.mac()).isEqualTo(holder.mac().toString());
         assertThat(status.observedGeneration()).isEqualTo(1);
         assertThat(status.eligibleNodes()).containsExactlyInAnyOrder("n1", "n2", "n3");
+        assertThat(status.lastFailoverAt()).isNull();
         assertThat(transition(status).boundAt()).isAfter(applied.minusSeconds(5));
         for (String type :
                 new String[] {ConditionType.ACCEPTED, ConditionType.PROGRAMMED, ConditionType.QUORUM_AVAILABLE}) {
@@ -95,6 +98,7 @@ class KubernetesIT extends KubernetesFixture {
         assertThat(transition(status).from()).isEqualTo(former.name());
         assertThat(transition(status).to()).isEqualTo(next.name());
         assertThat(transition(status).reason()).isEqualTo("SESSION_EXPIRED");
+        assertThat(status.lastFailoverAt()).isEqualTo(transition(status).boundAt());
         awaitTrue(
                 "an Event tells of the failover",
                 SOON,
@@ -272,6 +276,55 @@ class KubernetesIT extends KubernetesFixture {
         }
         operator = startOperator("operator-1");
         awaitTrue("the first leads again", READY, () -> output(operator).contains("reconciling"));
+    }
+
+    @Test
+    void statusIsUnknownAfterTheLastOperatorHasStoppedWithoutMostOfItsRights() throws Exception {
+        // As helm uninstall does, before the operator's Pod is told to stop.
+        kubernetes
+                .kubectl()
+                .run("delete", "-n", ControlPlane.NAMESPACE, "clusterrolebinding,rolebinding", "quorum-vip-operator");
+        assertThat(operator.terminate()).isZero();
+
+        assertThat(condition(NAME, ConditionType.READY)).isEqualTo("Unknown OperatorStopped");
+        assertThat(status(NAME).orElseThrow().holder()).isNull();
+
+        kubernetes
+                .kubectl()
+                .run(
+                        "apply",
+                        "-f",
+                        Launcher.path()
+                                .resolveSibling("../e2e/src/main/resources/kube/rbac.yaml")
+                                .normalize()
+                                .toString());
+        operator = startOperator("operator-1");
+        awaitReadyOnHolder(NAME, READY);
+        assertThat(status(NAME).orElseThrow().lastSeen()).isNull();
+    }
+
+    @Test
+    void statusIsWrittenWithTheCrdOfAnEarlierRelease() {
+        String crd = "crd/virtualips.quorumvip.io";
+        String field = "/spec/versions/0/schema/openAPIV3Schema/properties/status/properties/quorum";
+        kubernetes
+                .kubectl()
+                .run("patch", crd, "--type=json", "-p", "[{\"op\": \"remove\", \"path\": \"" + field + "\"}]");
+        awaitStatus(NAME, "lacks the field", SOON, status -> status.quorum() == null);
+
+        apply("old", "{addresses: [10.77.0.59/24]}");
+
+        awaitCondition("old", ConditionType.READY, "True Held", SOON);
+        kubernetes.kubectl().run("delete", "virtualip", "old", "--timeout=30s");
+        kubernetes
+                .kubectl()
+                .run(
+                        "apply",
+                        "-f",
+                        Launcher.path()
+                                .resolveSibling("../charts/quorum-vip/crds")
+                                .normalize()
+                                .toString());
     }
 
     private static String output(dev.quorumvip.e2e.kube.OperatorReplica replica) {

@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -60,17 +61,22 @@ final class ClusterController extends Loop.Worker {
     /** What was done is seen by then, if it was. */
     private static final Duration SHOWN_WITHIN = Duration.ofSeconds(5);
 
+    /** Agents of a recovered cluster have heard of the recovery by then, and have left it. */
+    private static final Duration LEFT_WITHIN = Duration.ofSeconds(30);
+
     private final QuorumWatch watch;
     private final AgentPods pods;
     private final AgentSwitchboard agents;
     private final NodeSource nodes;
     private final FoundingStore store;
+    private final Predicate<QuorumView> recovery;
     private final FormationPlanner formation;
     private final String zoneLabel;
     private final Orphans orphans;
     private final BooleanSupplier mandate;
     private NodeMembershipPlanner membership = new NodeMembershipPlanner();
     private Optional<Long> cutOffAt = Optional.empty();
+    private Optional<Long> recoveredAt = Optional.empty();
     private Set<String> agentsSeen = Set.of();
     private long agentsSince;
     private String lastWord = "";
@@ -87,6 +93,7 @@ final class ClusterController extends Loop.Worker {
     /**
      * One that does nothing yet.
      *
+     * @param recovery advances a requested recovery, and returns whether the store now records a new cluster
      * @param report tells people something about the node of that name
      * @param conditions those that VirtualIPs have on nodes; empty before they have been read
      * @param mandate whether no other replica can be leading
@@ -97,6 +104,7 @@ final class ClusterController extends Loop.Worker {
             AgentSwitchboard agents,
             NodeSource nodes,
             FoundingStore store,
+            Predicate<QuorumView> recovery,
             OperatorSettings settings,
             Orphans orphans,
             BiConsumer<String, String> report,
@@ -109,6 +117,7 @@ final class ClusterController extends Loop.Worker {
         this.agents = agents;
         this.nodes = nodes;
         this.store = store;
+        this.recovery = recovery;
         this.formation = new FormationPlanner(settings.founders());
         this.zoneLabel = settings.zoneLabel();
         this.orphans = orphans;
@@ -144,6 +153,10 @@ final class ClusterController extends Loop.Worker {
                 say("the operator is still reading the agents' state");
             } else if (isUpToDate()) {
                 List<NodeFacts> there = nodes.list();
+                if (recovery.test(watch.view())) {
+                    known = null;
+                    recoveredAt = Optional.of(nanos.getAsLong());
+                }
                 form(there);
                 keepInStep(there);
                 collectOrphans();
@@ -228,6 +241,9 @@ final class ClusterController extends Loop.Worker {
 
     private void report(AgentPod agent, String why) {
         long now = nanos.getAsLong();
+        if (recoveredAt.filter(at -> now - at < LEFT_WITHIN.toNanos()).isPresent()) {
+            return;
+        }
         Long before = reported.get(agent.node());
         if (before == null || now - before >= REPORT_AGAIN.toNanos()) {
             reported.put(agent.node(), now);

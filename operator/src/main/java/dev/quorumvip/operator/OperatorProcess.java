@@ -127,7 +127,7 @@ final class OperatorProcess {
             Term term = new ReconcilingTerm(kubernetes, settings, shown, metrics, () -> true);
             term.start();
             alone = term;
-            ends.push(term::close);
+            ends.push(term::shutDown);
         }
         LOG.atInfo()
                 .addKeyValue("namespace", settings.namespace())

@@ -11,6 +11,8 @@ import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.events.Notice;
 import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.formation.ConfigMapFoundingStore;
+import dev.quorumvip.operator.formation.Recovery;
+import dev.quorumvip.operator.formation.RosterPublisher;
 import dev.quorumvip.operator.leadership.Term;
 import dev.quorumvip.operator.members.NodeInformer;
 import dev.quorumvip.operator.quorum.QuorumListener;
@@ -18,8 +20,10 @@ import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.quorum.QuorumWatch;
 import dev.quorumvip.operator.service.ServiceController;
 import dev.quorumvip.operator.service.Surroundings;
+import dev.quorumvip.operator.vip.FinalStatuses;
 import dev.quorumvip.operator.vip.Orphans;
 import dev.quorumvip.operator.vip.VirtualIPReconciler;
+import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.OperatorException;
@@ -53,12 +57,15 @@ final class ReconcilingTerm implements Term {
     private static final double RETRY_FACTOR = 1.5;
     private static final Duration ENDING = Duration.ofSeconds(5);
 
+    private final KubernetesClient client;
+    private final OperatorSettings settings;
     private final PodInformers pods;
     private final NodeInformer nodes;
     private final AgentConnections agents;
     private final ServedResources served;
     private final QuorumWatch watch;
     private final ClusterController keeper;
+    private final RosterPublisher roster;
     private final EventPoster poster;
     private final VirtualIPReconciler reconciler;
     private final ServiceController services;
@@ -73,6 +80,8 @@ final class ReconcilingTerm implements Term {
             Optional<ClientTls> tls,
             MeterRegistry metrics,
             BooleanSupplier mandate) {
+        this.client = client;
+        this.settings = settings;
         LongSupplier nanos = System::nanoTime;
         InstantSource wall = InstantSource.system();
         pods = new PodInformers(client, settings.agentNamespaces(), settings.agentSelector(), settings.agentRestPort());
@@ -80,12 +89,15 @@ final class ReconcilingTerm implements Term {
         served = new ServedResources(client);
         agents = new AgentConnections(OperatorProcess.AGENT_CALL, tls);
         watch = new QuorumWatch(pods, agents, new Listener(), this::cluster, nanos, wall);
+        ConfigMapFoundingStore store = new ConfigMapFoundingStore(client, settings.namespace());
+        roster = new RosterPublisher(store, watch::view, mandate, nanos);
         keeper = new ClusterController(
                 watch,
                 pods,
                 agents,
                 nodes,
-                new ConfigMapFoundingStore(client, settings.namespace()),
+                store,
+                new Recovery(store, agents, this::tell, nanos, wall)::advance,
                 settings,
                 new Orphans(() -> vips().owners(), orphan -> Orphans.isConfirmed(orphan, client)),
                 this::tellOfNode,
@@ -131,6 +143,7 @@ final class ReconcilingTerm implements Term {
         poster.start();
         watch.start();
         keeper.start();
+        roster.start();
         starter.start();
     }
 
@@ -163,6 +176,10 @@ final class ReconcilingTerm implements Term {
 
     private Optional<String> cluster() {
         return keeper.cluster();
+    }
+
+    private void tell(ObjectReference about, Notice notice) {
+        poster.tell(about, notice);
     }
 
     /** {@code kubectl describe node} looks for Events whose uid is the node's name, as the kubelet's are. */
@@ -202,14 +219,28 @@ final class ReconcilingTerm implements Term {
     public boolean live() {
         return watch.live()
                 && keeper.live()
+                && roster.live()
                 && poster.live()
                 && (starter.isAlive() || (reconciling && services.live()));
     }
 
     @Override
+    public void shutDown() {
+        List<VirtualIP> vips = reconciler.virtualIps();
+        close();
+        new FinalStatuses(client)
+                .writeIfLast(
+                        settings.namespace(),
+                        settings.identity(),
+                        vips,
+                        InstantSource.system().instant());
+    }
+
+    @Override
     public void close() {
         starter.interrupt();
-        List<AutoCloseable> parts = List.of(services, keeper, operator::stop, watch, poster, nodes, pods, agents);
+        List<AutoCloseable> parts =
+                List.of(services, keeper, roster, operator::stop, watch, poster, nodes, pods, agents);
         for (AutoCloseable part : parts) {
             try {
                 part.close();

@@ -52,6 +52,7 @@ class ClusterControllerTest {
             agents,
             new Nodes(),
             store,
+            view -> false,
             new OperatorSettings(
                     "quorum-vip",
                     "test",

@@ -1,6 +1,7 @@
 package dev.quorumvip.operator;
 
 import dev.quorumvip.api.ClusterStanding;
+import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.InabilityStatus;
 import dev.quorumvip.api.LeaderStatus;
@@ -20,6 +21,7 @@ import dev.quorumvip.operator.agents.AgentPod;
 import dev.quorumvip.operator.quorum.AgentSight;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.quorum.Reach;
+import dev.quorumvip.operator.quorum.Roster;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.time.Instant;
 import java.util.Arrays;
@@ -147,12 +149,25 @@ public final class Samples {
                 Optional.of(NOON),
                 Arrays.stream(vips).collect(Collectors.toMap(VipStatus::name, Function.identity())),
                 members.stream().collect(Collectors.toMap(MemberStatus::name, Function.identity())),
+                Optional.of(new Roster(
+                        members.stream().map(MemberStatus::name).toList(),
+                        List.of(),
+                        new FailureTolerance((members.size() - 1) / 2, false, null))),
                 List.of(BALANCED),
                 2,
                 List.of());
     }
 
     public static QuorumView unconfirmed(Reach reach) {
-        return new QuorumView(reach, "because", Optional.of(NOON), Map.of(), Map.of(), List.of(BALANCED), 2, List.of());
+        return new QuorumView(
+                reach,
+                "because",
+                Optional.of(NOON),
+                Map.of(),
+                Map.of(),
+                Optional.empty(),
+                List.of(BALANCED),
+                2,
+                List.of());
     }
 }

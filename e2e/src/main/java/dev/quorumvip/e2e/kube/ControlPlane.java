@@ -35,6 +35,9 @@ import java.util.Optional;
 public final class ControlPlane implements AutoCloseable {
     public static final String NAMESPACE = "quorum-vip";
 
+    /** The Helm release that agents' Pods belong to. Its objects have other names than those installed here. */
+    public static final String RELEASE = "test";
+
     private static final String SERVICE_ACCOUNT = "quorum-vip-operator";
 
     private final NetworkNamespace namespace;
@@ -148,6 +151,20 @@ public final class ControlPlane implements AutoCloseable {
         return virtualIp(name).flatMap(vip -> Optional.ofNullable(vip.getStatus()));
     }
 
+    /** Writes an administrator's kubeconfig for libraries in this JVM, which cannot reach the server's own address. */
+    public Path relayedKubeconfig() throws IOException {
+        return viaPort(server.adminKubeconfig(), relay.port(), directory.resolve("relayed.kubeconfig"));
+    }
+
+    /** The certificate is for the server's own address. */
+    private static Path viaPort(Path direct, int port, Path file) throws IOException {
+        return Files.writeString(
+                file,
+                Files.readString(direct)
+                        .replaceFirst("server: .*", "server: https://127.0.0.1:" + port)
+                        .replaceFirst("certificate-authority-data: .*", "insecure-skip-tls-verify: true"));
+    }
+
     public Kubectl kubectl() {
         return server.kubectl();
     }
@@ -185,12 +202,7 @@ public final class ControlPlane implements AutoCloseable {
 
     /** Starts a replica of the operator that knows no other way to the API server. */
     public OperatorReplica operator(String identity, Relay way, String... arguments) throws IOException {
-        // The certificate is for the server's own address.
-        String direct = Files.readString(operatorKubeconfig());
-        Path file = Files.writeString(
-                directory.resolve(identity + ".kubeconfig"),
-                direct.replaceFirst("server: .*", "server: https://127.0.0.1:" + way.port())
-                        .replaceFirst("certificate-authority-data: .*", "insecure-skip-tls-verify: true"));
+        Path file = viaPort(operatorKubeconfig(), way.port(), directory.resolve(identity + ".kubeconfig"));
         Path home = Launcher.path().resolveSibling("..").normalize();
         return OperatorReplica.start(home, namespace, file, directory.resolve(identity + ".log"), identity, arguments);
     }
@@ -225,6 +237,7 @@ public final class ControlPlane implements AutoCloseable {
                         .withNewMetadata()
                         .withName(node.name())
                         .addToLabels("kubernetes.io/hostname", node.name())
+                        .addToLabels("kubernetes.io/os", "linux")
                         .endMetadata()
                         .withNewSpec()
                         .withPodCIDR(podNetwork(node))
@@ -238,6 +251,7 @@ public final class ControlPlane implements AutoCloseable {
                         .withNewMetadata()
                         .withName("quorum-vip-agent-" + node.name())
                         .addToLabels("app.kubernetes.io/name", "quorum-vip")
+                        .addToLabels("app.kubernetes.io/instance", RELEASE)
                         .addToLabels("app.kubernetes.io/component", "agent")
                         .endMetadata()
                         .withNewSpec()

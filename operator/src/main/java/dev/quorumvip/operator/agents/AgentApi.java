@@ -2,6 +2,7 @@ package dev.quorumvip.operator.agents;
 
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.NodeStatus;
+import dev.quorumvip.api.RecoveryPlan;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.client.AgentCallException;
@@ -16,6 +17,9 @@ public interface AgentApi {
 
     /** All that it can vouch for. */
     NodeStatus status() throws AgentCallException;
+
+    /** The subnets of the agent's machine, by interface name. */
+    Map<String, List<String>> subnets() throws AgentCallException;
 
     /** One VIP; empty if the cluster has none of that name. */
     Optional<VipStatus> vip(String name) throws AgentCallException;
@@ -43,6 +47,12 @@ public interface AgentApi {
 
     /** Tells an unformed agent whom to ask to be let in. */
     void join(List<String> contacts) throws AgentCallException;
+
+    /** What a recovery on this agent would do. Changes nothing. */
+    RecoveryPlan recoveryPlan() throws AgentCallException;
+
+    /** Replaces a cluster that has lost its majority by a new one on this agent. Returns the new id; idempotent. */
+    String recover(String lostCluster) throws AgentCallException;
 
     /** Gives a member labels, in place of those it had. */
     void label(String member, Map<String, String> labels) throws AgentCallException;

@@ -8,11 +8,14 @@ import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.LabelsRequest;
 import dev.quorumvip.api.MoveRequest;
 import dev.quorumvip.api.NodeStatus;
+import dev.quorumvip.api.RecoveryPlan;
+import dev.quorumvip.api.SubnetList;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
 import dev.quorumvip.client.EventFeed;
+import dev.quorumvip.client.RecoveryClient;
 import dev.quorumvip.client.ServerSentEvents;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -35,6 +38,11 @@ record RestAgentApi(AgentClient client) implements AgentApi, AutoCloseable {
     @Override
     public NodeStatus status() throws AgentCallException {
         return client.get("/v1/status", NodeStatus.class);
+    }
+
+    @Override
+    public Map<String, List<String>> subnets() throws AgentCallException {
+        return client.get("/v1/subnets", SubnetList.class).subnets();
     }
 
     @Override
@@ -72,6 +80,16 @@ record RestAgentApi(AgentClient client) implements AgentApi, AutoCloseable {
     @Override
     public void join(List<String> contacts) throws AgentCallException {
         client.post("/v1/cluster", ClusterRequest.join(contacts));
+    }
+
+    @Override
+    public RecoveryPlan recoveryPlan() throws AgentCallException {
+        return new RecoveryClient(client).plan();
+    }
+
+    @Override
+    public String recover(String lostCluster) throws AgentCallException {
+        return new RecoveryClient(client).recover(lostCluster).clusterId();
     }
 
     @Override

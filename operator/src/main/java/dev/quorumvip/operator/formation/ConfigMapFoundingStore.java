@@ -1,18 +1,25 @@
 package dev.quorumvip.operator.formation;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorumvip.operator.quorum.Roster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.net.HttpURLConnection;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the founding down in a ConfigMap, which is created once and whose founders are never changed.
+ * Records the founding in a ConfigMap, which is created once and whose founders are never changed. The ConfigMap also
+ * shows the current voters, and its annotations request a {@link Recovery}.
  *
  * @param namespace where the ConfigMap is
  */
@@ -51,6 +58,46 @@ public record ConfigMapFoundingStore(KubernetesClient client, String namespace) 
         }
     }
 
+    /** Shows who votes; an empty roster removes that. */
+    public void publish(Optional<Roster> roster) {
+        Map<String, @Nullable String> data = new HashMap<>();
+        data.put("voters", roster.map(r -> String.join(",", r.voters())).orElse(null));
+        data.put("spares", roster.map(r -> String.join(",", r.spares())).orElse(null));
+        data.put(
+                "survivesFailures",
+                roster.map(r -> String.valueOf(r.tolerance().failures())).orElse(null));
+        data.put(
+                "votersChanging",
+                roster.filter(r -> r.tolerance().changing()).map(r -> "true").orElse(null));
+        merge(Map.of("data", data));
+    }
+
+    /** The ConfigMap as the API server has it now. */
+    Optional<ConfigMap> get() {
+        return Optional.ofNullable(map().get());
+    }
+
+    /** Sets an annotation. */
+    void annotate(String name, String value) {
+        merge(Map.of("metadata", Map.of("annotations", Map.of(name, value))));
+    }
+
+    /** Removes annotations and records the cluster, in one write. */
+    void conclude(List<String> annotations, Optional<String> cluster) {
+        Map<String, @Nullable String> removed = new HashMap<>();
+        annotations.forEach(name -> removed.put(name, null));
+        merge(Map.of(
+                "metadata", Map.of("annotations", removed),
+                "data", cluster.map(id -> Map.of(CLUSTER, id)).orElse(Map.of())));
+    }
+
+    /** RFC 7386: null removes a key. The client's own mapper would leave nulls out. */
+    private void merge(Map<String, Object> patch) {
+        map().patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        new ObjectMapper().valueToTree(patch).toString());
+    }
+
     private Resource<ConfigMap> map() {
         return client.configMaps().inNamespace(namespace).withName(NAME);
     }
@@ -70,7 +117,7 @@ public record ConfigMapFoundingStore(KubernetesClient client, String namespace) 
         return map.build();
     }
 
-    private static Founding founding(ConfigMap map) {
+    static Founding founding(ConfigMap map) {
         Map<String, String> data = map.getData();
         List<String> founders = Arrays.stream(data.getOrDefault(FOUNDERS, "").split(","))
                 .map(String::strip)

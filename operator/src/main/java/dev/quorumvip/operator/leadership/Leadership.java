@@ -254,7 +254,11 @@ public final class Leadership implements AutoCloseable {
         if (term != null) {
             LOG.atInfo().addKeyValue("reason", why).log("leading no more");
             begun = null;
-            term.close();
+            if (closed) {
+                term.shutDown();
+            } else {
+                term.close();
+            }
             term = null;
         }
     }

@@ -8,6 +8,11 @@ public interface Term extends AutoCloseable {
     /** Whether all that it began still runs. */
     boolean live();
 
+    /** Ends because this replica stops, and not because another one leads. */
+    default void shutDown() {
+        close();
+    }
+
     /** Ends, and lets go of everything. */
     @Override
     void close();

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Knows the nodes by an informer. With the API server gone it keeps to what it knew. */
 public final class NodeInformer implements NodeSource, AutoCloseable {
-    /** On a node that is cordoned: hand over its VIPs. Its value is {@code true}. */
+    /** Drains a node's member: {@code true} while the node is cordoned, {@code always} without a cordon too. */
     public static final String DRAIN_ANNOTATION = "quorumvip.io/drain";
 
     /**
@@ -87,6 +87,9 @@ public final class NodeInformer implements NodeSource, AutoCloseable {
     private static Optional<String> leaving(Node node) {
         if (node.getMetadata().getDeletionTimestamp() != null) {
             return Optional.of("its node is being deleted");
+        }
+        if ("always".equals(node.getMetadata().getAnnotations().get(DRAIN_ANNOTATION))) {
+            return Optional.of("its node has the annotation " + DRAIN_ANNOTATION + "=always");
         }
         if (node.getSpec() != null
                 && Boolean.TRUE.equals(node.getSpec().getUnschedulable())

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
  * After a node was seen to have a member: the member has the node's labels, and the mark.
  * After a node was seen to be leaving (cordoned with a drain annotation, being deleted, shutting down): its member is
  *     drained. After it was not: drained no more, unless somebody else had drained it.
+ * After a node was deleted while its member lives: the member is drained at once, which hands over its VIPs and its vote.
  * After a node was gone for {@link #NODE_GONE}, or had no agent for {@link #AGENT_GONE}, and the member does not live:
  *     the member is removed.
  * </pre>
@@ -71,6 +72,13 @@ public final class NodeMembershipPlanner {
                     .filter(node -> withPod.contains(member.name()) || marked(member))
                     .ifPresent(node -> inStep(member, node, asked, steps));
         }
+        // If no member has a node, they have probably not registered yet, and there is nobody to hand over to.
+        if (members.stream().anyMatch(member -> isLive(member) && byName.containsKey(member.name()))) {
+            members.stream()
+                    .filter(member -> marked(member) && isLive(member) && !member.drained())
+                    .filter(member -> !byName.containsKey(member.name()))
+                    .forEach(member -> drainDeleted(member, steps));
+        }
         members.stream()
                 .filter(NodeMembershipPlanner::marked)
                 .flatMap(member ->
@@ -103,6 +111,20 @@ public final class NodeMembershipPlanner {
         }
     }
 
+    /** A drain and not a removal, because it can be undone: a kubelet that restarts registers its node again. */
+    private static void drainDeleted(MemberStatus member, List<MemberStep> steps) {
+        if (!member.labels().containsKey(DRAIN_LABEL)) {
+            Map<String, String> labels = new TreeMap<>(member.labels());
+            labels.put(DRAIN_LABEL, "true");
+            steps.add(new MemberStep.Label(member.name(), labels, List.of()));
+        }
+        steps.add(new MemberStep.Drain(member.name(), "its node was deleted"));
+    }
+
+    private static boolean isLive(MemberStatus member) {
+        return Boolean.TRUE.equals(member.live());
+    }
+
     private static Map<String, String> wanted(NodeFacts node, List<String> names, boolean drainedWithNode) {
         Map<String, String> wanted = new TreeMap<>();
         names.forEach(name -> wanted.put(name, String.valueOf(node.labels().get(name))));
@@ -120,7 +142,7 @@ public final class NodeMembershipPlanner {
     private Optional<MemberStep> gone(MemberStatus member, boolean hasNode, boolean hasAgent, long now) {
         long nodeSince = since(withoutNode, member.name(), hasNode, now);
         long agentSince = since(withoutAgent, member.name(), hasAgent, now);
-        if (Boolean.TRUE.equals(member.live())) {
+        if (isLive(member)) {
             return Optional.empty();
         }
         if (!hasNode && nodeSince >= NODE_GONE.toNanos()) {

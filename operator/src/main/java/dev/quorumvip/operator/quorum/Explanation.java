@@ -23,7 +23,9 @@ final class Explanation {
                                 ? ""
                                 : "; these do not answer: " + troubles(agents));
             case UNREACHABLE -> unreachable(agents);
-            case NO_QUORUM -> "no majority of the voters answers the agents that can be reached";
+            case NO_QUORUM ->
+                "no majority of the voters answers the agents that can be reached. Start the missing nodes."
+                        + " If they are gone for good, see 'Recover from a lost majority' in docs/KUBERNETES.md";
             case SPLIT ->
                 "the agents are not one cluster, or not the one that the operator remembers: "
                         + agents.stream()

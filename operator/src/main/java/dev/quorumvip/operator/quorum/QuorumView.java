@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param confirmedAt when an agent last confirmed what it said, by this machine's wall clock; empty if none has
  * @param vips what the cluster says of each VIP, by name
  * @param members the cluster's members, by name
+ * @param roster which members vote; empty without a quorum
  * @param timings the failover timings that agents run with, each once
  * @param featureLevel what the cluster's agents can read of each other
  * @param agents what each agent said
@@ -28,6 +29,7 @@ public record QuorumView(
         Optional<Instant> confirmedAt,
         Map<String, VipStatus> vips,
         Map<String, MemberStatus> members,
+        Optional<Roster> roster,
         List<TimingStatus> timings,
         int featureLevel,
         List<AgentSight> agents) {
@@ -38,6 +40,7 @@ public record QuorumView(
             Optional.empty(),
             Map.of(),
             Map.of(),
+            Optional.empty(),
             List.of(),
             1,
             List.of());
@@ -69,6 +72,7 @@ public record QuorumView(
         return reach == other.reach
                 && detail.equals(other.detail)
                 && members.equals(other.members)
+                && roster.equals(other.roster)
                 && timings.equals(other.timings)
                 && featureLevel == other.featureLevel;
     }

@@ -64,6 +64,7 @@ public final class QuorumWatch extends Loop.Worker {
     private Optional<String> eventsOf = Optional.empty();
     private Map<String, VipStatus> vips = Map.of();
     private Map<String, MemberStatus> members = Map.of();
+    private Optional<Roster> roster = Optional.empty();
     private Optional<Instant> confirmedAt = Optional.empty();
     private long startedAt;
     private boolean settled;
@@ -259,6 +260,7 @@ public final class QuorumWatch extends Loop.Worker {
         }
         vips = status.vips().stream().map(QuorumWatch::quiet).collect(Collectors.toMap(VipStatus::name, v -> v));
         members = status.members().stream().collect(Collectors.toMap(MemberStatus::name, m -> m, (a, b) -> b));
+        roster = Optional.of(Roster.of(status));
         fresh(now);
     }
 
@@ -312,6 +314,7 @@ public final class QuorumWatch extends Loop.Worker {
                 confirmedAt,
                 confirmed ? vips : Map.of(),
                 confirmed ? members : Map.of(),
+                confirmed ? roster : Optional.empty(),
                 sightings.timings(),
                 sightings.featureLevel(),
                 sightings.all());

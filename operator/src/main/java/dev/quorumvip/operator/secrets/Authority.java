@@ -1,5 +1,6 @@
 package dev.quorumvip.operator.secrets;
 
+import dev.quorumvip.tls.Der;
 import dev.quorumvip.tls.TlsRole;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;

@@ -2,6 +2,7 @@ package dev.quorumvip.operator.vip;
 
 import static dev.quorumvip.crd.ConditionType.ACCEPTED;
 import static dev.quorumvip.crd.ConditionType.ADDRESS_CONFLICT;
+import static dev.quorumvip.crd.ConditionType.FAULT_TOLERANT;
 import static dev.quorumvip.crd.ConditionType.HOLDER_HEALTHY;
 import static dev.quorumvip.crd.ConditionType.PROGRAMMED;
 import static dev.quorumvip.crd.ConditionType.QUORUM_AVAILABLE;
@@ -28,7 +29,7 @@ public final class Conditions {
 
     /** All types that a VirtualIP has, in the order of its status. */
     static final List<String> TYPES =
-            List.of(ACCEPTED, PROGRAMMED, READY, QUORUM_AVAILABLE, HOLDER_HEALTHY, ADDRESS_CONFLICT);
+            List.of(ACCEPTED, PROGRAMMED, READY, QUORUM_AVAILABLE, HOLDER_HEALTHY, ADDRESS_CONFLICT, FAULT_TOLERANT);
 
     /**
      * The content of a condition.

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Which nodes could get a VIP, and why others could not, by the same rules as the agents' planner. */
 final class Eligibility {
     /** Limits the size of a status. Users read it, and etcd stores it. */
-    private static final int NODES_MAX = 100;
+    static final int NODES_MAX = 100;
 
     private Eligibility() {}
 

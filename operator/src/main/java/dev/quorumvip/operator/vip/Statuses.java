@@ -1,6 +1,7 @@
 package dev.quorumvip.operator.vip;
 
 import dev.quorumvip.api.AddressConflictStatus;
+import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.TransitionTimes;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
@@ -9,17 +10,20 @@ import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.crd.HolderStatus;
 import dev.quorumvip.crd.LastSeen;
 import dev.quorumvip.crd.NodeStatus;
+import dev.quorumvip.crd.QuorumStatus;
 import dev.quorumvip.crd.TransitionStatus;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.quorum.Reach;
+import dev.quorumvip.operator.quorum.Roster;
 import dev.quorumvip.operator.vip.Conditions.Word;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -65,13 +69,64 @@ final class Statuses {
                         .orElse(before.lastTransition()),
                 nodes,
                 lastSeen(view, before),
-                Conditions.of(Conditions.TYPES, words, before.conditions(), generation, now));
+                Conditions.of(Conditions.TYPES, words, before.conditions(), generation, now),
+                told.flatMap(Statuses::lastFailoverAt).orElse(before.lastFailoverAt()),
+                view.roster().map(Statuses::voters).orElse(null));
+    }
+
+    /** The status when no operator is left to keep it current. */
+    static VirtualIPStatus unobserved(VirtualIP vip, Instant now) {
+        VirtualIPStatus before = Optional.ofNullable(vip.getStatus()).orElse(nothing());
+        Word unknown =
+                Word.unknown("OperatorStopped", "no operator is running, so the state of the agents is not known");
+        Map<String, Word> words = new HashMap<>();
+        Conditions.TYPES.forEach(type -> words.put(type, unknown));
+        // Decides between VirtualIPs with the same address, and does not depend on the present.
+        Conditions.current(vip, ConditionType.ACCEPTED)
+                .ifPresent(was -> words.put(
+                        ConditionType.ACCEPTED, new Word(was.getStatus(), was.getReason(), was.getMessage())));
+        long generation = vip.getMetadata().getGeneration();
+        return new VirtualIPStatus(
+                generation,
+                null,
+                before.addresses(),
+                before.addressSummary(),
+                null,
+                List.of(),
+                before.transitions(),
+                before.lastTransition(),
+                List.of(),
+                before.holder() == null
+                        ? before.lastSeen()
+                        : new LastSeen(before.holder().node(), now),
+                Conditions.of(Conditions.TYPES, words, before.conditions(), generation, now),
+                before.lastFailoverAt(),
+                null);
+    }
+
+    /** The first assignment is no failover, nor is a new one to the same node. */
+    private static Optional<Instant> lastFailoverAt(VipStatus vip) {
+        return Optional.ofNullable(vip.lastTransition())
+                .filter(last -> vip.transitions() > 1 && !Objects.equals(last.from(), last.to()))
+                .map(last -> Objects.requireNonNullElse(transition(last).boundAt(), last.at()));
+    }
+
+    private static QuorumStatus voters(Roster roster) {
+        return new QuorumStatus(
+                roster.tolerance().failures(),
+                roster.voters(),
+                roster.spares().stream().limit(Eligibility.NODES_MAX).toList());
+    }
+
+    private static Word faultTolerant(FailureTolerance tolerance) {
+        String message = tolerance.summary() + (tolerance.advice() == null ? "" : ": " + tolerance.advice());
+        return tolerance.failures() > 0 ? Word.yes("SurvivesFailures", message) : Word.no("SurvivesNoFailure", message);
     }
 
     /** The status of a new object. */
     static VirtualIPStatus nothing() {
         return new VirtualIPStatus(
-                null, null, List.of(), null, null, List.of(), null, null, List.of(), null, List.of());
+                null, null, List.of(), null, null, List.of(), null, null, List.of(), null, List.of(), null, null);
     }
 
     /** Whether the agents' VIP belongs to this object. */
@@ -97,6 +152,7 @@ final class Statuses {
         words.put(ConditionType.READY, ready(told, acceptance, nodes));
         words.put(ConditionType.HOLDER_HEALTHY, healthy(told));
         words.put(ConditionType.ADDRESS_CONFLICT, conflict(told));
+        view.roster().ifPresent(roster -> words.put(ConditionType.FAULT_TOLERANT, faultTolerant(roster.tolerance())));
         return words;
     }
 

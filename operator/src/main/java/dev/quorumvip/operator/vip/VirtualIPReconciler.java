@@ -23,6 +23,7 @@ import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.DeleteControl;
+import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
@@ -64,10 +65,13 @@ import org.slf4j.LoggerFactory;
  *
  * <p>All lasting state is in the resource and in the agents, so another replica can continue at any time.
  */
-@ControllerConfiguration(name = "virtualip", finalizerName = VirtualIPReconciler.FINALIZER)
+@ControllerConfiguration(name = VirtualIPReconciler.NAME, finalizerName = VirtualIPReconciler.FINALIZER)
 public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner<VirtualIP> {
     /** Keeps a deleted VirtualIP until its addresses are off the network. */
     public static final String FINALIZER = "quorumvip.io/off-the-wire";
+
+    /** Also the field manager of the status. */
+    static final String NAME = "virtualip";
 
     private static final Logger LOG = LoggerFactory.getLogger(VirtualIPReconciler.class);
 
@@ -90,6 +94,8 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
     private final InstantSource wall;
     private final Refusals refusals = new Refusals();
     private final MoveRequests moves;
+    private final InstalledDefinition definition;
+    private final SubnetWarnings subnets;
     private final SimpleInboundEventSource<VirtualIP> told = new SimpleInboundEventSource<>("agents");
     private final Counter reconciled;
     private final Counter written;
@@ -128,6 +134,8 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         this.poster = poster;
         this.nanos = nanos;
         this.wall = wall;
+        this.definition = new InstalledDefinition(nanos);
+        this.subnets = new SubnetWarnings(agents, poster, wall);
         this.moves = new MoveRequests(poster, wall);
         this.reconciled = Counter.builder("quorumvip.operator.reconciles")
                 .description("Reconciliations of VirtualIPs")
@@ -170,6 +178,11 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
     /** The VirtualIP of that name in the cache. */
     public Optional<VirtualIP> virtualIp(String name) {
         return Optional.ofNullable(cache).flatMap(all -> all.get(new ResourceID(name)));
+    }
+
+    /** All VirtualIPs; none until they have been read. */
+    public List<VirtualIP> virtualIps() {
+        return completeCache().map(all -> all.list().toList()).orElse(List.of());
     }
 
     /** The owners that VIPs can have, one for each VirtualIP; empty until all VirtualIPs have been read. */
@@ -227,7 +240,8 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         if (programmed) {
             watch.source().map(agents::to).ifPresent(agent -> moves.carryOut(vip, agent, context.getClient()));
         }
-        VirtualIPStatus status = Statuses.of(vip, view, acceptance, programmed, wall.instant());
+        VirtualIPStatus status = definition.fit(Statuses.of(vip, view, acceptance, programmed, wall.instant()));
+        subnets.check(vip, status.holder(), view);
         due.put(vip.getMetadata().getUid(), status);
         UpdateControl<VirtualIP> control = UpdateControl.noUpdate();
         // Reads the resource again. The status that was written last may have arrived since this reconciliation
@@ -239,6 +253,13 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
             control = UpdateControl.patchStatus(statusOnly(vip, status));
         }
         return again(acceptance, view).map(control::rescheduleAfter).orElse(control);
+    }
+
+    @Override
+    public ErrorStatusUpdateControl<VirtualIP> updateErrorStatus(
+            VirtualIP vip, Context<VirtualIP> context, Exception failure) {
+        definition.failed(failure);
+        return ErrorStatusUpdateControl.defaultErrorProcessing();
     }
 
     /** Sends the definition to the agents, unless they have it. */
@@ -364,7 +385,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
     }
 
     /** The resource for a patch that changes only the status. */
-    private static VirtualIP statusOnly(VirtualIP vip, VirtualIPStatus status) {
+    static VirtualIP statusOnly(VirtualIP vip, VirtualIPStatus status) {
         VirtualIP patch = new VirtualIP();
         patch.setMetadata(
                 new ObjectMetaBuilder().withName(vip.getMetadata().getName()).build());
@@ -381,6 +402,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         refusals.remove(vip);
         accepted.remove(vip.getMetadata().getUid());
         equivalent.remove(vip.getMetadata().getUid());
+        subnets.forget(vip);
         due.remove(vip.getMetadata().getUid());
         if (agentsGone(view)) {
             LOG.atWarn()

@@ -97,6 +97,15 @@ class NodeMembershipPlannerTest {
     }
 
     @Test
+    void drainsALiveMemberAtOnceWhenItsNodeIsDeleted() {
+        List<MemberStatus> members = List.of(member(1, MARKED, false, true), member(2, MARKED, false, true));
+        assertThat(next(members, List.of(node(1)), BOTH, 0))
+                .containsExactly(
+                        new MemberStep.Label("n2", DRAINED_BY_US, List.of()),
+                        new MemberStep.Drain("n2", "its node was deleted"));
+    }
+
+    @Test
     void doesNotRemoveAMemberThatLives() {
         List<MemberStatus> members = List.of(member(2, MARKED, false, true));
         next(members, List.of(), List.of(), at(Duration.ZERO));

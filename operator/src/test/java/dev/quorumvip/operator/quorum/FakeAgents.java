@@ -9,6 +9,7 @@ import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.QuorumState;
 import dev.quorumvip.api.QuorumStatus;
 import dev.quorumvip.api.RebalanceStatus;
+import dev.quorumvip.api.RecoveryPlan;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.client.AgentCallException;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,6 +38,7 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
     public final Map<String, VipStatus> vips = new ConcurrentHashMap<>();
     public final Map<String, MemberStatus> members = new ConcurrentHashMap<>();
     public final Map<Integer, String> clusters = new ConcurrentHashMap<>();
+    public final Map<Integer, RecoveryPlan> plans = new ConcurrentHashMap<>();
     public final Set<Integer> silent = ConcurrentHashMap.newKeySet();
     public final Set<Integer> withoutQuorum = ConcurrentHashMap.newKeySet();
 
@@ -152,6 +155,11 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
         }
 
         @Override
+        public Map<String, List<String>> subnets() {
+            return Map.of();
+        }
+
+        @Override
         public Optional<VipStatus> vip(String name) throws AgentCallException {
             answering();
             asked.add("vip " + name + " of n" + number);
@@ -185,6 +193,19 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
         @Override
         public void join(List<String> contacts) {
             asked.add("join");
+        }
+
+        @Override
+        public RecoveryPlan recoveryPlan() throws AgentCallException {
+            answering();
+            return Objects.requireNonNull(plans.get(number));
+        }
+
+        @Override
+        public String recover(String lostCluster) throws AgentCallException {
+            answering();
+            asked.add("recover n" + number);
+            return "recovered";
         }
 
         @Override

@@ -1,0 +1,58 @@
+package dev.quorumvip.operator.formation;
+
+import dev.quorumvip.operator.failures.Reason;
+import dev.quorumvip.operator.loops.Loop;
+import dev.quorumvip.operator.quorum.QuorumView;
+import dev.quorumvip.operator.quorum.Roster;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps the list of voters in the cluster's ConfigMap current. The chart reads it to refuse an unsafe upgrade. */
+public final class RosterPublisher extends Loop.Worker {
+    private static final Logger LOG = LoggerFactory.getLogger(RosterPublisher.class);
+
+    private static final Duration TICK = Duration.ofMillis(500);
+
+    /** Somebody else may have changed or replaced the ConfigMap. */
+    private static final Duration REFRESH = Duration.ofSeconds(30);
+
+    private final ConfigMapFoundingStore store;
+    private final Supplier<QuorumView> views;
+    private final BooleanSupplier mandate;
+    private Optional<Roster> published = Optional.empty();
+    private long refreshAt;
+
+    /** @param mandate whether no other replica can be leading */
+    public RosterPublisher(
+            ConfigMapFoundingStore store, Supplier<QuorumView> views, BooleanSupplier mandate, LongSupplier nanos) {
+        super("roster-publisher", nanos);
+        this.store = store;
+        this.views = views;
+        this.mandate = mandate;
+        this.refreshAt = nanos.getAsLong();
+    }
+
+    @Override
+    protected void turn() throws InterruptedException {
+        QuorumView view = views.get();
+        long now = nanos.getAsLong();
+        boolean due = !view.roster().equals(published) || now - refreshAt >= 0;
+        if (due && !view.equals(QuorumView.NOTHING) && mandate.getAsBoolean()) {
+            try {
+                store.publish(view.roster());
+                published = view.roster();
+                refreshAt = now + REFRESH.toNanos();
+            } catch (KubernetesClientException e) {
+                // Also before the cluster is founded, when there is no ConfigMap.
+                LOG.atDebug().addKeyValue("reason", Reason.of(e)).log("the voters were not published");
+            }
+        }
+        Thread.sleep(TICK);
+    }
+}

@@ -1,0 +1,53 @@
+package dev.quorumvip.operator.quorum;
+
+import dev.quorumvip.api.FailureTolerance;
+import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.NodeStatus;
+import dev.quorumvip.api.Role;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Which members vote.
+ *
+ * @param voters their names, sorted
+ * @param spares the names of all other members, sorted
+ * @param tolerance how many more nodes may fail
+ */
+public record Roster(List<String> voters, List<String> spares, FailureTolerance tolerance) {
+    public Roster {
+        voters = List.copyOf(voters);
+        spares = List.copyOf(spares);
+    }
+
+    /** As reported by an agent that has a quorum. */
+    static Roster of(NodeStatus status) {
+        List<MemberStatus> members = status.members();
+        return new Roster(
+                names(members, true),
+                names(members, false),
+                Objects.requireNonNullElseGet(status.failureTolerance(), () -> estimate(members)));
+    }
+
+    private static List<String> names(List<MemberStatus> members, boolean voting) {
+        return members.stream()
+                .filter(member -> (member.role() == Role.VOTER) == voting)
+                .map(MemberStatus::name)
+                .sorted()
+                .toList();
+    }
+
+    /** For agents before 0.3.0, which do not report the number. */
+    private static FailureTolerance estimate(List<MemberStatus> members) {
+        List<MemberStatus> voters =
+                members.stream().filter(member -> member.role() == Role.VOTER).toList();
+        int live = (int) voters.stream()
+                .filter(voter -> voter.self() || Boolean.TRUE.equals(voter.live()))
+                .count();
+        int failures = Math.max(0, live - (voters.size() / 2 + 1));
+        return new FailureTolerance(
+                failures,
+                false,
+                failures > 0 ? null : "start the agents that are down, and run agents on at least three nodes");
+    }
+}
