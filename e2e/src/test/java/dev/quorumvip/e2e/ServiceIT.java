@@ -12,7 +12,9 @@ import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.probe.Answer;
 import dev.quorumvip.e2e.probe.Verdict;
 import dev.quorumvip.e2e.probe.WireProbe;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import java.io.IOException;
 import java.time.Duration;
@@ -291,6 +293,201 @@ class ServiceIT extends KubernetesFixture {
         assertThat(ingress("dns-tcp")).extracting(LoadBalancerIngress::getIp).containsExactly(FIRST);
         delete("dns-tcp");
         assertSilent();
+    }
+
+    @Test
+    void aChangeOfOneServiceNeverCutsOffTheOtherThatSharesItsAddress() throws Exception {
+        String shared = "quorumvip.io/allow-shared-ip: dns";
+        String ours = "type: LoadBalancer, loadBalancerClass: quorumvip.io/vip, selector: {app: dns}, ports: ";
+        service("dns", shared, ours + "[{port: 53, protocol: UDP}]");
+        service("dns-tcp", shared, ours + "[{port: 53, protocol: TCP}]");
+        awaitIngress("dns", FIRST);
+        awaitIngress("dns-tcp", FIRST);
+        awaitRecorded("dns-tcp", FIRST);
+
+        // The older one, which would win by age.
+        for (String change : List.of(
+                "externalTrafficPolicy: Local, " + ours + "[{port: 53, protocol: UDP}]",
+                ours + "[{port: 53, protocol: TCP}]")) {
+            changeSpec("dns", change);
+            awaitTrue(
+                    "the changed Service is pending",
+                    GIVEN,
+                    () -> ingress("dns").isEmpty());
+            assertThat(ingress("dns-tcp"))
+                    .extracting(LoadBalancerIngress::getIp)
+                    .containsExactly(FIRST);
+            assertThat(sharedVip().getSpec().ports()).containsExactly("53/TCP");
+            assertThat(sharedVip().getSpec().healthChecks()).isEmpty();
+            answering(MOVED);
+            changeSpec("dns", ours + "[{port: 53, protocol: UDP}]");
+            awaitIngress("dns", FIRST);
+        }
+        delete("dns");
+        delete("dns-tcp");
+    }
+
+    /** A merge patch replaces the list of ports, which {@code kubectl apply} merges by number alone. */
+    private void changeSpec(String name, String spec) {
+        String policy = spec.contains("externalTrafficPolicy") ? "" : "externalTrafficPolicy: Cluster, ";
+        kubernetes.kubectl().run("patch", "service", name, "--type=merge", "-p", "spec: {" + policy + spec + "}");
+    }
+
+    private VirtualIP sharedVip() {
+        return kubernetes
+                .client()
+                .resources(VirtualIP.class)
+                .withLabel("quorumvip.io/pool", "lan")
+                .list()
+                .getItems()
+                .getFirst();
+    }
+
+    private void awaitRecorded(String name, String address) {
+        awaitTrue(
+                name + " records " + address,
+                GIVEN,
+                () -> address.equals(
+                        service(name).getMetadata().getAnnotations().get("quorumvip.io/assigned-addresses")));
+    }
+
+    @Test
+    void localServicesWithOneSelectorShareAnAddress() throws Exception {
+        String shared = "quorumvip.io/allow-shared-ip: dns";
+        String ours =
+                "type: LoadBalancer, loadBalancerClass: quorumvip.io/vip, externalTrafficPolicy: Local, selector: {app: dns}, ports: ";
+        service("dns", shared, ours + "[{port: 53, protocol: UDP}]");
+        service("dns-tcp", shared, ours + "[{port: 53, protocol: TCP}]");
+        int port = service("dns").getSpec().getHealthCheckNodePort();
+        try (HttpApplication proxy = HttpApplication.start(node(2).namespace(), node(2).address(), port)) {
+            proxy.answers(Manner.status(200));
+            awaitIngress("dns", FIRST);
+            awaitIngress("dns-tcp", FIRST);
+            assertThat(answering(MOVED)).isEqualTo(node(2));
+        }
+        delete("dns-tcp");
+        delete("dns");
+    }
+
+    @Test
+    void servicesExchangeTheirAddresses() {
+        service("a", "quorumvip.io/addresses: " + FIRST, OURS);
+        service("b", "quorumvip.io/addresses: " + SECOND, OURS);
+        awaitIngress("a", FIRST);
+        awaitIngress("b", SECOND);
+
+        service("a", "quorumvip.io/addresses: " + SECOND, OURS);
+        service("b", "quorumvip.io/addresses: " + FIRST, OURS);
+
+        awaitIngress("a", SECOND);
+        awaitIngress("b", FIRST);
+        delete("a");
+        delete("b");
+    }
+
+    /** Backups of 0.2.0 lack the annotation. Without either, the operator would give the Service the pool's first address. */
+    @ParameterizedTest
+    @CsvSource({"VirtualIP, true", "Service, true", "Service, false"})
+    void aRestoredServiceGetsItsAddressBack(String restoredFirst, boolean annotated) {
+        service("a", OURS);
+        awaitIngress("a", FIRST);
+        service("b", OURS);
+        awaitIngress("b", SECOND);
+        awaitRecorded("b", SECOND);
+        Service service = service("b");
+        VirtualIP vip = vipsOf("b").getFirst();
+        delete("a");
+        delete("b");
+        service.setStatus(null);
+        vip.setStatus(null);
+        if (!annotated) {
+            service.getMetadata().setAnnotations(Map.of());
+        }
+        List<HasMetadata> backup = restoredFirst.equals("Service") ? List.of(service, vip) : List.of(vip, service);
+        backup.forEach(object -> object.setMetadata(new ObjectMetaBuilder(object.getMetadata())
+                .withUid(null)
+                .withResourceVersion(null)
+                .withCreationTimestamp(null)
+                .withManagedFields(List.of())
+                .build()));
+
+        kubernetes.client().resource(backup.getFirst()).create();
+        // Once this one is served, the operator has seen what was restored.
+        service("witness", "quorumvip.io/pool: elsewhere", OURS);
+        awaitIngress("witness", ELSEWHERE);
+        if (backup.getFirst() instanceof Service && annotated) {
+            assertThat(vipsOf("b"))
+                    .as("the operator has made it again, and a restore skips what exists")
+                    .hasSize(1);
+        } else {
+            kubernetes.client().resource(backup.getLast()).create();
+        }
+
+        awaitIngress("b", SECOND);
+        delete("b");
+        delete("witness");
+    }
+
+    @Test
+    void aReservedPoolInsideAGeneralOneKeepsItsAddresses() {
+        applyAll("""
+                apiVersion: quorumvip.io/v1alpha1
+                kind: VirtualIPPool
+                metadata: {name: reserved}
+                spec: {addresses: [%s/32], autoAssign: false}
+                """.formatted(FIRST));
+        kubernetes
+                .kubectl()
+                .run("wait", "--for=condition=Overlapping", "vippool/lan", "vippool/reserved", "--timeout=20s");
+
+        service("anybody", OURS);
+        awaitIngress("anybody", SECOND);
+        service("chosen", "quorumvip.io/pool: reserved", OURS);
+        awaitIngress("chosen", FIRST);
+
+        delete("anybody");
+        delete("chosen");
+        kubernetes.kubectl().run("delete", "vippool", "reserved");
+    }
+
+    @Test
+    void anAddressOutsideTheHoldersSubnetsGetsAWarning() {
+        applyAll("""
+                apiVersion: quorumvip.io/v1alpha1
+                kind: VirtualIPPool
+                metadata: {name: dmz}
+                spec: {addresses: [198.51.100.0/24], autoAssign: false}
+                """);
+        service("far", "quorumvip.io/pool: dmz", OURS);
+        apply("example", "{addresses: [192.0.2.5/24]}");
+        awaitIngress("far", "198.51.100.1");
+
+        for (String vip :
+                List.of("example", vipsOf("far").getFirst().getMetadata().getName())) {
+            awaitTrue(
+                    "a warning for " + vip,
+                    GIVEN,
+                    () -> events(vip, "OutsideSubnet").stream().anyMatch(note -> note.contains("interfaceBySubnet")));
+        }
+        assertThat(events(NAME, "OutsideSubnet")).isEmpty();
+        delete("far");
+        kubernetes.kubectl().run("delete", "vip/example", "vippool/dmz", "--timeout=30s");
+    }
+
+    @Test
+    void aServiceThatNobodyServesGetsOneHint() {
+        service("classless", WITHOUT_CLASS);
+
+        awaitTrue(
+                "a hint",
+                READY,
+                () -> !events("classless", "NoLoadBalancerClass").isEmpty());
+
+        assertThat(events("classless", "NoLoadBalancerClass"))
+                .singleElement()
+                .asString()
+                .contains("loadBalancerClass: quorumvip.io/vip");
+        delete("classless");
     }
 
     @Test

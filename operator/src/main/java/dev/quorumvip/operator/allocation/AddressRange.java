@@ -90,8 +90,23 @@ public record AddressRange(Address first, Address last) {
         return first.compareTo(address) <= 0 && address.compareTo(last) <= 0;
     }
 
-    private boolean overlaps(AddressRange other) {
+    boolean overlaps(AddressRange other) {
         return first.compareTo(other.last) <= 0 && other.first.compareTo(last) <= 0;
+    }
+
+    /** What is left without the other's addresses: none, one or two ranges. */
+    List<AddressRange> without(AddressRange other) {
+        if (!overlaps(other)) {
+            return List.of(this);
+        }
+        List<AddressRange> left = new ArrayList<>();
+        if (first.compareTo(other.first) < 0) {
+            left.add(new AddressRange(first, other.first.plus(BigInteger.ONE.negate())));
+        }
+        if (other.last.compareTo(last) < 0) {
+            left.add(new AddressRange(other.last.next(), last));
+        }
+        return left;
     }
 
     BigInteger size() {

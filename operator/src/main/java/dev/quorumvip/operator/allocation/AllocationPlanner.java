@@ -20,15 +20,18 @@ import java.util.stream.Stream;
  * wish that cannot be met, or a pool that was deleted by mistake, takes no address off the network, be it of one family of
  * two. No address is given twice. Should two VirtualIPs have the same one all the same, since two operators were at work for a
  * moment, it belongs to the one that the agents gave it to, or else by {@link Claim#BY_RIGHT}, and the other is given another.
+ *
+ * <p>Where pools overlap, only the narrower range assigns an address. One that a Service already has stays.
  */
 public final class AllocationPlanner {
-    private static final Comparator<Request> IN_TURN = Comparator.comparing(
-                    (Request request) -> request.wished().isEmpty())
-            .thenComparing(request -> request.shown().isEmpty())
-            .thenComparing(Request::since)
-            .thenComparing(Request::vip);
-
     private final List<Pool> pools;
+
+    /** The same pools, each with only the addresses that it may assign. */
+    private final List<Pool> assigning;
+
+    /** The wishes of requests that can be met once these addresses are free, by VirtualIP. */
+    private final Map<String, List<Address>> validWishes = new HashMap<>();
+
     private final Map<String, Claim> claims = new HashMap<>();
 
     /** Whose each address is, as people are told. */
@@ -39,6 +42,7 @@ public final class AllocationPlanner {
 
     private AllocationPlanner(Collection<Pool> pools, Collection<Claim> claims, Map<Address, String> nodes) {
         this.pools = pools.stream().sorted(Pool.ORDER).toList();
+        this.assigning = this.pools.stream().map(pool -> pool.yieldingTo(pools)).toList();
         List<Claim> byRight = claims.stream().sorted(Claim.BY_RIGHT).toList();
         byRight.forEach(claim -> this.claims.put(claim.vip(), claim));
         byRight.forEach(claim -> claim.told().forEach(address -> taken.putIfAbsent(address, owner(claim.vip()))));
@@ -71,10 +75,39 @@ public final class AllocationPlanner {
             Collection<Request> requests) {
         AllocationPlanner planner = new AllocationPlanner(pools, claims, nodes);
         Map<String, Allocation> allocations = new LinkedHashMap<>();
-        requests.stream().sorted(IN_TURN).forEach(request -> allocations.put(request.vip(), planner.answer(request)));
+        planner.inTurn(requests).forEach(request -> allocations.put(request.vip(), planner.answer(request)));
+        planner.firstToRelease()
+                .ifPresent(vip -> allocations.put(
+                        vip,
+                        new Allocation.Refused(
+                                Refusal.EXCHANGING,
+                                "releases its address first, to exchange addresses with another Service",
+                                List.of(),
+                                "")));
         Map<String, PoolUse> uses = new HashMap<>();
-        planner.pools.forEach(pool -> uses.put(pool.name(), PoolUse.of(pool, planner.taken.keySet())));
+        planner.pools.forEach(pool -> uses.put(pool.name(), PoolUse.of(pool, pools, planner.taken.keySet())));
         return new Plan(allocations, uses);
+    }
+
+    /** Those that can have a certain address come first, or another one might be given it. */
+    private List<Request> inTurn(Collection<Request> requests) {
+        return requests.stream()
+                .sorted(Comparator.comparing(
+                                (Request request) -> request.wished().isEmpty())
+                        .thenComparing(request -> request.shown().isEmpty())
+                        .thenComparing(request -> request.remembered().stream()
+                                .noneMatch(mayGet(request).and(free(request))))
+                        .thenComparing(Request::since)
+                        .thenComparing(Request::vip))
+                .toList();
+    }
+
+    private Optional<String> firstToRelease() {
+        Map<String, String> vips =
+                validWishes.keySet().stream().collect(Collectors.toMap(AllocationPlanner::owner, vip -> vip));
+        return Exchanges.firstToRelease(
+                validWishes,
+                address -> Optional.ofNullable(taken.get(address)).map(owner -> vips.getOrDefault(owner, owner)));
     }
 
     /** It cannot be done as asked. */
@@ -100,6 +133,8 @@ public final class AllocationPlanner {
                 Optional<Address> address = Optional.ofNullable(wishes.get(family))
                         .or(() -> first(had, family, fits(request)))
                         .or(() -> first(request.shown(), family, fits(request).and(free(request))))
+                        .or(() -> first(
+                                request.remembered(), family, mayGet(request).and(free(request))))
                         .or(() -> lowestFree(candidates, family));
                 address.ifPresentOrElse(given::add, () -> missing.add(family));
             }
@@ -149,8 +184,16 @@ public final class AllocationPlanner {
 
     /** What was given once may stay, though the pool gives nothing away by itself any more. */
     private Predicate<Address> fits(Request request) {
-        return address -> pools.stream()
-                .anyMatch(pool -> isMeant(pool, request) && pool.isFor(request) && pool.contains(address));
+        return address -> offering(pools, address, request).findAny().isPresent();
+    }
+
+    /** Whether it may be given an address that it does not have yet. */
+    private Predicate<Address> mayGet(Request request) {
+        return address -> offering(assigning, address, request).findAny().isPresent();
+    }
+
+    private static Stream<Pool> offering(List<Pool> pools, Address address, Request request) {
+        return pools.stream().filter(pool -> isMeant(pool, request) && pool.isFor(request) && pool.contains(address));
     }
 
     /** Whether the Service itself wants to be without it, since it asks for another pool than the address is of. */
@@ -189,15 +232,23 @@ public final class AllocationPlanner {
             }
             refuseUnlessItMayHave(address, request);
         }
+        validWishes.put(request.vip(), List.copyOf(wishes.values()));
+        for (Address address : wishes.values()) {
+            if (!free(request).test(address)) {
+                throw new RefusedException(Refusal.ADDRESS_TAKEN, address + " belongs to " + taken.get(address));
+            }
+        }
         return wishes;
     }
 
     private void refuseUnlessItMayHave(Address address, Request request) throws RefusedException {
-        if (!fits(request).test(address)) {
+        boolean has = had(request).contains(address) || request.shown().contains(address);
+        if (!(has ? fits(request) : mayGet(request)).test(address)) {
             // A pool that it names is looked at before all else, so that the message is about that.
             refuseUnlessItMayUse(request);
-            Optional<Pool> others = pools.stream()
-                    .filter(pool -> isMeant(pool, request) && pool.contains(address))
+            Optional<Pool> others = assigning.stream()
+                    .filter(pool -> pool.contains(address)
+                            && (isMeant(pool, request) || fits(request).test(address)))
                     .findFirst();
             throw others.isPresent()
                     ? new RefusedException(
@@ -209,9 +260,6 @@ public final class AllocationPlanner {
                                     + request.pool()
                                             .map(pool -> " of the name '" + pool + "'")
                                             .orElse(""));
-        }
-        if (!free(request).test(address)) {
-            throw new RefusedException(Refusal.ADDRESS_TAKEN, address + " belongs to " + taken.get(address));
         }
     }
 
@@ -234,7 +282,7 @@ public final class AllocationPlanner {
     /** Pools from which it is given what it has no wish for, the most suitable first. */
     private List<Pool> candidates(Request request) throws RefusedException {
         refuseUnlessItMayUse(request);
-        return pools.stream()
+        return assigning.stream()
                 .filter(pool -> isMeant(pool, request) && pool.isFor(request))
                 .filter(pool -> pool.autoAssign() || request.pool().isPresent())
                 // So that both addresses of a Service are of one pool where that can be.
@@ -271,11 +319,10 @@ public final class AllocationPlanner {
                         + (candidates.size() == 1 ? "the VirtualIPPool " : "the VirtualIPPools ") + names);
     }
 
-    /** The pool whose template counts: the one that the address was taken from, or else the first that has it. */
+    /** The pool whose template counts: the one that the address was taken from, or else the first that assigns it. */
     private String poolOf(Address address, Request request) {
         String before = poolBefore(request);
-        return pools.stream()
-                .filter(pool -> isMeant(pool, request) && pool.isFor(request) && pool.contains(address))
+        return Stream.concat(offering(assigning, address, request), offering(pools, address, request))
                 .min(Comparator.comparing(pool -> !pool.name().equals(before)))
                 .map(Pool::name)
                 .orElse(before);

@@ -1,10 +1,13 @@
 package dev.quorumvip.operator.allocation;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Addresses to give away.
@@ -42,6 +45,38 @@ public record Pool(
 
     boolean contains(Address address) {
         return ranges.stream().anyMatch(range -> range.contains(address));
+    }
+
+    /** This pool without the addresses that another pool has in a narrower range. */
+    Pool yieldingTo(Collection<Pool> pools) {
+        List<AddressRange> own = new ArrayList<>();
+        for (AddressRange range : ranges) {
+            List<AddressRange> left = List.of(range);
+            for (AddressRange other :
+                    others(pools).flatMap(pool -> pool.ranges.stream()).toList()) {
+                if (other.size().compareTo(range.size()) < 0) {
+                    left = left.stream()
+                            .flatMap(part -> part.without(other).stream())
+                            .toList();
+                }
+            }
+            own.addAll(left);
+        }
+        return new Pool(name, own, autoAssign, namespaces, selector);
+    }
+
+    /** The names of the other pools that have some of its addresses, sorted. */
+    List<String> overlapping(Collection<Pool> pools) {
+        return others(pools)
+                .filter(pool ->
+                        pool.ranges.stream().anyMatch(other -> ranges.stream().anyMatch(other::overlaps)))
+                .map(Pool::name)
+                .sorted()
+                .toList();
+    }
+
+    private Stream<Pool> others(Collection<Pool> pools) {
+        return pools.stream().filter(pool -> !pool.name.equals(name));
     }
 
     /** Whether it has addresses of all these families, free or not. */

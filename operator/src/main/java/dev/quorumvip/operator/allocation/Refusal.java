@@ -14,6 +14,8 @@ public enum Refusal {
     OUTSIDE_POOLS("AddressOutsidePools"),
     /** The address that it wishes is another's. */
     ADDRESS_TAKEN("AddressTaken"),
+    /** It releases its address, so that Services that ask for each other's addresses can get them. */
+    EXCHANGING("ExchangingAddresses"),
     /** The pools are exhausted. */
     NO_ADDRESS_LEFT("NoAddressLeft");
 

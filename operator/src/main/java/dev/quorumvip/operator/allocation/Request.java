@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param wished addresses that it wants to have, as people wrote them
  * @param pool the pool that it wants to have them from
  * @param shown the addresses that its status shows: it had them once, and is given them again if they are free
+ * @param remembered the addresses that its annotation records, which outlasts a restore from a backup
  * @param since when it was made
  */
 public record Request(
@@ -27,11 +28,13 @@ public record Request(
         List<String> wished,
         Optional<String> pool,
         List<Address> shown,
+        List<Address> remembered,
         Instant since) {
     public Request {
         labels = Map.copyOf(labels);
         families = List.copyOf(families);
         wished = List.copyOf(wished);
         shown = List.copyOf(shown);
+        remembered = List.copyOf(remembered);
     }
 }

@@ -16,6 +16,8 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectReference;
+import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
 import java.time.Instant;
@@ -37,6 +39,17 @@ final class Facts {
     static ServiceKey key(Service service) {
         return new ServiceKey(
                 service.getMetadata().getNamespace(), service.getMetadata().getName());
+    }
+
+    /** The subject of an Event. */
+    static ObjectReference reference(Service service) {
+        return new ObjectReferenceBuilder()
+                .withApiVersion("v1")
+                .withKind("Service")
+                .withNamespace(service.getMetadata().getNamespace())
+                .withName(service.getMetadata().getName())
+                .withUid(service.getMetadata().getUid())
+                .build();
     }
 
     /**
@@ -69,6 +82,7 @@ final class Facts {
                 first(annotations, served ? List.of(Marks.POOL) : Marks.POOL_ANYWHERE)
                         .map(String::strip),
                 addresses(ingress),
+                addresses(split(annotations.getOrDefault(Marks.ASSIGNED, ""))),
                 made(service));
         return new ServiceFacts(
                 key,
@@ -78,6 +92,7 @@ final class Facts {
                 metadata.getDeletionTimestamp() != null,
                 ServicePolicy.isHeld(service),
                 request,
+                spec.getSelector(),
                 healthPort(spec),
                 ingress);
     }
@@ -128,7 +143,7 @@ final class Facts {
                 : OptionalInt.empty();
     }
 
-    private static List<String> ingress(Service service) {
+    static List<String> ingress(Service service) {
         return Stream.ofNullable(service.getStatus())
                 .flatMap(status -> Stream.ofNullable(status.getLoadBalancer()))
                 .flatMap(balancer -> balancer.getIngress().stream())
@@ -147,7 +162,13 @@ final class Facts {
                 labels.getOrDefault(Marks.POOL, ""),
                 standing(vip),
                 made(vip));
-        return new VipFacts(claim, service(vip), vip.getSpec(), metadata.getDeletionTimestamp() != null, isServed(vip));
+        return new VipFacts(
+                claim,
+                service(vip),
+                vip.getSpec(),
+                metadata.getDeletionTimestamp() != null,
+                isServed(vip),
+                metadata.getAnnotations().getOrDefault(Marks.SHARED_BY, ""));
     }
 
     static boolean isServed(VirtualIP vip) {
@@ -221,7 +242,7 @@ final class Facts {
         return addresses;
     }
 
-    private static Instant made(HasMetadata object) {
+    static Instant made(HasMetadata object) {
         return Optional.ofNullable(object.getMetadata().getCreationTimestamp())
                 .map(Instant::parse)
                 .orElse(Instant.EPOCH);

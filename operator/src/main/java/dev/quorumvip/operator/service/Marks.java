@@ -16,6 +16,12 @@ public final class Marks {
     /** On a Service: the pool that it wants an address of. On a VirtualIP, as a label: the pool that it has one of. */
     public static final String POOL = "quorumvip.io/pool";
 
+    /** On a Service, set by the operator: the addresses that it has. Unlike its status, this is restored from a backup. */
+    static final String ASSIGNED = "quorumvip.io/assigned-addresses";
+
+    /** On a shared VirtualIP, set by the operator: the {@link Sharing#terms} of each of its Services. */
+    static final String SHARED_BY = "quorumvip.io/shared-by";
+
     /** The addresses on Services that come from MetalLB or kube-vip. */
     static final List<String> ADDRESSES_ELSEWHERE =
             List.of("metallb.io/loadBalancerIPs", "metallb.universe.tf/loadBalancerIPs", "kube-vip.io/loadbalancerIPs");

@@ -16,7 +16,7 @@ final class OurServices extends BasicItemStore<Service> {
 
     @Override
     public Service put(String key, Service service) {
-        return super.put(key, policy.isOurs(service) ? service : remainder(service));
+        return super.put(key, policy.isOurs(service) || policy.isUnserved(service) ? service : remainder(service));
     }
 
     private static Service remainder(Service service) {

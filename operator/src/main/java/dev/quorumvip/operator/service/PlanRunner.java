@@ -8,7 +8,6 @@ import dev.quorumvip.operator.allocation.PoolUse;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.events.Notice;
 import dev.quorumvip.operator.failures.Reason;
-import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -214,6 +213,9 @@ final class PlanRunner implements AutoCloseable {
                 written.accept(writes.create(owner, pool, spec));
             case ServiceStep.Change(String vip, String pool, VirtualIPSpec spec) ->
                 written.accept(writes.change(sight.vip(vip).orElseThrow(), pool, spec));
+            case ServiceStep.RecordSharing(String vip, String sharedBy) ->
+                written.accept(writes.recordSharing(sight.vip(vip).orElseThrow(), sharedBy));
+            case ServiceStep.Remember(List<String> addresses) -> writes.remember(service.orElseThrow(), addresses);
             case ServiceStep.Delete(String vip) -> delete(key, sight, vip, "deleting the Service's VirtualIP");
             case ServiceStep.Collect(String vip) -> {
                 if (!writes.isOurs(key)) {
@@ -239,13 +241,7 @@ final class PlanRunner implements AutoCloseable {
             return;
         }
         poster.tell(
-                new ObjectReferenceBuilder()
-                        .withApiVersion("v1")
-                        .withKind("Service")
-                        .withNamespace(service.getMetadata().getNamespace())
-                        .withName(service.getMetadata().getName())
-                        .withUid(service.getMetadata().getUid())
-                        .build(),
+                Facts.reference(service),
                 new Notice(
                         service.getMetadata().getName(),
                         key,

@@ -2,6 +2,7 @@ package dev.quorumvip.operator.service;
 
 import static dev.quorumvip.crd.ConditionType.ACCEPTED;
 import static dev.quorumvip.crd.ConditionType.ADDRESSES_AVAILABLE;
+import static dev.quorumvip.crd.ConditionType.OVERLAPPING;
 
 import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPPoolStatus;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 
 /** What a pool is told of itself. */
 final class PoolStatuses {
-    private static final List<String> TYPES = List.of(ACCEPTED, ADDRESSES_AVAILABLE);
+    private static final List<String> TYPES = List.of(ACCEPTED, ADDRESSES_AVAILABLE, OVERLAPPING);
 
     private PoolStatuses() {}
 
@@ -36,7 +37,13 @@ final class PoolStatuses {
                 use.free().get(Family.IPV6),
                 Conditions.of(
                         TYPES,
-                        Map.of(ACCEPTED, accepted(facts.problems()), ADDRESSES_AVAILABLE, available(use)),
+                        Map.of(
+                                ACCEPTED,
+                                accepted(facts.problems()),
+                                ADDRESSES_AVAILABLE,
+                                available(use),
+                                OVERLAPPING,
+                                overlapping(use)),
                         before,
                         generation,
                         now));
@@ -46,6 +53,15 @@ final class PoolStatuses {
         return problems.isEmpty()
                 ? Word.yes("Accepted", "")
                 : Word.no("InvalidAddresses", "left out: " + String.join("; ", problems));
+    }
+
+    private static Word overlapping(PoolUse use) {
+        return use.overlapping().isEmpty()
+                ? Word.no("NoOverlap", "")
+                : Word.yes(
+                        "Overlap",
+                        "overlaps with " + String.join(", ", use.overlapping())
+                                + ": only the pool with the narrower range assigns the common addresses, or both if the ranges are of one size");
     }
 
     private static Word available(PoolUse use) {

@@ -2,6 +2,7 @@ package dev.quorumvip.operator.service;
 
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.operator.allocation.PoolUse;
+import dev.quorumvip.operator.allocation.Refusal;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.loops.Loop;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -54,6 +55,9 @@ public final class ServiceController extends Loop.Worker {
     private final BooleanSupplier mandate;
     private final PlanRunner runner;
     private final Strangers strangers = new Strangers();
+    private final Backups backups = new Backups();
+    private final ClassHints hints;
+    private final InstantSource wall;
     private boolean watching;
     private Duration wait = PlanRunner.WITHOUT_CHANGE;
 
@@ -80,6 +84,8 @@ public final class ServiceController extends Loop.Worker {
         this.policy = policy;
         this.surroundings = surroundings;
         this.inside = inside;
+        this.wall = wall;
+        this.hints = new ClassHints(poster);
         this.mandate = mandate;
         this.free = MultiGauge.builder("quorumvip.operator.pool.free.addresses")
                 .description("Addresses that a VirtualIPPool has left")
@@ -161,10 +167,16 @@ public final class ServiceController extends Loop.Worker {
                 policy,
                 EgressFacts.of(informers.slices(), inside.get()));
         free.register(rows(plan.uses()), true);
-        Duration again = runner.run(plan, sight);
+        Duration again = runner.run(backups.amend(plan, sight, wall.instant()), sight);
+        boolean hintsDue = hints.post(informers.unserved(), wall.instant());
         // Whether a conflict stays is known only when it is looked at again.
         boolean passing = around.conflicts().values().stream().anyMatch(conflict -> !conflict.stays());
-        return passing && again.compareTo(SOON) > 0 ? SOON : again;
+        // An exchange goes on when the agents have forgotten a VIP, which no informer reports.
+        boolean exchanging = plan.steps().values().stream()
+                .flatMap(List::stream)
+                .anyMatch(step ->
+                        step instanceof ServiceStep.Tell tell && tell.reason().equals(Refusal.EXCHANGING.reason()));
+        return (passing || hintsDue || exchanging) && again.compareTo(SOON) > 0 ? SOON : again;
     }
 
     private static List<MultiGauge.Row<?>> rows(Map<String, PoolUse> uses) {

@@ -2,6 +2,7 @@ package dev.quorumvip.operator.service;
 
 import dev.quorumvip.operator.allocation.Request;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 
@@ -15,6 +16,7 @@ import java.util.Set;
  * @param request what it asks for
  * @param owner whom its VirtualIP belongs to: itself, or all that share an address under one key
  * @param ports such as {@code 53/UDP}
+ * @param selector the labels of its Pods
  * @param healthPort where each node says whether it has endpoints of it; empty if any node may take its traffic
  * @param ingress the addresses in its status
  */
@@ -26,10 +28,12 @@ record ServiceFacts(
         boolean deleted,
         boolean held,
         Request request,
+        Map<String, String> selector,
         OptionalInt healthPort,
         List<String> ingress) {
     ServiceFacts {
         ports = Set.copyOf(ports);
+        selector = Map.copyOf(selector);
         ingress = List.copyOf(ingress);
     }
 }

@@ -59,7 +59,7 @@ final class ServiceInformers implements AutoCloseable {
                 (before, now) -> true);
         services = informer(
                 client.services().inAnyNamespace().runnableInformer(0).itemStore(new OurServices(policy)),
-                (before, now) -> policy.isOurs(before) || policy.isOurs(now));
+                (before, now) -> policy.isOurs(before) || policy.isOurs(now) || policy.isUnserved(now));
     }
 
     private Stream<SharedIndexInformer<?>> all() {
@@ -104,6 +104,11 @@ final class ServiceInformers implements AutoCloseable {
     private static <T extends HasMetadata> Map<String, T> byName(SharedIndexInformer<T> informer) {
         return informer.getStore().list().stream()
                 .collect(Collectors.toMap(object -> object.getMetadata().getName(), Function.identity()));
+    }
+
+    /** The Services that nobody serves. */
+    List<Service> unserved() {
+        return services.getStore().list().stream().filter(policy::isUnserved).toList();
     }
 
     /** Those of Services whose Pods leave with the Service's address. */

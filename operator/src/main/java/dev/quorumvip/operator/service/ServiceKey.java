@@ -37,7 +37,7 @@ public record ServiceKey(String namespace, String name) implements Comparable<Se
         return toString().compareTo(other.toString());
     }
 
-    private static String hash(String text) {
+    static String hash(String text) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
             return HexFormat.of().formatHex(digest, 0, HASH_BYTES);

@@ -81,7 +81,7 @@ final class ServicePlanner {
             EgressFacts egress) {
         this.policy = policy;
         this.egress = egress;
-        this.sharing = new Sharing(services);
+        this.sharing = new Sharing(services, vips);
         this.pools = pools;
         this.vips = vips;
         this.surroundings = surroundings;
@@ -160,7 +160,10 @@ final class ServicePlanner {
         }
         Optional<String> refusal = sharing.refusal(service);
         if (refusal.isPresent()) {
-            return List.of(new ServiceStep.Tell(true, "AddressNotShared", refusal.get()));
+            // While it shows the address, kube-proxy would take the other Service's traffic to it.
+            List<ServiceStep> steps = new ArrayList<>(showing(service, List.of()));
+            steps.add(new ServiceStep.Tell(true, "AddressNotShared", refusal.get()));
+            return steps;
         }
         String name = service.request().vip();
         Allocation allocation = allocations.get(name);
@@ -228,7 +231,7 @@ final class ServicePlanner {
                 .toList();
     }
 
-    private static List<ServiceStep> have(
+    private List<ServiceStep> have(
             ServiceFacts service, @Nullable VipFacts vip, String pool, VirtualIPSpec spec, List<Address> addresses) {
         String name = service.request().vip();
         ServiceStep.Tell assigned = new ServiceStep.Tell(
@@ -239,7 +242,8 @@ final class ServicePlanner {
             return List.of(new ServiceStep.Create(service.owner(), pool, spec), assigned);
         }
         if (vip.spec().equals(spec) && vip.claim().pool().equals(pool)) {
-            return List.of();
+            String sharedBy = sharing.sharedBy(service);
+            return sharedBy.equals(vip.sharedBy()) ? List.of() : List.of(new ServiceStep.RecordSharing(name, sharedBy));
         }
         ServiceStep change = new ServiceStep.Change(name, pool, spec);
         return vip.addresses().equals(addresses) ? List.of(change) : List.of(change, assigned);

@@ -16,6 +16,17 @@ public record ServicePolicy(boolean withoutClass, boolean excluding, boolean por
         return isHeld(service) || isWanted(service);
     }
 
+    /** Whether it is a load balancer without a class that neither we nor anybody else seems to serve. */
+    boolean isUnserved(Service service) {
+        ServiceSpec spec = service.getSpec();
+        return spec != null
+                && !withoutClass
+                && "LoadBalancer".equals(spec.getType())
+                && spec.getLoadBalancerClass() == null
+                && service.getMetadata().getFinalizers().isEmpty()
+                && Facts.ingress(service).isEmpty();
+    }
+
     static boolean isHeld(Service service) {
         return service.getMetadata().getFinalizers().contains(Marks.FINALIZER);
     }

@@ -17,6 +17,12 @@ sealed interface ServiceStep {
     /** Change its VirtualIP. */
     record Change(String vip, String pool, VirtualIPSpec spec) implements ServiceStep {}
 
+    /** Record on its VirtualIP which Services share it. */
+    record RecordSharing(String vip, String sharedBy) implements ServiceStep {}
+
+    /** Record its addresses in its annotation. */
+    record Remember(List<String> addresses) implements ServiceStep {}
+
     /** Delete its VirtualIP. */
     record Delete(String vip) implements ServiceStep {}
 

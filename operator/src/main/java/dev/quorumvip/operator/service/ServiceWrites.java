@@ -31,10 +31,33 @@ record ServiceWrites(KubernetesClient client, ServicePolicy policy) {
             finalizers.add(Marks.FINALIZER);
         }
         String version = service.getMetadata().getResourceVersion();
-        resource(service)
+        List<Map<String, Object>> operations = new ArrayList<>(
+                List.of(put("/metadata/resourceVersion", version), put("/metadata/finalizers", finalizers)));
+        if (!held && service.getMetadata().getAnnotations().containsKey(Marks.ASSIGNED)) {
+            operations.add(
+                    Map.of("op", "remove", "path", "/metadata/annotations/" + Marks.ASSIGNED.replace("/", "~1")));
+        }
+        resource(service).patch(JSON_PATCH, json(operations.toArray()));
+    }
+
+    /** Records its addresses in its annotation; refused with 409 if the Service has changed since it was read. */
+    void remember(Service service, List<String> addresses) {
+        Map<String, String> annotations = new HashMap<>(service.getMetadata().getAnnotations());
+        annotations.put(Marks.ASSIGNED, String.join(",", addresses));
+        String version = service.getMetadata().getResourceVersion();
+        client.resource(service)
                 .patch(
                         JSON_PATCH,
-                        json(put("/metadata/resourceVersion", version), put("/metadata/finalizers", finalizers)));
+                        json(put("/metadata/resourceVersion", version), put("/metadata/annotations", annotations)));
+    }
+
+    /** Records which Services share a VirtualIP. Returns what the API server has then. */
+    VirtualIP recordSharing(VirtualIP known, String sharedBy) {
+        Object patch = Map.of("metadata", Map.of("annotations", Map.of(Marks.SHARED_BY, sharedBy)));
+        return client.resource(known)
+                .patch(
+                        PatchContext.of(PatchType.JSON_MERGE),
+                        client.getKubernetesSerialization().asJson(patch));
     }
 
     /** Has its status show these addresses, to which kube-proxy then takes traffic. */

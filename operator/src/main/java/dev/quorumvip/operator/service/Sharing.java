@@ -7,10 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
- * Which Services have a VirtualIP together: those that name the same key, the oldest first, as far as their ports differ. Most
- * have one of their own.
+ * Which Services have a VirtualIP together: those that name the same key, as far as they are compatible. Most have one
+ * of their own. Of two that are not compatible, the one stays that has not changed since it was admitted.
  */
 final class Sharing {
     private static final Comparator<ServiceFacts> BY_AGE = Comparator.comparing(
@@ -20,20 +23,51 @@ final class Sharing {
     private final Map<String, List<ServiceFacts>> groups = new HashMap<>();
     private final Map<ServiceKey, String> refusals = new HashMap<>();
 
-    Sharing(Collection<ServiceFacts> services) {
-        services.stream().filter(ServiceFacts::wanted).sorted(BY_AGE).forEach(service -> {
+    Sharing(Collection<ServiceFacts> services, Map<String, VipFacts> vips) {
+        Comparator<ServiceFacts> byRight = Comparator.comparing((ServiceFacts service) -> !isUnchanged(service, vips))
+                .thenComparing(service -> service.ingress().isEmpty())
+                .thenComparing(BY_AGE);
+        services.stream().filter(ServiceFacts::wanted).sorted(byRight).forEach(service -> {
             List<ServiceFacts> group = groups.computeIfAbsent(service.request().vip(), vip -> new ArrayList<>());
             group.stream()
                     .flatMap(other -> obstacle(service, other).stream())
                     .findFirst()
                     .ifPresentOrElse(why -> refusals.put(service.key(), why), () -> group.add(service));
         });
+        groups.values().forEach(group -> group.sort(BY_AGE));
+    }
+
+    private static boolean isUnchanged(ServiceFacts service, Map<String, VipFacts> vips) {
+        VipFacts vip = vips.get(service.request().vip());
+        return vip != null
+                && !vip.sharedBy().isEmpty()
+                && List.of(vip.sharedBy().split(",")).contains(terms(service));
+    }
+
+    /** A Service's name, and a hash of all that decides with which others it can share. */
+    private static String terms(ServiceFacts service) {
+        Object local = service.healthPort().isPresent() ? new TreeMap<>(service.selector()) : "";
+        return service.key().name() + ":" + ServiceKey.hash(new TreeSet<>(service.ports()) + "/" + local);
+    }
+
+    /** The value of {@link Marks#SHARED_BY} for this Service's VirtualIP; empty if that is its own. */
+    String sharedBy(ServiceFacts service) {
+        return service.owner().equals(service.key())
+                ? ""
+                : together(service).stream().map(Sharing::terms).collect(Collectors.joining(","));
     }
 
     private static Optional<String> obstacle(ServiceFacts service, ServiceFacts other) {
-        if (service.healthPort().isPresent() || other.healthPort().isPresent()) {
-            return Optional.of("a Service with externalTrafficPolicy Local shares its address with no other, such as '"
-                    + other.key().name() + "'");
+        boolean local = service.healthPort().isPresent();
+        if (local != other.healthPort().isPresent()) {
+            return Optional.of("the Service '" + other.key().name()
+                    + "' shares the address, and has another externalTrafficPolicy");
+        }
+        // One node has the address, so it must have endpoints of both.
+        if (local && (service.selector().isEmpty() || !service.selector().equals(other.selector()))) {
+            return Optional.of(
+                    "Services with externalTrafficPolicy Local share an address only if they have the same selector,"
+                            + " which this one and '" + other.key().name() + "' do not");
         }
         return service.ports().stream()
                 .filter(other.ports()::contains)

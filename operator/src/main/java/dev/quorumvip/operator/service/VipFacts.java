@@ -12,8 +12,15 @@ import java.util.Optional;
  * @param service whose it is; empty if a person made it
  * @param leaving whether it is being deleted
  * @param served whether a node has it
+ * @param sharedBy the value of {@link Marks#SHARED_BY}; empty if it has none
  */
-record VipFacts(Claim claim, Optional<ServiceKey> service, VirtualIPSpec spec, boolean leaving, boolean served) {
+record VipFacts(
+        Claim claim,
+        Optional<ServiceKey> service,
+        VirtualIPSpec spec,
+        boolean leaving,
+        boolean served,
+        String sharedBy) {
     String name() {
         return claim.vip();
     }

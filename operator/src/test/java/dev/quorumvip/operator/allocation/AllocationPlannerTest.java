@@ -16,6 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AllocationPlannerTest {
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
@@ -86,7 +88,7 @@ class AllocationPlannerTest {
         }
 
         Request done() {
-            return new Request(vip, "default", labels, families, all, wished, pool, shown, since);
+            return new Request(vip, "default", labels, families, all, wished, pool, shown, List.of(), since);
         }
     }
 
@@ -138,7 +140,39 @@ class AllocationPlannerTest {
                 Objects.requireNonNull(plan.allocations().get("s7")),
                 Refusal.NO_ADDRESS_LEFT,
                 "no IPv4 address is left in the VirtualIPPools 'four', 'same'");
-        assertThat(plan.uses().get("four")).isEqualTo(new PoolUse(6, Map.of(Family.IPV4, 0L)));
+        assertThat(plan.uses().get("four")).isEqualTo(new PoolUse(6, Map.of(Family.IPV4, 0L), List.of("same")));
+    }
+
+    @Test
+    void onlyTheNarrowerPoolAssignsAnAddressButNoneIsTakenAway() {
+        Pool reserved = new Pool("theirs", pool("", "192.0.2.1-192.0.2.2").ranges(), true, Set.of("b"), Map.of());
+        List<Pool> pools = List.of(FOUR, reserved);
+
+        assertGiven(answer(pools, List.of(), web()), "192.0.2.3");
+        assertRefused(
+                answer(pools, List.of(), web().wishing("192.0.2.1")),
+                Refusal.POOL_NOT_ALLOWED,
+                "192.0.2.1 is of the pool 'theirs', which is not for this Service");
+        assertGiven(answer(pools, List.of(claim("web", "192.0.2.1")), web()), "192.0.2.1");
+        assertGiven(answer(pools, List.of(claim("web", "192.0.2.1")), web().wishing("192.0.2.1")), "192.0.2.1");
+    }
+
+    /** The Services a, b and c have 192.0.2.1, .2 and .3; the numbers are those that they ask for. */
+    @ParameterizedTest
+    @CsvSource({"2, 1, 3, a", "2, 3, 1, a", "1, 3, 2, b", "2, 3, 3, ''", "2, 1, 1, ''", "2, 3, 4, ''", "2, 99, 3, ''"})
+    void oneServiceReleasesItsAddressOnlyIfThatCompletesAnExchange(int a, int b, int c, String releasing) {
+        List<Claim> claims = List.of(claim("a", "192.0.2.1"), claim("b", "192.0.2.2"), claim("c", "192.0.2.3"));
+        List<Request> requests = List.of(
+                new Asking("a").wishing("192.0.2." + a).done(),
+                new Asking("b").wishing("192.0.2." + b).done(),
+                new Asking("c").wishing("192.0.2." + c).done());
+
+        List<String> without = plan(List.of(FOUR), claims, requests).allocations().entrySet().stream()
+                .filter(each -> each.getValue().addresses().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+
+        assertThat(String.join(",", without)).isEqualTo(releasing);
     }
 
     @Test
@@ -407,7 +441,7 @@ class AllocationPlannerTest {
         assertThat(new HashSet<>(plan.allocations().values())).hasSize(many);
         assertThat(plan.uses().get("huge"))
                 .isEqualTo(new PoolUse(
-                        3L * many, Map.of(Family.IPV4, (1L << 24) - 2 - many, Family.IPV6, Long.MAX_VALUE)));
+                        3L * many, Map.of(Family.IPV4, (1L << 24) - 2 - many, Family.IPV6, Long.MAX_VALUE), List.of()));
     }
 
     @Test

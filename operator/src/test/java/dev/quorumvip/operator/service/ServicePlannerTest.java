@@ -491,6 +491,9 @@ class ServicePlannerTest {
         assertThat(shared.getMetadata().getName()).startsWith("default-shared-");
         vips.add(shared);
         tell(shared, shared.getSpec().addresses());
+        var record = (ServiceStep.RecordSharing)
+                next(web, another(web, "other", udp)).getFirst();
+        shared.getMetadata().setAnnotations(Map.of(Marks.SHARED_BY, record.sharedBy()));
 
         Service younger = another(web, "web", udp);
         assertThat(next(web(HELD + SHARED, tcp), another(web, "other", udp)))

@@ -1,0 +1,51 @@
+package dev.quorumvip.operator.service;
+
+import dev.quorumvip.operator.events.EventPoster;
+import dev.quorumvip.operator.events.Notice;
+import io.fabric8.kubernetes.api.model.Service;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Posts one Event on each Service that stays pending because it does not name our class. */
+final class ClassHints {
+    /** Another load balancer has assigned an address by then, or added its finalizer. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private static final String HINT =
+            "no load balancer has served this Service. For an address of a VirtualIPPool, create it"
+                    + " again with spec.loadBalancerClass: " + Marks.CLASS
+                    + ", or set the chart's value services.withoutClass=true";
+
+    private final EventPoster poster;
+    private final Set<String> hinted = new HashSet<>();
+
+    ClassHints(EventPoster poster) {
+        this.poster = poster;
+    }
+
+    /** Returns whether a Service is still too young for the hint. */
+    boolean post(List<Service> unserved, Instant now) {
+        hinted.retainAll(
+                unserved.stream().map(service -> service.getMetadata().getUid()).collect(Collectors.toSet()));
+        for (Service service : unserved) {
+            if (now.isAfter(Facts.made(service).plus(PATIENCE))
+                    && hinted.add(service.getMetadata().getUid())) {
+                poster.tell(
+                        Facts.reference(service),
+                        new Notice(
+                                service.getMetadata().getName(),
+                                "class",
+                                false,
+                                "NoLoadBalancerClass",
+                                "Ignore",
+                                HINT,
+                                now));
+            }
+        }
+        return hinted.size() < unserved.size();
+    }
+}
