@@ -1,0 +1,2382 @@
+# Generated from charts/quorum-vip with its default values by InstallManifestTest. Change the chart instead.
+apiVersion: v1
+kind: Namespace
+metadata:
+  name: quorum-vip
+  labels:
+    pod-security.kubernetes.io/enforce: privileged
+---
+# Source: quorum-vip/templates/operator-rbac.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: quorum-vip-operator
+  namespace: quorum-vip
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/version: "0.3.0"
+  annotations:
+    helm.sh/resource-policy: keep
+automountServiceAccountToken: false
+---
+# Source: quorum-vip/templates/crds.yaml
+# Generated from the Java types in crds/ (docs/adr/0019-the-virtualip-resource.md). Change those instead.
+apiVersion: "apiextensions.k8s.io/v1"
+kind: "CustomResourceDefinition"
+metadata:
+  name: "virtualippools.quorumvip.io"
+spec:
+  group: "quorumvip.io"
+  names:
+    kind: "VirtualIPPool"
+    categories:
+    - "quorumvip"
+    plural: "virtualippools"
+    shortNames:
+    - "vippool"
+    singular: "virtualippool"
+  scope: "Cluster"
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: ".status.addressSummary"
+      name: "ADDRESSES"
+      priority: 0
+      type: "string"
+    - jsonPath: ".spec.autoAssign"
+      name: "AUTO-ASSIGN"
+      priority: 0
+      type: "boolean"
+    - jsonPath: ".status.assigned"
+      name: "ASSIGNED"
+      priority: 0
+      type: "integer"
+    - jsonPath: ".status.availableIPv4"
+      name: "FREE-IPV4"
+      priority: 0
+      type: "integer"
+    - jsonPath: ".status.availableIPv6"
+      name: "FREE-IPV6"
+      priority: 0
+      type: "integer"
+    - jsonPath: ".metadata.creationTimestamp"
+      name: "AGE"
+      priority: 0
+      type: "date"
+    - jsonPath: ".status.conditions[?(@.type=='Accepted')].status"
+      name: "ACCEPTED"
+      priority: 1
+      type: "string"
+    name: "v1alpha1"
+    schema:
+      openAPIV3Schema:
+        description: "Addresses for Services of type LoadBalancer whose loadBalancerClass\
+          \ is quorumvip.io/vip."
+        properties:
+          spec:
+            description: "The addresses, which Services may use them, and a template\
+              \ for their virtual IPs."
+            properties:
+              addresses:
+                description: "CIDRs, such as 192.0.2.96/28 or 2001:db8:0:1::/64, and\
+                  \ ranges, such as 192.0.2.100-192.0.2.120. The network and broadcast\
+                  \ address of a CIDR are not used; a range is used as it is."
+                items:
+                  maxLength: 79
+                  type: "string"
+                maxItems: 64
+                minItems: 1
+                type: "array"
+                x-kubernetes-list-type: "atomic"
+                x-kubernetes-validations:
+                - message: "each must be a CIDR, such as 192.0.2.96/28, or a range,\
+                    \ such as 192.0.2.100-192.0.2.120"
+                  messageExpression: "\"'\" + self.filter(a, !(isCIDR(a) || (a.split('-').size()\
+                    \ == 2 && isIP(a.split('-')[0]) && isIP(a.split('-')[1]) && ip(a.split('-')[0]).family()\
+                    \ == ip(a.split('-')[1]).family())))[0] + \"' is neither a CIDR,\
+                    \ such as 192.0.2.96/28, nor a range, such as 192.0.2.100-192.0.2.120;\
+                    \ a single address is written 192.0.2.5/32\""
+                  rule: "self.all(a, (isCIDR(a) || (a.split('-').size() == 2 && isIP(a.split('-')[0])\
+                    \ && isIP(a.split('-')[1]) && ip(a.split('-')[0]).family() ==\
+                    \ ip(a.split('-')[1]).family())))"
+                - message: "each CIDR must be a network, without bits behind its prefix"
+                  messageExpression: "\"'\" + self.filter(a, (isCIDR(a) && !(cidr(a).masked().ip()\
+                    \ == cidr(a).ip())))[0] + \"' is an address and not a network:\
+                    \ clear the bits behind the prefix, or give a range\""
+                  rule: "!self.exists(a, (isCIDR(a) && !(cidr(a).masked().ip() ==\
+                    \ cidr(a).ip())))"
+                - message: "each range must go from its lowest to its highest address"
+                  messageExpression: "\"'\" + self.filter(a, ((a.split('-').size()\
+                    \ == 2 && isIP(a.split('-')[0]) && isIP(a.split('-')[1]) && ip(a.split('-')[0]).family()\
+                    \ == ip(a.split('-')[1]).family()) && ip(a.split('-')[0]).family()\
+                    \ == 4 && (int(a.split('-')[0].split('.')[0]) * 16777216 + int(a.split('-')[0].split('.')[1])\
+                    \ * 65536 + int(a.split('-')[0].split('.')[2]) * 256 + int(a.split('-')[0].split('.')[3]))\
+                    \ > (int(a.split('-')[1].split('.')[0]) * 16777216 + int(a.split('-')[1].split('.')[1])\
+                    \ * 65536 + int(a.split('-')[1].split('.')[2]) * 256 + int(a.split('-')[1].split('.')[3]))))[0]\
+                    \ + \"' begins behind its end\""
+                  rule: "!self.exists(a, ((a.split('-').size() == 2 && isIP(a.split('-')[0])\
+                    \ && isIP(a.split('-')[1]) && ip(a.split('-')[0]).family() ==\
+                    \ ip(a.split('-')[1]).family()) && ip(a.split('-')[0]).family()\
+                    \ == 4 && (int(a.split('-')[0].split('.')[0]) * 16777216 + int(a.split('-')[0].split('.')[1])\
+                    \ * 65536 + int(a.split('-')[0].split('.')[2]) * 256 + int(a.split('-')[0].split('.')[3]))\
+                    \ > (int(a.split('-')[1].split('.')[0]) * 16777216 + int(a.split('-')[1].split('.')[1])\
+                    \ * 65536 + int(a.split('-')[1].split('.')[2]) * 256 + int(a.split('-')[1].split('.')[3]))))"
+                - message: "each must have addresses that a host can have on a segment"
+                  messageExpression: "\"'\" + self.filter(a, ((isCIDR(a) && ['0.0.0.0/8',\
+                    \ '127.0.0.0/8', '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
+                    \ cidr(r).containsCIDR(a) || cidr(a).containsCIDR(r))) || ((a.split('-').size()\
+                    \ == 2 && isIP(a.split('-')[0]) && isIP(a.split('-')[1]) && ip(a.split('-')[0]).family()\
+                    \ == ip(a.split('-')[1]).family()) && ['0.0.0.0/8', '127.0.0.0/8',\
+                    \ '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
+                    \ cidr(r).containsIP(a.split('-')[0]) || cidr(r).containsIP(a.split('-')[1])))))[0]\
+                    \ + \"' has addresses that no host can have on a segment: unspecified,\
+                    \ loopback, multicast or reserved ones, or IPv4 addresses that\
+                    \ hosts give themselves\""
+                  rule: "!self.exists(a, ((isCIDR(a) && ['0.0.0.0/8', '127.0.0.0/8',\
+                    \ '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
+                    \ cidr(r).containsCIDR(a) || cidr(a).containsCIDR(r))) || ((a.split('-').size()\
+                    \ == 2 && isIP(a.split('-')[0]) && isIP(a.split('-')[1]) && ip(a.split('-')[0]).family()\
+                    \ == ip(a.split('-')[1]).family()) && ['0.0.0.0/8', '127.0.0.0/8',\
+                    \ '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
+                    \ cidr(r).containsIP(a.split('-')[0]) || cidr(r).containsIP(a.split('-')[1])))))"
+              autoAssign:
+                default: true
+                description: "If false, only Services that ask for the pool or one\
+                  \ of its addresses by annotation get an address."
+                type: "boolean"
+              serviceNamespaces:
+                description: "Namespaces whose Services may get addresses. Default:\
+                  \ all."
+                items:
+                  maxLength: 63
+                  type: "string"
+                maxItems: 64
+                type: "array"
+                x-kubernetes-list-type: "atomic"
+                x-kubernetes-validations:
+                - message: "each must be the name of a namespace: lower-case letters,\
+                    \ digits and '-'"
+                  rule: "self.all(n, !format.dns1123Label().validate(n).hasValue())"
+              serviceSelector:
+                additionalProperties:
+                  maxLength: 63
+                  type: "string"
+                description: "Labels that a Service must have to get an address. Default:\
+                  \ none."
+                maxProperties: 16
+                type: "object"
+                x-kubernetes-validations:
+                - message: "each key must be a label's: letters, digits, '-', '_'\
+                    \ and '.', begun and ended by a letter or digit, with or without\
+                    \ a DNS name and '/' before it"
+                  rule: "self.all(k, !format.qualifiedName().validate(k).hasValue())"
+                - message: "each value must be a label's: up to 63 letters, digits,\
+                    \ '-', '_' and '.', begun and ended by a letter or digit"
+                  rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
+              template:
+                default:
+                  interfaceBySubnet: false
+                  preemption:
+                    policy: "Never"
+                  ifNoneHealthy: "Release"
+                  announcement:
+                    count: 5
+                    interval: "100ms"
+                    refresh: "10s"
+                  conflictPolicy: "Refuse"
+                  onQuorumLoss: "Release"
+                  lockDelay: "1s"
+                description: "Settings for the virtual IPs that get the pool's addresses,\
+                  \ as in a VirtualIP's spec."
+                properties:
+                  announcement:
+                    default:
+                      count: 5
+                      interval: "100ms"
+                      refresh: "10s"
+                    description: "How the holder tells the network where the virtual\
+                      \ IP is."
+                    properties:
+                      count:
+                        default: 5
+                        description: "Number of announcements right after a move,\
+                          \ 1 to 20."
+                        maximum: 20.0
+                        minimum: 1.0
+                        type: "integer"
+                      interval:
+                        default: "100ms"
+                        description: "Time between two of these, 10ms to 10s."
+                        maxLength: 16
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "must be a duration from 10ms to 10s, such as 500ms,\
+                            \ 2s or 1m"
+                          rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                            \ && duration(self) >= duration('10ms') && duration(self)\
+                            \ <= duration('10s')"
+                      refresh:
+                        default: "10s"
+                        description: "Time between two announcements from then on,\
+                          \ 1s to 1h."
+                        maxLength: 16
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "must be a duration from 1s to 1h, such as 500ms,\
+                            \ 2s or 1m"
+                          rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                            \ && duration(self) >= duration('1s') && duration(self)\
+                            \ <= duration('1h')"
+                    type: "object"
+                  conflictPolicy:
+                    default: "Refuse"
+                    description: "What to do when another machine already has one\
+                      \ of the addresses. Refuse: do not take the address. Report:\
+                      \ take it and report the conflict."
+                    enum:
+                    - "Refuse"
+                    - "Report"
+                    type: "string"
+                  failover:
+                    description: "The failover timing that the virtual IP needs. It\
+                      \ does not change the agents' timing: if they run another one,\
+                      \ the virtual IP is not accepted. Default: any timing."
+                    properties:
+                      leaseDuration:
+                        description: "How long a lease lasts, 100ms to 30s. Needs\
+                          \ renewInterval."
+                        maxLength: 16
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "must be a duration from 100ms to 30s, such as\
+                            \ 500ms, 2s or 1m"
+                          rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                            \ && duration(self) >= duration('100ms') && duration(self)\
+                            \ <= duration('30s')"
+                      profile:
+                        description: "Fast: a lease of 200ms, renewed every 40ms.\
+                          \ Balanced: 500ms and 100ms. Conservative: 2s and 400ms.\
+                          \ Excludes leaseDuration and renewInterval."
+                        enum:
+                        - "Balanced"
+                        - "Conservative"
+                        - "Fast"
+                        type: "string"
+                      renewInterval:
+                        description: "How often the lease is renewed, 10ms to a fifth\
+                          \ of leaseDuration."
+                        maxLength: 16
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "must be a duration from 10ms to 6s, such as 500ms,\
+                            \ 2s or 1m"
+                          rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                            \ && duration(self) >= duration('10ms') && duration(self)\
+                            \ <= duration('6s')"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "give either a profile, or leaseDuration and renewInterval"
+                      rule: "has(self.profile) != (has(self.leaseDuration) || has(self.renewInterval))"
+                    - message: "leaseDuration and renewInterval go together"
+                      reason: "FieldValueRequired"
+                      rule: "has(self.leaseDuration) == has(self.renewInterval)"
+                    - fieldPath: ".renewInterval"
+                      message: "must be at most a fifth of leaseDuration, so that\
+                        \ a lease outlives lost renewals"
+                      rule: "!has(self.leaseDuration) || !has(self.renewInterval)\
+                        \ || !self.leaseDuration.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                        \ || !self.renewInterval.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                        \ || duration(self.renewInterval) + duration(self.renewInterval)\
+                        \ + duration(self.renewInterval) + duration(self.renewInterval)\
+                        \ + duration(self.renewInterval) <= duration(self.leaseDuration)"
+                  gateway:
+                    description: "The router through which the virtual IP answers\
+                      \ clients outside its subnet, if the node's default route leads\
+                      \ elsewhere: 192.0.2.1, or one for each address family, 192.0.2.1,fe80::1.\
+                      \ Default: the node's own routes."
+                    maxLength: 80
+                    minLength: 1
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "must be a router's address, such as 192.0.2.1, or\
+                        \ an IPv4 and an IPv6 one with a comma between them"
+                      rule: "self.split(',').all(a, isIP(a)) && self.split(',').all(a,\
+                        \ self.split(',').exists_one(b, ip(a).family() == ip(b).family()))"
+                  healthChecks:
+                    description: "Checks that each node runs against itself. Only\
+                      \ a node on which all of them pass gets the virtual IP."
+                    items:
+                      properties:
+                        exec:
+                          description: "Passes if a program exits with 0. The agents\
+                            \ must allow such checks (agent.allowExecChecks in the\
+                            \ chart)."
+                          properties:
+                            command:
+                              description: "The program's absolute path, then its\
+                                \ arguments."
+                              items:
+                                maxLength: 4096
+                                type: "string"
+                              maxItems: 64
+                              minItems: 1
+                              type: "array"
+                              x-kubernetes-list-type: "atomic"
+                              x-kubernetes-validations:
+                              - message: "must begin with the absolute path of a program"
+                                rule: "self[0].startsWith('/') && !self[0].endsWith('/')"
+                              - message: "must be at most 4096 characters together"
+                                rule: "self.map(part, part.size()).sum() <= 4096"
+                          required:
+                          - "command"
+                          type: "object"
+                        failureThreshold:
+                          default: 3
+                          description: "How many failed runs in a row make the check\
+                            \ fail, 1 to 100."
+                          maximum: 100.0
+                          minimum: 1.0
+                          type: "integer"
+                        http:
+                          description: "Passes if an HTTP request is answered as expected."
+                          properties:
+                            body:
+                              description: "A text that the first 64 KiB of the answer\
+                                \ must contain."
+                              maxLength: 1024
+                              minLength: 1
+                              type: "string"
+                            headers:
+                              additionalProperties:
+                                maxLength: 4096
+                                type: "string"
+                              description: "Additional request headers."
+                              maxProperties: 16
+                              type: "object"
+                              x-kubernetes-validations:
+                              - message: "each name must be a header's, of at most\
+                                  \ 64 characters"
+                                rule: "self.all(h, h.size() <= 64 && h.matches('^[!#$%&\\\
+                                  '*+.^_`|~0-9A-Za-z-]+$'))"
+                              - message: "each value must be visible ASCII characters\
+                                  \ with blanks between them"
+                                rule: "self.all(h, self[h].matches('^([!-~]([ -~]*[!-~])?)?$'))"
+                              - message: "Host is given as hostHeader, and what belongs\
+                                  \ to the connection cannot be set"
+                                reason: "FieldValueForbidden"
+                                rule: "self.all(h, !(h.lowerAscii() in ['host', 'connection',\
+                                  \ 'content-length', 'expect', 'keep-alive', 'te',\
+                                  \ 'trailer', 'transfer-encoding', 'upgrade']))"
+                              - message: "a header is given twice, in capital and\
+                                  \ in small letters"
+                                rule: "self.all(h, self.exists_one(other, other.lowerAscii()\
+                                  \ == h.lowerAscii()))"
+                              - message: "must be at most 8192 characters together"
+                                rule: "self.map(h, h.size() + self[h].size()).sum()\
+                                  \ <= 8192"
+                            host:
+                              default: "127.0.0.1"
+                              description: "Where to connect to, an IP address or\
+                                \ a host name."
+                              maxLength: 253
+                              type: "string"
+                              x-kubernetes-validations:
+                              - message: "must be a host name, or the IP address of\
+                                  \ one machine"
+                                rule: "isIP(self) ? !ip(self).isUnspecified() && !['224.0.0.0/4',\
+                                  \ 'ff00::/8'].exists(r, cidr(r).containsIP(self))\
+                                  \ : !self.matches('^[0-9.]+$') && self.matches('^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$')"
+                            hostHeader:
+                              description: "The Host header. Default: host and port."
+                              maxLength: 255
+                              minLength: 1
+                              type: "string"
+                              x-kubernetes-validations:
+                              - message: "must be a host, with or without a port"
+                                rule: "self.matches('^[A-Za-z0-9._:\\\\[\\\\]-]+$')"
+                            method:
+                              default: "GET"
+                              description: "GET, HEAD, POST or OPTIONS. The request\
+                                \ has no body."
+                              enum:
+                              - "GET"
+                              - "HEAD"
+                              - "OPTIONS"
+                              - "POST"
+                              type: "string"
+                            path:
+                              default: "/"
+                              description: "The path with its query."
+                              maxLength: 1024
+                              type: "string"
+                              x-kubernetes-validations:
+                              - message: "must begin with '/' and have visible ASCII\
+                                  \ characters other than '#'"
+                                rule: "self.matches('^/[!-\"$-~]*$')"
+                            port:
+                              description: "1 to 65535."
+                              maximum: 65535.0
+                              minimum: 1.0
+                              type: "integer"
+                            scheme:
+                              default: "HTTP"
+                              description: "HTTP or HTTPS."
+                              enum:
+                              - "HTTP"
+                              - "HTTPS"
+                              type: "string"
+                            statuses:
+                              default:
+                              - "200-299"
+                              description: "Status codes that pass, such as \"204\"\
+                                \ or the range \"200-299\"."
+                              items:
+                                maxLength: 7
+                                type: "string"
+                              maxItems: 16
+                              minItems: 1
+                              type: "array"
+                              x-kubernetes-list-type: "atomic"
+                              x-kubernetes-validations:
+                              - message: "each must be a status within 200-599, such\
+                                  \ as 204, or a range from low to high, such as 200-299"
+                                rule: "self.all(s, s.matches('^[2-5][0-9]{2}(-[2-5][0-9]{2})?$')\
+                                  \ && (s.size() == 3 || s.substring(0, 3) <= s.substring(4)))"
+                            tls:
+                              description: "How the server's certificate is verified.\
+                                \ Only with scheme HTTPS."
+                              properties:
+                                ca:
+                                  description: "CA certificates to trust, in PEM.\
+                                    \ Default: the system's."
+                                  maxLength: 32768
+                                  type: "string"
+                                  x-kubernetes-validations:
+                                  - message: "must be certificates in PEM, which begin\
+                                      \ with -----BEGIN CERTIFICATE-----"
+                                    rule: "self.contains('-----BEGIN CERTIFICATE-----')\
+                                      \ && self.contains('-----END CERTIFICATE-----')"
+                                serverName:
+                                  description: "The name that the certificate must\
+                                    \ have, also sent as SNI. Default: the check's\
+                                    \ host."
+                                  maxLength: 253
+                                  minLength: 1
+                                  type: "string"
+                                  x-kubernetes-validations:
+                                  - message: "must be a host name"
+                                    rule: "!self.matches('^[0-9.]+$') && self.matches('^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$')"
+                                skipVerify:
+                                  default: false
+                                  description: "If true, any certificate is accepted.\
+                                    \ Excludes ca."
+                                  type: "boolean"
+                              type: "object"
+                              x-kubernetes-validations:
+                              - fieldPath: ".ca"
+                                message: "is of no use if any certificate will do"
+                                reason: "FieldValueForbidden"
+                                rule: "!(has(self.ca) && self.skipVerify)"
+                          required:
+                          - "port"
+                          type: "object"
+                          x-kubernetes-validations:
+                          - fieldPath: ".body"
+                            message: "cannot be expected of HEAD, whose answer has\
+                              \ none"
+                            reason: "FieldValueForbidden"
+                            rule: "!has(self.body) || self.method != 'HEAD'"
+                          - fieldPath: ".tls"
+                            message: "is of no use with the scheme HTTP: give scheme\
+                              \ HTTPS"
+                            reason: "FieldValueForbidden"
+                            rule: "!has(self.tls) || self.scheme == 'HTTPS'"
+                        interval:
+                          default: "1s"
+                          description: "Time from the start of one run to the start\
+                            \ of the next, 100ms to 1h."
+                          maxLength: 16
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "must be a duration from 100ms to 1h, such as\
+                              \ 500ms, 2s or 1m"
+                            rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                              \ && duration(self) >= duration('100ms') && duration(self)\
+                              \ <= duration('1h')"
+                        name:
+                          description: "A DNS label, unique in the virtual IP."
+                          maxLength: 63
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "must be 1 to 63 lower-case letters, digits and\
+                              \ hyphens, with no hyphen at the ends"
+                            rule: "!format.dns1123Label().validate(self).hasValue()"
+                        startDelay:
+                          default: "0s"
+                          description: "Wait before the first run, up to 1h."
+                          maxLength: 16
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "must be a duration from 0s to 1h, such as 500ms,\
+                              \ 2s or 1m"
+                            rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                              \ && duration(self) >= duration('0s') && duration(self)\
+                              \ <= duration('1h')"
+                        successThreshold:
+                          default: 2
+                          description: "How many successful runs in a row make the\
+                            \ check pass, 1 to 100."
+                          maximum: 100.0
+                          minimum: 1.0
+                          type: "integer"
+                        tcp:
+                          description: "Passes if a TCP connection can be made."
+                          properties:
+                            host:
+                              default: "127.0.0.1"
+                              description: "Where to connect to, an IP address or\
+                                \ a host name."
+                              maxLength: 253
+                              type: "string"
+                              x-kubernetes-validations:
+                              - message: "must be a host name, or the IP address of\
+                                  \ one machine"
+                                rule: "isIP(self) ? !ip(self).isUnspecified() && !['224.0.0.0/4',\
+                                  \ 'ff00::/8'].exists(r, cidr(r).containsIP(self))\
+                                  \ : !self.matches('^[0-9.]+$') && self.matches('^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$')"
+                            port:
+                              description: "1 to 65535."
+                              maximum: 65535.0
+                              minimum: 1.0
+                              type: "integer"
+                          required:
+                          - "port"
+                          type: "object"
+                        timeout:
+                          description: "Limit for a whole run, from 10ms to 1m and\
+                            \ no longer than interval. Default: 500ms, or the interval\
+                            \ if that is shorter."
+                          maxLength: 16
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "must be a duration from 10ms to 1m, such as\
+                              \ 500ms, 2s or 1m"
+                            rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                              \ && duration(self) >= duration('10ms') && duration(self)\
+                              \ <= duration('1m')"
+                        weight:
+                          description: "What a node's priority changes by while the\
+                            \ check fails there, -1000 to -1. Without it the node\
+                            \ cannot have the virtual IP then."
+                          maximum: -1.0
+                          minimum: -1000.0
+                          type: "integer"
+                      required:
+                      - "name"
+                      type: "object"
+                      x-kubernetes-validations:
+                      - message: "must have exactly one of http, tcp and exec"
+                        messageExpression: "\"the check '\" + self.name + \"' must\
+                          \ have exactly one of http, tcp and exec\""
+                        rule: "[has(self.http), has(self.tcp), has(self.exec)].exists_one(kind,\
+                          \ kind)"
+                      - fieldPath: ".timeout"
+                        message: "must not be longer than interval"
+                        messageExpression: "\"is \" + self.timeout + \", but must\
+                          \ not be longer than the interval of \" + self.interval"
+                        rule: "!has(self.timeout) || !self.timeout.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                          \ || !self.interval.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                          \ || duration(self.timeout) <= duration(self.interval)"
+                    maxItems: 15
+                    type: "array"
+                    x-kubernetes-list-map-keys:
+                    - "name"
+                    x-kubernetes-list-type: "map"
+                    x-kubernetes-validations:
+                    - message: "the name 'local-endpoints' is for the check of Services\
+                        \ with the traffic policy Local"
+                      rule: "self.all(c, c.name != 'local-endpoints')"
+                    - message: "the certificates in 'ca' must be at most 48 KiB together"
+                      rule: "self.map(c, has(c.http) && has(c.http.tls) && has(c.http.tls.ca)\
+                        \ ? c.http.tls.ca.size() : 0).sum() <= 49152"
+                  ifNoneHealthy:
+                    default: "Release"
+                    description: "What to do when the health checks pass on no node.\
+                      \ Release: no node has the virtual IP. Stay: it stays where\
+                      \ it is."
+                    enum:
+                    - "Release"
+                    - "Stay"
+                    type: "string"
+                  interface:
+                    description: "The interface for the addresses: a name, or a pattern\
+                      \ with * and ?. Default: the interface that each node's agent\
+                      \ uses."
+                    maxLength: 15
+                    minLength: 1
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "must be a Linux interface's name, 1 to 15 characters\
+                        \ without '/', ':' or blanks, or a pattern with '*' and '?'\
+                        \ for such names"
+                      rule: "self.matches('^[!-.0-9;-~]+$') && self != '.' && self\
+                        \ != '..'"
+                  interfaceBySubnet:
+                    default: false
+                    description: "If true, use the interface that has an address in\
+                      \ the virtual IP's subnet."
+                    type: "boolean"
+                  lockDelay:
+                    default: "1s"
+                    description: "How long a node that failed to serve the virtual\
+                      \ IP does not get it again, up to 1h."
+                    maxLength: 16
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "must be a duration from 0s to 1h, such as 500ms, 2s\
+                        \ or 1m"
+                      rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                        \ && duration(self) >= duration('0s') && duration(self) <=\
+                        \ duration('1h')"
+                  nodeExpressions:
+                    description: "Further conditions on a node's labels, all of which\
+                      \ it must meet to get the virtual IP."
+                    items:
+                      properties:
+                        key:
+                          description: "The label's name."
+                          maxLength: 317
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "must be a label's name: letters, digits, '-',\
+                              \ '_' and '.', with or without a DNS name and '/' before\
+                              \ it"
+                            rule: "!format.qualifiedName().validate(self).hasValue()"
+                        operator:
+                          description: "In: the label has one of the values. NotIn:\
+                            \ it has none of them, or is missing. Exists, DoesNotExist:\
+                            \ it is there or missing."
+                          enum:
+                          - "DoesNotExist"
+                          - "Exists"
+                          - "In"
+                          - "NotIn"
+                          type: "string"
+                        values:
+                          description: "For In and NotIn."
+                          items:
+                            maxLength: 63
+                            type: "string"
+                          maxItems: 16
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
+                      required:
+                      - "key"
+                      - "operator"
+                      type: "object"
+                      x-kubernetes-validations:
+                      - fieldPath: ".values"
+                        message: "'In' and 'NotIn' need 'values', and the other operators\
+                          \ have none"
+                        rule: "(self.operator in ['In', 'NotIn']) == (has(self.values)\
+                          \ && self.values.size() > 0)"
+                    maxItems: 16
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                  nodeSelector:
+                    additionalProperties:
+                      maxLength: 63
+                      type: "string"
+                    description: "Labels that a node must have to get the virtual\
+                      \ IP."
+                    maxProperties: 16
+                    type: "object"
+                    x-kubernetes-validations:
+                    - message: "each key must be a label's: letters, digits, '-',\
+                        \ '_' and '.', begun and ended by a letter or digit, with\
+                        \ or without a DNS name and '/' before it"
+                      rule: "self.all(k, !format.qualifiedName().validate(k).hasValue())"
+                    - message: "each value must be a label's: up to 63 letters, digits,\
+                        \ '-', '_' and '.', begun and ended by a letter or digit"
+                      rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
+                  onQuorumLoss:
+                    default: "Release"
+                    description: "What the holder does when it loses the quorum. Release:\
+                      \ remove the virtual IP. Keep: go on serving it. WARNING: with\
+                      \ Keep, two nodes may serve it at once."
+                    enum:
+                    - "Keep"
+                    - "Release"
+                    type: "string"
+                  preemption:
+                    default:
+                      policy: "Never"
+                    description: "Whether the virtual IP moves from a healthy node\
+                      \ to a preferred one."
+                    properties:
+                      delay:
+                        description: "Required with the policy Delayed, and only allowed\
+                          \ there: 100ms to 24h."
+                        maxLength: 16
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "must be a duration from 100ms to 24h, such as\
+                            \ 500ms, 2s or 1m"
+                          rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                            \ && duration(self) >= duration('100ms') && duration(self)\
+                            \ <= duration('24h')"
+                      policy:
+                        default: "Never"
+                        description: "Never: it stays where it is. Always: it moves\
+                          \ at once. Delayed: it moves once the preferred node has\
+                          \ been available for the whole delay."
+                        enum:
+                        - "Always"
+                        - "Delayed"
+                        - "Never"
+                        type: "string"
+                    type: "object"
+                    x-kubernetes-validations:
+                    - fieldPath: ".delay"
+                      message: "'delay' is missing: delayed by how long, such as 30s?"
+                      reason: "FieldValueRequired"
+                      rule: "self.policy != 'Delayed' || has(self.delay)"
+                    - fieldPath: ".delay"
+                      message: "'delay' goes with the policy Delayed only"
+                      reason: "FieldValueForbidden"
+                      rule: "self.policy == 'Delayed' || !has(self.delay)"
+                  preferredNodes:
+                    description: "Names of nodes, the most preferred first. Nodes\
+                      \ that are not named come last."
+                    items:
+                      maxLength: 253
+                      type: "string"
+                    maxItems: 50
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                    x-kubernetes-validations:
+                    - message: "each must be the name of a node: lower-case letters,\
+                        \ digits, '-' and '.'"
+                      messageExpression: "\"'\" + self.filter(n, format.dns1123Subdomain().validate(n).hasValue())[0]\
+                        \ + \"' is no name of a node: lower-case letters, digits,\
+                        \ '-' and '.'\""
+                      rule: "self.all(n, !format.dns1123Subdomain().validate(n).hasValue())"
+                    - message: "a node is named twice"
+                      messageExpression: "\"'\" + self.filter(n, !self.exists_one(m,\
+                        \ m == n))[0] + \"' is named twice\""
+                      rule: "self.all(n, self.exists_one(m, m == n))"
+                type: "object"
+                x-kubernetes-validations:
+                - fieldPath: ".interfaceBySubnet"
+                  message: "give 'interface', or have it found by the subnet, not\
+                    \ both"
+                  reason: "FieldValueForbidden"
+                  rule: "!(has(self.interface) && self.interfaceBySubnet)"
+            required:
+            - "addresses"
+            type: "object"
+          status:
+            description: "How many addresses are in use."
+            properties:
+              addressSummary:
+                description: "The addresses in one line, for the column ADDRESSES."
+                type: "string"
+              assigned:
+                description: "How many of its addresses are in use by VirtualIPs,\
+                  \ including those not made for a Service."
+                type: "integer"
+              availableIPv4:
+                description: "How many IPv4 addresses are left, up to 9223372036854775807;\
+                  \ absent if the pool has none."
+                type: "integer"
+              availableIPv6:
+                description: "How many IPv6 addresses are left, up to 9223372036854775807;\
+                  \ absent if the pool has none."
+                type: "integer"
+              conditions:
+                description: "Accepted, AddressesAvailable and Overlapping."
+                items:
+                  description: "One aspect of the pool's state."
+                  properties:
+                    lastTransitionTime:
+                      format: "date-time"
+                      type: "string"
+                    message:
+                      maxLength: 32768
+                      type: "string"
+                    observedGeneration:
+                      minimum: 0.0
+                      type: "integer"
+                    reason:
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      type: "string"
+                    status:
+                      enum:
+                      - "True"
+                      - "False"
+                      - "Unknown"
+                      type: "string"
+                    type:
+                      maxLength: 316
+                      type: "string"
+                  required:
+                  - "lastTransitionTime"
+                  - "message"
+                  - "reason"
+                  - "status"
+                  - "type"
+                  type: "object"
+                type: "array"
+                x-kubernetes-list-map-keys:
+                - "type"
+                x-kubernetes-list-type: "map"
+              observedGeneration:
+                description: "The metadata.generation that this status describes."
+                type: "integer"
+            type: "object"
+        required:
+        - "spec"
+        type: "object"
+        x-kubernetes-validations:
+        - message: "metadata.name must be 1 to 63 of a-z, 0-9 and '-', and begin and\
+            \ end with a letter or digit"
+          rule: "self.metadata.name.size() <= 63 && self.metadata.name.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?$')"
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+# Source: quorum-vip/templates/crds.yaml
+# Generated from the Java types in crds/ (docs/adr/0019-the-virtualip-resource.md). Change those instead.
+apiVersion: "apiextensions.k8s.io/v1"
+kind: "CustomResourceDefinition"
+metadata:
+  name: "virtualips.quorumvip.io"
+spec:
+  group: "quorumvip.io"
+  names:
+    kind: "VirtualIP"
+    categories:
+    - "quorumvip"
+    plural: "virtualips"
+    shortNames:
+    - "vip"
+    singular: "virtualip"
+  scope: "Cluster"
+  versions:
+  - additionalPrinterColumns:
+    - jsonPath: ".status.addressSummary"
+      name: "ADDRESS"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.holder.node"
+      name: "HOLDER"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type=='Ready')].status"
+      name: "READY"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type=='QuorumAvailable')].status"
+      name: "QUORUM"
+      priority: 0
+      type: "string"
+    - jsonPath: ".status.lastFailoverAt"
+      name: "LAST-FAILOVER"
+      priority: 0
+      type: "date"
+    - jsonPath: ".status.quorum.survivesFailures"
+      name: "SURVIVES"
+      priority: 0
+      type: "integer"
+    - jsonPath: ".metadata.creationTimestamp"
+      name: "AGE"
+      priority: 0
+      type: "date"
+    - jsonPath: ".status.holder.interface"
+      name: "INTERFACE"
+      priority: 1
+      type: "string"
+    - jsonPath: ".status.holder.mac"
+      name: "MAC"
+      priority: 1
+      type: "string"
+    - jsonPath: ".status.conditions[?(@.type=='Ready')].reason"
+      name: "REASON"
+      priority: 1
+      type: "string"
+    - jsonPath: ".status.transitions"
+      name: "TRANSITIONS"
+      priority: 1
+      type: "integer"
+    - jsonPath: ".status.eligibleNodes"
+      name: "ELIGIBLE"
+      priority: 1
+      type: "string"
+    - jsonPath: ".status.quorum.voters"
+      name: "VOTERS"
+      priority: 1
+      type: "string"
+    - jsonPath: ".status.quorum.spares"
+      name: "SPARES"
+      priority: 1
+      type: "string"
+    name: "v1alpha1"
+    schema:
+      openAPIV3Schema:
+        description: "A virtual IP that is on exactly one of the cluster's nodes."
+        properties:
+          spec:
+            description: "The virtual IP that you want."
+            properties:
+              addresses:
+                description: "One to 64 addresses, each with its prefix, such as 192.0.2.5/24\
+                  \ or 2001:db8::5/64. They are always on the same node. More than\
+                  \ 8 need agents of 0.3.0."
+                items:
+                  maxLength: 49
+                  type: "string"
+                maxItems: 64
+                minItems: 1
+                type: "array"
+                x-kubernetes-list-type: "atomic"
+                x-kubernetes-validations:
+                - message: "each must be ADDRESS/PREFIX, such as 192.0.2.5/24 or 2001:db8::5/64"
+                  messageExpression: "\"'\" + self.filter(a, !isCIDR(a))[0] + \"'\
+                    \ is not ADDRESS/PREFIX, such as 192.0.2.5/24 or 2001:db8::5/64\""
+                  rule: "self.all(a, isCIDR(a))"
+                - message: "each prefix must be 1 or more"
+                  messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (cidr(a).prefixLength()\
+                    \ == 0))[0] + \"' has the prefix 0; it must be 1 or more\""
+                  rule: "self.all(a, !isCIDR(a) || !(cidr(a).prefixLength() == 0))"
+                - message: "each must be an address that a host can have on a segment"
+                  messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (['0.0.0.0/8',\
+                    \ '127.0.0.0/8', '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
+                    \ cidr(r).containsIP(cidr(a).ip()))))[0] + \"' is no address that\
+                    \ a host can have on a segment: it is unspecified, loopback, multicast,\
+                    \ reserved, or an IPv4 address that hosts give themselves\""
+                  rule: "self.all(a, !isCIDR(a) || !(['0.0.0.0/8', '127.0.0.0/8',\
+                    \ '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
+                    \ cidr(r).containsIP(cidr(a).ip()))))"
+                - message: "none may be its network's own address"
+                  messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (cidr(a).prefixLength()\
+                    \ < (cidr(a).ip().family() == 4 ? 31 : 127) && cidr(a).masked().ip()\
+                    \ == cidr(a).ip()))[0] + \"' is the network's own address; give\
+                    \ one of its hosts'\""
+                  rule: "self.all(a, !isCIDR(a) || !(cidr(a).prefixLength() < (cidr(a).ip().family()\
+                    \ == 4 ? 31 : 127) && cidr(a).masked().ip() == cidr(a).ip()))"
+                - message: "none may be its network's broadcast address"
+                  messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (cidr(a).ip().family()\
+                    \ == 4 && cidr(a).prefixLength() < 31 && [0, 1, 2, 3].all(i, cidr(a).prefixLength()\
+                    \ >= 8 * i + 8 || (int(a.split('/')[0].split('.')[i]) + 1) % [256,\
+                    \ 128, 64, 32, 16, 8, 4, 2][cidr(a).prefixLength() <= 8 * i ?\
+                    \ 0 : cidr(a).prefixLength() - 8 * i] == 0)))[0] + \"' is the\
+                    \ network's broadcast address; give one of its hosts'\""
+                  rule: "self.all(a, !isCIDR(a) || !(cidr(a).ip().family() == 4 &&\
+                    \ cidr(a).prefixLength() < 31 && [0, 1, 2, 3].all(i, cidr(a).prefixLength()\
+                    \ >= 8 * i + 8 || (int(a.split('/')[0].split('.')[i]) + 1) % [256,\
+                    \ 128, 64, 32, 16, 8, 4, 2][cidr(a).prefixLength() <= 8 * i ?\
+                    \ 0 : cidr(a).prefixLength() - 8 * i] == 0)))"
+                - message: "none may be given twice"
+                  messageExpression: "\"'\" + self.filter(a, !self.exists_one(b, (a\
+                    \ == b || (isCIDR(a) && isCIDR(b) && cidr(a).ip() == cidr(b).ip()))))[0]\
+                    \ + \"' is given twice\""
+                  rule: "self.all(a, self.exists_one(b, (a == b || (isCIDR(a) && isCIDR(b)\
+                    \ && cidr(a).ip() == cidr(b).ip()))))"
+              announcement:
+                default:
+                  count: 5
+                  interval: "100ms"
+                  refresh: "10s"
+                description: "How the holder tells the network where the virtual IP\
+                  \ is."
+                properties:
+                  count:
+                    default: 5
+                    description: "Number of announcements right after a move, 1 to\
+                      \ 20."
+                    maximum: 20.0
+                    minimum: 1.0
+                    type: "integer"
+                  interval:
+                    default: "100ms"
+                    description: "Time between two of these, 10ms to 10s."
+                    maxLength: 16
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "must be a duration from 10ms to 10s, such as 500ms,\
+                        \ 2s or 1m"
+                      rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                        \ && duration(self) >= duration('10ms') && duration(self)\
+                        \ <= duration('10s')"
+                  refresh:
+                    default: "10s"
+                    description: "Time between two announcements from then on, 1s\
+                      \ to 1h."
+                    maxLength: 16
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "must be a duration from 1s to 1h, such as 500ms, 2s\
+                        \ or 1m"
+                      rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                        \ && duration(self) >= duration('1s') && duration(self) <=\
+                        \ duration('1h')"
+                type: "object"
+              conflictPolicy:
+                default: "Refuse"
+                description: "What to do when another machine already has one of the\
+                  \ addresses. Refuse: do not take the address. Report: take it and\
+                  \ report the conflict."
+                enum:
+                - "Refuse"
+                - "Report"
+                type: "string"
+              egress:
+                description: "Whose connections through the holder leave with the\
+                  \ virtual IP as their source. Default: nobody's."
+                properties:
+                  except:
+                    description: "Addresses and networks to which they keep their\
+                      \ own source."
+                    items:
+                      maxLength: 43
+                      type: "string"
+                    maxItems: 1000
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                    x-kubernetes-validations:
+                    - message: "each must be an address or a network, such as 10.244.1.7\
+                        \ or 10.244.0.0/16"
+                      rule: "self.all(n, isIP(n) || (isCIDR(n) && cidr(n).masked().ip()\
+                        \ == cidr(n).ip()))"
+                  from:
+                    description: "The senders: addresses such as 10.244.1.7, and networks\
+                      \ such as 10.88.0.0/24."
+                    items:
+                      maxLength: 43
+                      type: "string"
+                    maxItems: 1000
+                    minItems: 1
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                    x-kubernetes-validations:
+                    - message: "each must be an address or a network, such as 10.244.1.7\
+                        \ or 10.244.0.0/16"
+                      rule: "self.all(n, isIP(n) || (isCIDR(n) && cidr(n).masked().ip()\
+                        \ == cidr(n).ip()))"
+                required:
+                - "from"
+                type: "object"
+              failover:
+                description: "The failover timing that the virtual IP needs. It does\
+                  \ not change the agents' timing: if they run another one, the virtual\
+                  \ IP is not accepted. Default: any timing."
+                properties:
+                  leaseDuration:
+                    description: "How long a lease lasts, 100ms to 30s. Needs renewInterval."
+                    maxLength: 16
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "must be a duration from 100ms to 30s, such as 500ms,\
+                        \ 2s or 1m"
+                      rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                        \ && duration(self) >= duration('100ms') && duration(self)\
+                        \ <= duration('30s')"
+                  profile:
+                    description: "Fast: a lease of 200ms, renewed every 40ms. Balanced:\
+                      \ 500ms and 100ms. Conservative: 2s and 400ms. Excludes leaseDuration\
+                      \ and renewInterval."
+                    enum:
+                    - "Balanced"
+                    - "Conservative"
+                    - "Fast"
+                    type: "string"
+                  renewInterval:
+                    description: "How often the lease is renewed, 10ms to a fifth\
+                      \ of leaseDuration."
+                    maxLength: 16
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "must be a duration from 10ms to 6s, such as 500ms,\
+                        \ 2s or 1m"
+                      rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                        \ && duration(self) >= duration('10ms') && duration(self)\
+                        \ <= duration('6s')"
+                type: "object"
+                x-kubernetes-validations:
+                - message: "give either a profile, or leaseDuration and renewInterval"
+                  rule: "has(self.profile) != (has(self.leaseDuration) || has(self.renewInterval))"
+                - message: "leaseDuration and renewInterval go together"
+                  reason: "FieldValueRequired"
+                  rule: "has(self.leaseDuration) == has(self.renewInterval)"
+                - fieldPath: ".renewInterval"
+                  message: "must be at most a fifth of leaseDuration, so that a lease\
+                    \ outlives lost renewals"
+                  rule: "!has(self.leaseDuration) || !has(self.renewInterval) || !self.leaseDuration.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                    \ || !self.renewInterval.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                    \ || duration(self.renewInterval) + duration(self.renewInterval)\
+                    \ + duration(self.renewInterval) + duration(self.renewInterval)\
+                    \ + duration(self.renewInterval) <= duration(self.leaseDuration)"
+              gateway:
+                description: "The router through which the virtual IP answers clients\
+                  \ outside its subnet, if the node's default route leads elsewhere:\
+                  \ 192.0.2.1, or one for each address family, 192.0.2.1,fe80::1.\
+                  \ Default: the node's own routes."
+                maxLength: 80
+                minLength: 1
+                type: "string"
+                x-kubernetes-validations:
+                - message: "must be a router's address, such as 192.0.2.1, or an IPv4\
+                    \ and an IPv6 one with a comma between them"
+                  rule: "self.split(',').all(a, isIP(a)) && self.split(',').all(a,\
+                    \ self.split(',').exists_one(b, ip(a).family() == ip(b).family()))"
+              healthChecks:
+                description: "Checks that each node runs against itself. Only a node\
+                  \ on which all of them pass gets the virtual IP."
+                items:
+                  properties:
+                    exec:
+                      description: "Passes if a program exits with 0. The agents must\
+                        \ allow such checks (agent.allowExecChecks in the chart)."
+                      properties:
+                        command:
+                          description: "The program's absolute path, then its arguments."
+                          items:
+                            maxLength: 4096
+                            type: "string"
+                          maxItems: 64
+                          minItems: 1
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
+                          x-kubernetes-validations:
+                          - message: "must begin with the absolute path of a program"
+                            rule: "self[0].startsWith('/') && !self[0].endsWith('/')"
+                          - message: "must be at most 4096 characters together"
+                            rule: "self.map(part, part.size()).sum() <= 4096"
+                      required:
+                      - "command"
+                      type: "object"
+                    failureThreshold:
+                      default: 3
+                      description: "How many failed runs in a row make the check fail,\
+                        \ 1 to 100."
+                      maximum: 100.0
+                      minimum: 1.0
+                      type: "integer"
+                    http:
+                      description: "Passes if an HTTP request is answered as expected."
+                      properties:
+                        body:
+                          description: "A text that the first 64 KiB of the answer\
+                            \ must contain."
+                          maxLength: 1024
+                          minLength: 1
+                          type: "string"
+                        headers:
+                          additionalProperties:
+                            maxLength: 4096
+                            type: "string"
+                          description: "Additional request headers."
+                          maxProperties: 16
+                          type: "object"
+                          x-kubernetes-validations:
+                          - message: "each name must be a header's, of at most 64\
+                              \ characters"
+                            rule: "self.all(h, h.size() <= 64 && h.matches('^[!#$%&\\\
+                              '*+.^_`|~0-9A-Za-z-]+$'))"
+                          - message: "each value must be visible ASCII characters\
+                              \ with blanks between them"
+                            rule: "self.all(h, self[h].matches('^([!-~]([ -~]*[!-~])?)?$'))"
+                          - message: "Host is given as hostHeader, and what belongs\
+                              \ to the connection cannot be set"
+                            reason: "FieldValueForbidden"
+                            rule: "self.all(h, !(h.lowerAscii() in ['host', 'connection',\
+                              \ 'content-length', 'expect', 'keep-alive', 'te', 'trailer',\
+                              \ 'transfer-encoding', 'upgrade']))"
+                          - message: "a header is given twice, in capital and in small\
+                              \ letters"
+                            rule: "self.all(h, self.exists_one(other, other.lowerAscii()\
+                              \ == h.lowerAscii()))"
+                          - message: "must be at most 8192 characters together"
+                            rule: "self.map(h, h.size() + self[h].size()).sum() <=\
+                              \ 8192"
+                        host:
+                          default: "127.0.0.1"
+                          description: "Where to connect to, an IP address or a host\
+                            \ name."
+                          maxLength: 253
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "must be a host name, or the IP address of one\
+                              \ machine"
+                            rule: "isIP(self) ? !ip(self).isUnspecified() && !['224.0.0.0/4',\
+                              \ 'ff00::/8'].exists(r, cidr(r).containsIP(self)) :\
+                              \ !self.matches('^[0-9.]+$') && self.matches('^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$')"
+                        hostHeader:
+                          description: "The Host header. Default: host and port."
+                          maxLength: 255
+                          minLength: 1
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "must be a host, with or without a port"
+                            rule: "self.matches('^[A-Za-z0-9._:\\\\[\\\\]-]+$')"
+                        method:
+                          default: "GET"
+                          description: "GET, HEAD, POST or OPTIONS. The request has\
+                            \ no body."
+                          enum:
+                          - "GET"
+                          - "HEAD"
+                          - "OPTIONS"
+                          - "POST"
+                          type: "string"
+                        path:
+                          default: "/"
+                          description: "The path with its query."
+                          maxLength: 1024
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "must begin with '/' and have visible ASCII characters\
+                              \ other than '#'"
+                            rule: "self.matches('^/[!-\"$-~]*$')"
+                        port:
+                          description: "1 to 65535."
+                          maximum: 65535.0
+                          minimum: 1.0
+                          type: "integer"
+                        scheme:
+                          default: "HTTP"
+                          description: "HTTP or HTTPS."
+                          enum:
+                          - "HTTP"
+                          - "HTTPS"
+                          type: "string"
+                        statuses:
+                          default:
+                          - "200-299"
+                          description: "Status codes that pass, such as \"204\" or\
+                            \ the range \"200-299\"."
+                          items:
+                            maxLength: 7
+                            type: "string"
+                          maxItems: 16
+                          minItems: 1
+                          type: "array"
+                          x-kubernetes-list-type: "atomic"
+                          x-kubernetes-validations:
+                          - message: "each must be a status within 200-599, such as\
+                              \ 204, or a range from low to high, such as 200-299"
+                            rule: "self.all(s, s.matches('^[2-5][0-9]{2}(-[2-5][0-9]{2})?$')\
+                              \ && (s.size() == 3 || s.substring(0, 3) <= s.substring(4)))"
+                        tls:
+                          description: "How the server's certificate is verified.\
+                            \ Only with scheme HTTPS."
+                          properties:
+                            ca:
+                              description: "CA certificates to trust, in PEM. Default:\
+                                \ the system's."
+                              maxLength: 32768
+                              type: "string"
+                              x-kubernetes-validations:
+                              - message: "must be certificates in PEM, which begin\
+                                  \ with -----BEGIN CERTIFICATE-----"
+                                rule: "self.contains('-----BEGIN CERTIFICATE-----')\
+                                  \ && self.contains('-----END CERTIFICATE-----')"
+                            serverName:
+                              description: "The name that the certificate must have,\
+                                \ also sent as SNI. Default: the check's host."
+                              maxLength: 253
+                              minLength: 1
+                              type: "string"
+                              x-kubernetes-validations:
+                              - message: "must be a host name"
+                                rule: "!self.matches('^[0-9.]+$') && self.matches('^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$')"
+                            skipVerify:
+                              default: false
+                              description: "If true, any certificate is accepted.\
+                                \ Excludes ca."
+                              type: "boolean"
+                          type: "object"
+                          x-kubernetes-validations:
+                          - fieldPath: ".ca"
+                            message: "is of no use if any certificate will do"
+                            reason: "FieldValueForbidden"
+                            rule: "!(has(self.ca) && self.skipVerify)"
+                      required:
+                      - "port"
+                      type: "object"
+                      x-kubernetes-validations:
+                      - fieldPath: ".body"
+                        message: "cannot be expected of HEAD, whose answer has none"
+                        reason: "FieldValueForbidden"
+                        rule: "!has(self.body) || self.method != 'HEAD'"
+                      - fieldPath: ".tls"
+                        message: "is of no use with the scheme HTTP: give scheme HTTPS"
+                        reason: "FieldValueForbidden"
+                        rule: "!has(self.tls) || self.scheme == 'HTTPS'"
+                    interval:
+                      default: "1s"
+                      description: "Time from the start of one run to the start of\
+                        \ the next, 100ms to 1h."
+                      maxLength: 16
+                      type: "string"
+                      x-kubernetes-validations:
+                      - message: "must be a duration from 100ms to 1h, such as 500ms,\
+                          \ 2s or 1m"
+                        rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                          \ && duration(self) >= duration('100ms') && duration(self)\
+                          \ <= duration('1h')"
+                    name:
+                      description: "A DNS label, unique in the virtual IP."
+                      maxLength: 63
+                      type: "string"
+                      x-kubernetes-validations:
+                      - message: "must be 1 to 63 lower-case letters, digits and hyphens,\
+                          \ with no hyphen at the ends"
+                        rule: "!format.dns1123Label().validate(self).hasValue()"
+                    startDelay:
+                      default: "0s"
+                      description: "Wait before the first run, up to 1h."
+                      maxLength: 16
+                      type: "string"
+                      x-kubernetes-validations:
+                      - message: "must be a duration from 0s to 1h, such as 500ms,\
+                          \ 2s or 1m"
+                        rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                          \ && duration(self) >= duration('0s') && duration(self)\
+                          \ <= duration('1h')"
+                    successThreshold:
+                      default: 2
+                      description: "How many successful runs in a row make the check\
+                        \ pass, 1 to 100."
+                      maximum: 100.0
+                      minimum: 1.0
+                      type: "integer"
+                    tcp:
+                      description: "Passes if a TCP connection can be made."
+                      properties:
+                        host:
+                          default: "127.0.0.1"
+                          description: "Where to connect to, an IP address or a host\
+                            \ name."
+                          maxLength: 253
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "must be a host name, or the IP address of one\
+                              \ machine"
+                            rule: "isIP(self) ? !ip(self).isUnspecified() && !['224.0.0.0/4',\
+                              \ 'ff00::/8'].exists(r, cidr(r).containsIP(self)) :\
+                              \ !self.matches('^[0-9.]+$') && self.matches('^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$')"
+                        port:
+                          description: "1 to 65535."
+                          maximum: 65535.0
+                          minimum: 1.0
+                          type: "integer"
+                      required:
+                      - "port"
+                      type: "object"
+                    timeout:
+                      description: "Limit for a whole run, from 10ms to 1m and no\
+                        \ longer than interval. Default: 500ms, or the interval if\
+                        \ that is shorter."
+                      maxLength: 16
+                      type: "string"
+                      x-kubernetes-validations:
+                      - message: "must be a duration from 10ms to 1m, such as 500ms,\
+                          \ 2s or 1m"
+                        rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                          \ && duration(self) >= duration('10ms') && duration(self)\
+                          \ <= duration('1m')"
+                    weight:
+                      description: "What a node's priority changes by while the check\
+                        \ fails there, -1000 to -1. Without it the node cannot have\
+                        \ the virtual IP then."
+                      maximum: -1.0
+                      minimum: -1000.0
+                      type: "integer"
+                  required:
+                  - "name"
+                  type: "object"
+                  x-kubernetes-validations:
+                  - message: "must have exactly one of http, tcp and exec"
+                    messageExpression: "\"the check '\" + self.name + \"' must have\
+                      \ exactly one of http, tcp and exec\""
+                    rule: "[has(self.http), has(self.tcp), has(self.exec)].exists_one(kind,\
+                      \ kind)"
+                  - fieldPath: ".timeout"
+                    message: "must not be longer than interval"
+                    messageExpression: "\"is \" + self.timeout + \", but must not\
+                      \ be longer than the interval of \" + self.interval"
+                    rule: "!has(self.timeout) || !self.timeout.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                      \ || !self.interval.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                      \ || duration(self.timeout) <= duration(self.interval)"
+                maxItems: 16
+                type: "array"
+                x-kubernetes-list-map-keys:
+                - "name"
+                x-kubernetes-list-type: "map"
+                x-kubernetes-validations:
+                - message: "the certificates in 'ca' must be at most 48 KiB together"
+                  rule: "self.map(c, has(c.http) && has(c.http.tls) && has(c.http.tls.ca)\
+                    \ ? c.http.tls.ca.size() : 0).sum() <= 49152"
+              ifNoneHealthy:
+                default: "Release"
+                description: "What to do when the health checks pass on no node. Release:\
+                  \ no node has the virtual IP. Stay: it stays where it is."
+                enum:
+                - "Release"
+                - "Stay"
+                type: "string"
+              interface:
+                description: "The interface for the addresses: a name, or a pattern\
+                  \ with * and ?. Default: the interface that each node's agent uses."
+                maxLength: 15
+                minLength: 1
+                type: "string"
+                x-kubernetes-validations:
+                - message: "must be a Linux interface's name, 1 to 15 characters without\
+                    \ '/', ':' or blanks, or a pattern with '*' and '?' for such names"
+                  rule: "self.matches('^[!-.0-9;-~]+$') && self != '.' && self !=\
+                    \ '..'"
+              interfaceBySubnet:
+                default: false
+                description: "If true, use the interface that has an address in the\
+                  \ virtual IP's subnet."
+                type: "boolean"
+              lockDelay:
+                default: "1s"
+                description: "How long a node that failed to serve the virtual IP\
+                  \ does not get it again, up to 1h."
+                maxLength: 16
+                type: "string"
+                x-kubernetes-validations:
+                - message: "must be a duration from 0s to 1h, such as 500ms, 2s or\
+                    \ 1m"
+                  rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                    \ && duration(self) >= duration('0s') && duration(self) <= duration('1h')"
+              nodeExpressions:
+                description: "Further conditions on a node's labels, all of which\
+                  \ it must meet to get the virtual IP."
+                items:
+                  properties:
+                    key:
+                      description: "The label's name."
+                      maxLength: 317
+                      type: "string"
+                      x-kubernetes-validations:
+                      - message: "must be a label's name: letters, digits, '-', '_'\
+                          \ and '.', with or without a DNS name and '/' before it"
+                        rule: "!format.qualifiedName().validate(self).hasValue()"
+                    operator:
+                      description: "In: the label has one of the values. NotIn: it\
+                        \ has none of them, or is missing. Exists, DoesNotExist: it\
+                        \ is there or missing."
+                      enum:
+                      - "DoesNotExist"
+                      - "Exists"
+                      - "In"
+                      - "NotIn"
+                      type: "string"
+                    values:
+                      description: "For In and NotIn."
+                      items:
+                        maxLength: 63
+                        type: "string"
+                      maxItems: 16
+                      type: "array"
+                      x-kubernetes-list-type: "atomic"
+                  required:
+                  - "key"
+                  - "operator"
+                  type: "object"
+                  x-kubernetes-validations:
+                  - fieldPath: ".values"
+                    message: "'In' and 'NotIn' need 'values', and the other operators\
+                      \ have none"
+                    rule: "(self.operator in ['In', 'NotIn']) == (has(self.values)\
+                      \ && self.values.size() > 0)"
+                maxItems: 16
+                type: "array"
+                x-kubernetes-list-type: "atomic"
+              nodeSelector:
+                additionalProperties:
+                  maxLength: 63
+                  type: "string"
+                description: "Labels that a node must have to get the virtual IP."
+                maxProperties: 16
+                type: "object"
+                x-kubernetes-validations:
+                - message: "each key must be a label's: letters, digits, '-', '_'\
+                    \ and '.', begun and ended by a letter or digit, with or without\
+                    \ a DNS name and '/' before it"
+                  rule: "self.all(k, !format.qualifiedName().validate(k).hasValue())"
+                - message: "each value must be a label's: up to 63 letters, digits,\
+                    \ '-', '_' and '.', begun and ended by a letter or digit"
+                  rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
+              onQuorumLoss:
+                default: "Release"
+                description: "What the holder does when it loses the quorum. Release:\
+                  \ remove the virtual IP. Keep: go on serving it. WARNING: with Keep,\
+                  \ two nodes may serve it at once."
+                enum:
+                - "Keep"
+                - "Release"
+                type: "string"
+              paused:
+                default: false
+                description: "If true, the virtual IP stays where it is, and no other\
+                  \ node gets it."
+                type: "boolean"
+              ports:
+                description: "The only ports that other machines can reach at the\
+                  \ addresses, such as 443/TCP or 53/UDP. Default: all ports."
+                items:
+                  maxLength: 10
+                  type: "string"
+                maxItems: 256
+                type: "array"
+                x-kubernetes-list-type: "atomic"
+                x-kubernetes-validations:
+                - message: "each must be a port and its protocol, such as 443/TCP\
+                    \ or 53/UDP"
+                  rule: "self.all(p, p.matches('^[1-9][0-9]{0,4}/(TCP|UDP|SCTP)$')\
+                    \ && int(p.split('/')[0]) <= 65535)"
+              preemption:
+                default:
+                  policy: "Never"
+                description: "Whether the virtual IP moves from a healthy node to\
+                  \ a preferred one."
+                properties:
+                  delay:
+                    description: "Required with the policy Delayed, and only allowed\
+                      \ there: 100ms to 24h."
+                    maxLength: 16
+                    type: "string"
+                    x-kubernetes-validations:
+                    - message: "must be a duration from 100ms to 24h, such as 500ms,\
+                        \ 2s or 1m"
+                      rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                        \ && duration(self) >= duration('100ms') && duration(self)\
+                        \ <= duration('24h')"
+                  policy:
+                    default: "Never"
+                    description: "Never: it stays where it is. Always: it moves at\
+                      \ once. Delayed: it moves once the preferred node has been available\
+                      \ for the whole delay."
+                    enum:
+                    - "Always"
+                    - "Delayed"
+                    - "Never"
+                    type: "string"
+                type: "object"
+                x-kubernetes-validations:
+                - fieldPath: ".delay"
+                  message: "'delay' is missing: delayed by how long, such as 30s?"
+                  reason: "FieldValueRequired"
+                  rule: "self.policy != 'Delayed' || has(self.delay)"
+                - fieldPath: ".delay"
+                  message: "'delay' goes with the policy Delayed only"
+                  reason: "FieldValueForbidden"
+                  rule: "self.policy == 'Delayed' || !has(self.delay)"
+              preferredNodes:
+                description: "Names of nodes, the most preferred first. Nodes that\
+                  \ are not named come last."
+                items:
+                  maxLength: 253
+                  type: "string"
+                maxItems: 50
+                type: "array"
+                x-kubernetes-list-type: "atomic"
+                x-kubernetes-validations:
+                - message: "each must be the name of a node: lower-case letters, digits,\
+                    \ '-' and '.'"
+                  messageExpression: "\"'\" + self.filter(n, format.dns1123Subdomain().validate(n).hasValue())[0]\
+                    \ + \"' is no name of a node: lower-case letters, digits, '-'\
+                    \ and '.'\""
+                  rule: "self.all(n, !format.dns1123Subdomain().validate(n).hasValue())"
+                - message: "a node is named twice"
+                  messageExpression: "\"'\" + self.filter(n, !self.exists_one(m, m\
+                    \ == n))[0] + \"' is named twice\""
+                  rule: "self.all(n, self.exists_one(m, m == n))"
+            required:
+            - "addresses"
+            type: "object"
+            x-kubernetes-validations:
+            - fieldPath: ".interfaceBySubnet"
+              message: "give 'interface', or have it found by the subnet, not both"
+              reason: "FieldValueForbidden"
+              rule: "!(has(self.interface) && self.interfaceBySubnet)"
+          status:
+            description: "What is confirmed about it now. Old facts are not repeated."
+            properties:
+              addressSummary:
+                description: "The addresses in one line, for the column ADDRESS."
+                type: "string"
+              addresses:
+                description: "The addresses that the agents know."
+                items:
+                  type: "string"
+                type: "array"
+                x-kubernetes-list-type: "atomic"
+              conditions:
+                description: "Accepted, Programmed, Ready, QuorumAvailable, HolderHealthy,\
+                  \ AddressConflict and FaultTolerant."
+                items:
+                  description: "One aspect of the virtual IP's state."
+                  properties:
+                    lastTransitionTime:
+                      format: "date-time"
+                      type: "string"
+                    message:
+                      maxLength: 32768
+                      type: "string"
+                    observedGeneration:
+                      minimum: 0.0
+                      type: "integer"
+                    reason:
+                      maxLength: 1024
+                      minLength: 1
+                      pattern: "^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$"
+                      type: "string"
+                    status:
+                      enum:
+                      - "True"
+                      - "False"
+                      - "Unknown"
+                      type: "string"
+                    type:
+                      maxLength: 316
+                      type: "string"
+                  required:
+                  - "lastTransitionTime"
+                  - "message"
+                  - "reason"
+                  - "status"
+                  - "type"
+                  type: "object"
+                type: "array"
+                x-kubernetes-list-map-keys:
+                - "type"
+                x-kubernetes-list-type: "map"
+              eligibleNodes:
+                description: "Nodes that could get it now."
+                items:
+                  type: "string"
+                type: "array"
+                x-kubernetes-list-type: "atomic"
+              holder:
+                description: "The node that has the virtual IP, confirmed by a quorum.\
+                  \ Absent if no node has it, or if nothing confirms where it is."
+                properties:
+                  interface:
+                    description: "The interface that carries it."
+                    type: "string"
+                  mac:
+                    description: "The interface's hardware address."
+                    type: "string"
+                  node:
+                    description: "The node's name."
+                    type: "string"
+                  since:
+                    description: "When it was bound, by the holder's clock."
+                    format: "date-time"
+                    type: "string"
+                required:
+                - "node"
+                type: "object"
+              lastFailoverAt:
+                description: "When the virtual IP last moved from one node to another.\
+                  \ Absent until it has."
+                format: "date-time"
+                type: "string"
+              lastSeen:
+                description: "The last confirmed holder. Only present while nothing\
+                  \ confirms where the virtual IP is now."
+                properties:
+                  at:
+                    description: "When that was confirmed."
+                    format: "date-time"
+                    type: "string"
+                  node:
+                    description: "The node that had it then."
+                    type: "string"
+                required:
+                - "node"
+                type: "object"
+              lastTransition:
+                description: "The last change of holder."
+                properties:
+                  announcedAt:
+                    description: "When the new holder had sent its first announcement."
+                    format: "date-time"
+                    type: "string"
+                  boundAt:
+                    description: "When the new holder had the address on its interface."
+                    format: "date-time"
+                    type: "string"
+                  detectedAt:
+                    description: "When the cause was detected."
+                    format: "date-time"
+                    type: "string"
+                  durationMillis:
+                    description: "Milliseconds from the detection to the first announcement,\
+                      \ or to the binding if none could be sent."
+                    type: "integer"
+                  from:
+                    description: "The node that had it; absent if none did."
+                    type: "string"
+                  reason:
+                    description: "Why, in one word, such as SESSION_EXPIRED."
+                    type: "string"
+                  to:
+                    description: "The node that got it; absent if none did."
+                    type: "string"
+                type: "object"
+              nodes:
+                description: "What each node reports about itself."
+                items:
+                  properties:
+                    eligible:
+                      description: "Whether the node could get the virtual IP now."
+                      type: "boolean"
+                    name:
+                      description: "The node's name."
+                      type: "string"
+                    reasons:
+                      description: "Why it could not, in one word each."
+                      items:
+                        type: "string"
+                      type: "array"
+                      x-kubernetes-list-type: "atomic"
+                    seenMac:
+                      description: "The hardware address that answered when this node\
+                        \ last asked the network for the virtual IP."
+                      type: "string"
+                  required:
+                  - "name"
+                  type: "object"
+                type: "array"
+                x-kubernetes-list-map-keys:
+                - "name"
+                x-kubernetes-list-type: "map"
+              observedGeneration:
+                description: "The metadata.generation that this status describes."
+                type: "integer"
+              quorum:
+                description: "Which nodes vote, and how many failures the cluster\
+                  \ survives. Absent without a quorum."
+                properties:
+                  spares:
+                    description: "The members that do not vote; at most 100 are listed."
+                    items:
+                      type: "string"
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                  survivesFailures:
+                    description: "How many more nodes may fail while virtual IPs are\
+                      \ still served."
+                    type: "integer"
+                  voters:
+                    description: "The nodes that vote."
+                    items:
+                      type: "string"
+                    type: "array"
+                    x-kubernetes-list-type: "atomic"
+                type: "object"
+              revision:
+                description: "The revision of the definition that the agents have."
+                type: "integer"
+              transitions:
+                description: "How many times a node has got it."
+                type: "integer"
+            type: "object"
+        required:
+        - "spec"
+        type: "object"
+        x-kubernetes-validations:
+        - message: "metadata.name must be 1 to 63 of a-z, 0-9 and '-', and begin and\
+            \ end with a letter or digit"
+          rule: "self.metadata.name.size() <= 63 && self.metadata.name.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?$')"
+    served: true
+    storage: true
+    subresources:
+      status: {}
+---
+# Source: quorum-vip/templates/operator-rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: quorum-vip-operator
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/version: "0.3.0"
+rules:
+  # The virtual IPs: what is wanted is read, the finalizer is put on and taken off; those of Services are made and deleted.
+  - apiGroups: [quorumvip.io]
+    resources: [virtualips]
+    verbs: [get, list, watch, create, update, patch, delete]
+  # Addresses for Services of type LoadBalancer.
+  - apiGroups: [quorumvip.io]
+    resources: [virtualippools]
+    verbs: [list, watch]
+  - apiGroups: [quorumvip.io]
+    resources: [virtualippools/status]
+    verbs: [update]
+  # Those Services: the finalizer is put on and taken off, and the addresses are written into the status.
+  - apiGroups: [""]
+    resources: [services]
+    verbs: [get, list, watch, patch]
+  - apiGroups: [""]
+    resources: [services/status]
+    verbs: [patch]
+  # Where the Pods are that leave with their Service's address.
+  - apiGroups: [discovery.k8s.io]
+    resources: [endpointslices]
+    verbs: [list, watch]
+  # Events of a Service are in its namespace, those of objects without one in `default`.
+  - apiGroups: [events.k8s.io]
+    resources: [events]
+    verbs: [create]
+  # Labels, addresses and Pod networks of nodes, and whether a node is gone.
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [list, watch]
+---
+# Source: quorum-vip/templates/operator-rbac.yaml
+# Outlasts helm uninstall, as the service account does: the operator is stopped after its other rights are gone, and then sets
+# the status of all VirtualIPs to Unknown.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: quorum-vip-operator-status-quorum-vip
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/version: "0.3.0"
+  annotations:
+    helm.sh/resource-policy: keep
+rules:
+  - apiGroups: [quorumvip.io]
+    resources: [virtualips/status]
+    verbs: [patch]
+---
+# Source: quorum-vip/templates/operator-rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: quorum-vip-operator
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/version: "0.3.0"
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: quorum-vip-operator
+subjects:
+  - kind: ServiceAccount
+    name: quorum-vip-operator
+    namespace: quorum-vip
+---
+# Source: quorum-vip/templates/operator-rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: quorum-vip-operator-status-quorum-vip
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/version: "0.3.0"
+  annotations:
+    helm.sh/resource-policy: keep
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: quorum-vip-operator-status-quorum-vip
+subjects:
+  - kind: ServiceAccount
+    name: quorum-vip-operator
+    namespace: quorum-vip
+---
+# Source: quorum-vip/templates/operator-rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: quorum-vip-operator
+  namespace: quorum-vip
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/version: "0.3.0"
+rules:
+  # Where the agents are.
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list, watch]
+  # Which agents found the cluster, said once.
+  - apiGroups: [""]
+    resources: [configmaps]
+    verbs: [create]
+  - apiGroups: [""]
+    resources: [configmaps]
+    resourceNames: [quorum-vip-cluster]
+    verbs: [get, patch]
+  # The agents' secret and the certificates, made once.
+  - apiGroups: [""]
+    resources: [secrets]
+    verbs: [create]
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: ["quorum-vip-cluster","quorum-vip-agent-tls","quorum-vip-operator-tls"]
+    verbs: [get]
+  # Leader election.
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    verbs: [create]
+  - apiGroups: [coordination.k8s.io]
+    resources: [leases]
+    resourceNames: [quorum-vip-operator]
+    verbs: [get, patch]
+---
+# Source: quorum-vip/templates/operator-rbac.yaml
+# Agents of control planes are static Pods, in kube-system.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: quorum-vip-operator
+  namespace: kube-system
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/version: "0.3.0"
+rules:
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list, watch]
+---
+# Source: quorum-vip/templates/operator-rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: quorum-vip-operator
+  namespace: quorum-vip
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/version: "0.3.0"
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: quorum-vip-operator
+subjects:
+  - kind: ServiceAccount
+    name: quorum-vip-operator
+    namespace: quorum-vip
+---
+# Source: quorum-vip/templates/operator-rbac.yaml
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: quorum-vip-operator
+  namespace: kube-system
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/version: "0.3.0"
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: quorum-vip-operator
+subjects:
+  - kind: ServiceAccount
+    name: quorum-vip-operator
+    namespace: quorum-vip
+---
+# Source: quorum-vip/templates/agent-daemonset.yaml
+apiVersion: apps/v1
+kind: DaemonSet
+metadata:
+  name: quorum-vip-agent
+  namespace: quorum-vip
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: agent
+    app.kubernetes.io/version: "0.3.0"
+spec:
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: quorum-vip
+      app.kubernetes.io/instance: quorum-vip
+      app.kubernetes.io/component: agent
+  minReadySeconds: 10
+  updateStrategy:
+    type: RollingUpdate
+    rollingUpdate:
+      maxUnavailable: 1
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: quorum-vip
+        app.kubernetes.io/instance: quorum-vip
+        app.kubernetes.io/component: agent
+        app.kubernetes.io/version: "0.3.0"
+      annotations:
+        kubectl.kubernetes.io/default-container: agent
+    spec:
+      # It binds addresses to the node's interfaces.
+      hostNetwork: true
+      dnsPolicy: ClusterFirstWithHostNet
+      # It never asks the API server for anything.
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      priorityClassName: system-node-critical
+      terminationGracePeriodSeconds: 20
+      nodeSelector:
+        kubernetes.io/os: linux
+      tolerations:
+        - operator: Exists
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 65532
+        runAsGroup: 65532
+        # So that the agent can read its Secrets.
+        fsGroup: 65532
+        seccompProfile:
+          type: RuntimeDefault
+      initContainers:
+        # The kubelet makes the directory for root, and fsGroup does not apply to one of the node's.
+        - name: data-directory
+          image: ghcr.io/quorum-vip/quorum-vip:0.3.0
+          imagePullPolicy: IfNotPresent
+          command: [/usr/bin/chown, "65532:65532", /var/lib/quorumvip]
+          securityContext:
+            runAsNonRoot: false
+            runAsUser: 0
+            runAsGroup: 0
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+              add: [CHOWN]
+          resources:
+            requests:
+              cpu: 10m
+              memory: 16Mi
+            limits:
+              memory: 64Mi
+          volumeMounts:
+            - name: data
+              mountPath: /var/lib/quorumvip
+      containers:
+        - name: agent
+          image: ghcr.io/quorum-vip/quorum-vip:0.3.0
+          imagePullPolicy: IfNotPresent
+          args: [start]
+          env:
+            - name: HOST_IP
+              valueFrom:
+                fieldRef:
+                  fieldPath: status.hostIP
+            - name: QUORUMVIP_NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: spec.nodeName
+            - name: QUORUMVIP_DATA_DIR
+              value: /var/lib/quorumvip
+            - name: QUORUMVIP_BIND_CLUSTER
+              value: "$(HOST_IP):8800"
+            - name: QUORUMVIP_BIND_HTTP
+              value: "$(HOST_IP):9900"
+            # For the commands that are run in this container.
+            - name: QUORUMVIP_HTTP
+              value: "$(HOST_IP):9900"
+            - name: QUORUMVIP_IFACE
+              value: "auto"
+            # The operator says who founds the cluster and who joins it.
+            - name: QUORUMVIP_AWAIT_FOUNDING
+              value: "true"
+            - name: QUORUMVIP_MAX_VOTERS
+              value: "5"
+            - name: QUORUMVIP_ZONE_LABEL
+              value: "topology.kubernetes.io/zone"
+            - name: QUORUMVIP_FAILOVER_PROFILE
+              value: balanced
+            - name: QUORUMVIP_KERNEL_FENCE
+              value: "auto"
+            - name: QUORUMVIP_ALLOW_EXEC_CHECKS
+              value: "false"
+            - name: QUORUMVIP_CLUSTER_SECRET_FILE
+              value: /etc/quorumvip/cluster/secret
+            - name: QUORUMVIP_TLS_CERT_FILE
+              value: /etc/quorumvip/tls/tls.crt
+            - name: QUORUMVIP_TLS_KEY_FILE
+              value: /etc/quorumvip/tls/tls.key
+            - name: QUORUMVIP_TLS_CA_FILE
+              value: /etc/quorumvip/tls/ca.crt
+            - name: QUORUMVIP_LOG_FORMAT
+              value: json
+            - name: QUORUMVIP_LOG_LEVEL
+              value: info
+          lifecycle:
+            preStop:
+              # API server, controllers and kubelet are busy when a Pod has just been deleted. A second later a handover has the
+              # processors to itself.
+              sleep:
+                seconds: 1
+          ports:
+            - name: cluster
+              containerPort: 8800
+              hostPort: 8800
+              protocol: TCP
+            - name: lease
+              containerPort: 8800
+              hostPort: 8800
+              protocol: UDP
+            - name: rest
+              containerPort: 9900
+              hostPort: 9900
+              protocol: TCP
+          startupProbe:
+            httpGet:
+              path: /livez
+              port: rest
+              scheme: HTTPS
+            periodSeconds: 2
+            failureThreshold: 60
+          livenessProbe:
+            httpGet:
+              path: /livez
+              port: rest
+              scheme: HTTPS
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet:
+              path: /readyz
+              port: rest
+              scheme: HTTPS
+            periodSeconds: 2
+            timeoutSeconds: 2
+            failureThreshold: 3
+          securityContext:
+            readOnlyRootFilesystem: true
+            # A process that is not root gains its two capabilities by executing a file that has them, which this would forbid.
+            allowPrivilegeEscalation: true
+            capabilities:
+              drop: [ALL]
+              add: [NET_ADMIN, NET_RAW]
+          resources:
+            limits:
+              memory: 256Mi
+            requests:
+              cpu: 50m
+              memory: 160Mi
+          volumeMounts:
+            - name: data
+              mountPath: /var/lib/quorumvip
+            - name: cluster-secret
+              mountPath: /etc/quorumvip/cluster
+              readOnly: true
+            - name: tls
+              mountPath: /etc/quorumvip/tls
+              readOnly: true
+            # For programs that the agent runs. Images of the first release unpack a native library there.
+            - name: tmp
+              mountPath: /tmp
+      volumes:
+        - name: data
+          hostPath:
+            path: /var/lib/quorumvip
+            type: DirectoryOrCreate
+        - name: cluster-secret
+          secret:
+            secretName: quorum-vip-cluster
+            defaultMode: 0440
+            items:
+              - key: secret
+                path: secret
+        - name: tls
+          secret:
+            secretName: quorum-vip-agent-tls
+            defaultMode: 0440
+        - name: tmp
+          emptyDir:
+            sizeLimit: 64Mi
+---
+# Source: quorum-vip/templates/operator-deployment.yaml
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: quorum-vip-operator
+  namespace: quorum-vip
+  labels:
+    app.kubernetes.io/name: quorum-vip
+    app.kubernetes.io/instance: quorum-vip
+    app.kubernetes.io/component: operator
+    app.kubernetes.io/version: "0.3.0"
+spec:
+  replicas: 2
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: quorum-vip
+      app.kubernetes.io/instance: quorum-vip
+      app.kubernetes.io/component: operator
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: quorum-vip
+        app.kubernetes.io/instance: quorum-vip
+        app.kubernetes.io/component: operator
+        app.kubernetes.io/version: "0.3.0"
+    spec:
+      serviceAccountName: quorum-vip-operator
+      automountServiceAccountToken: true
+      enableServiceLinks: false
+      priorityClassName: system-cluster-critical
+      terminationGracePeriodSeconds: 20
+      nodeSelector:
+        kubernetes.io/os: linux
+      tolerations:
+        - effect: NoSchedule
+          key: node-role.kubernetes.io/control-plane
+          operator: Exists
+        - effect: NoExecute
+          key: node.kubernetes.io/not-ready
+          operator: Exists
+          tolerationSeconds: 30
+        - effect: NoExecute
+          key: node.kubernetes.io/unreachable
+          operator: Exists
+          tolerationSeconds: 30
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: quorum-vip
+                    app.kubernetes.io/instance: quorum-vip
+                    app.kubernetes.io/component: operator
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 65532
+        runAsGroup: 65532
+        fsGroup: 65532
+        seccompProfile:
+          type: RuntimeDefault
+      containers:
+        - name: operator
+          image: ghcr.io/quorum-vip/quorum-vip:0.3.0
+          imagePullPolicy: IfNotPresent
+          command: [/opt/quorumvip/bin/quorumvip-operator]
+          env:
+            - name: QUORUMVIP_OPERATOR_NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: QUORUMVIP_OPERATOR_IDENTITY
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: QUORUMVIP_OPERATOR_AGENT_SELECTOR
+              value: "app.kubernetes.io/name=quorum-vip,app.kubernetes.io/component=agent"
+            - name: QUORUMVIP_OPERATOR_TLS_CERT_FILE
+              value: /etc/quorumvip/tls/tls.crt
+            - name: QUORUMVIP_OPERATOR_TLS_KEY_FILE
+              value: /etc/quorumvip/tls/tls.key
+            - name: QUORUMVIP_OPERATOR_TLS_CA_FILE
+              value: /etc/quorumvip/tls/ca.crt
+            - name: QUORUMVIP_OPERATOR_SERVICES_WITHOUT_CLASS
+              value: "false"
+            - name: QUORUMVIP_OPERATOR_HONOUR_EXCLUDE_LABEL
+              value: "true"
+            - name: QUORUMVIP_OPERATOR_SERVICE_PORTS_ONLY
+              value: "true"
+            - name: QUORUMVIP_OPERATOR_MAKE_CLUSTER_SECRET
+              value: quorum-vip-cluster
+            - name: QUORUMVIP_OPERATOR_MAKE_AGENT_TLS
+              value: quorum-vip-agent-tls
+            - name: QUORUMVIP_OPERATOR_MAKE_OPERATOR_TLS
+              value: quorum-vip-operator-tls
+            - name: QUORUMVIP_OPERATOR_TLS_VALIDITY_DAYS
+              value: "3650"
+            - name: QUORUMVIP_OPERATOR_HTTP_PORT
+              value: "8080"
+            - name: QUORUMVIP_OPERATOR_LEADER_ELECTION
+              value: "true"
+            - name: QUORUMVIP_OPERATOR_FOUNDERS
+              value: "3"
+            - name: QUORUMVIP_OPERATOR_ZONE_LABEL
+              value: "topology.kubernetes.io/zone"
+            - name: QUORUMVIP_OPERATOR_AGENT_HTTP_PORT
+              value: "9900"
+            - name: QUORUMVIP_OPERATOR_LOG_FORMAT
+              value: json
+            - name: QUORUMVIP_OPERATOR_LOG_LEVEL
+              value: info
+          ports:
+            - name: http
+              containerPort: 8080
+              protocol: TCP
+          startupProbe:
+            httpGet:
+              path: /livez
+              port: http
+            periodSeconds: 2
+            failureThreshold: 60
+          livenessProbe:
+            httpGet:
+              path: /livez
+              port: http
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          readinessProbe:
+            httpGet:
+              path: /readyz
+              port: http
+            periodSeconds: 5
+            timeoutSeconds: 2
+          securityContext:
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop: [ALL]
+          resources:
+            limits:
+              memory: 320Mi
+            requests:
+              cpu: 20m
+              memory: 160Mi
+          volumeMounts:
+            - name: tls
+              mountPath: /etc/quorumvip/tls
+              readOnly: true
+            - name: tmp
+              mountPath: /tmp
+      volumes:
+        - name: tls
+          secret:
+            secretName: quorum-vip-operator-tls
+            defaultMode: 0440
+            # Its first replica makes it.
+            optional: true
+        - name: tmp
+          emptyDir:
+            sizeLimit: 64Mi
