@@ -88,7 +88,7 @@ public final class QuorumVip implements Runnable {
             err.flush();
             return failure instanceof CommandFailedException failed ? failed.exitCode() : CommandLine.ExitCode.SOFTWARE;
         };
-        return commandLine
+        return ScalarConverters.register(commandLine)
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler(oneLine)
                 .setParameterExceptionHandler(new WrongUsage());

@@ -11,6 +11,7 @@ import dev.quorumvip.agent.model.definition.FieldProblem;
 import dev.quorumvip.agent.model.definition.ObjectFields;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipName;
+import dev.quorumvip.agent.model.state.SharedAddresses;
 import dev.quorumvip.agent.serving.hook.Hook;
 import dev.quorumvip.agent.serving.hook.HookState;
 import dev.quorumvip.api.Json;
@@ -57,6 +58,7 @@ final class YamlSettings {
     private final List<List<String>> checkCommands = new ArrayList<>();
     private final SortedMap<String, Hook> hooks = new TreeMap<>();
     private final Map<InetAddress, String> taken = new HashMap<>();
+    private boolean forApply;
 
     /**
      * @param settings takes what the file says
@@ -90,7 +92,13 @@ final class YamlSettings {
         }
     }
 
-    void read(String text) {
+    /** Reads VIPs as {@code apply} would. Those of a new cluster cannot share a link-local address: it begins at level 1. */
+    void readForApply(String text) {
+        forApply = true;
+        read(text);
+    }
+
+    private void read(String text) {
         try {
             // Several documents count as one.
             Set<String> seen = new HashSet<>();
@@ -201,13 +209,21 @@ final class YamlSettings {
             case Reading.Read(VipDefinition definition) -> {
                 for (VipAddress address : definition.addresses()) {
                     String other = taken.putIfAbsent(address.ip(), name);
-                    if (other != null) {
+                    if (other != null && !(forApply && mayShare(address, definition))) {
                         problem(key, value.line(), address + " is an address of '" + other + "' too");
                     }
                 }
                 vips.put(name, definition);
             }
         }
+    }
+
+    private boolean mayShare(VipAddress address, VipDefinition definition) {
+        return vips.values().stream()
+                .filter(other ->
+                        other.addresses().stream().anyMatch(its -> its.ip().equals(address.ip())))
+                .allMatch(other ->
+                        SharedAddresses.allowed(address.ip(), definition.interfaceChoice(), other.interfaceChoice()));
     }
 
     private void addHook(String vip, YamlValue value) {

@@ -1,8 +1,11 @@
 package dev.quorumvip.agent.cli.manifest;
 
 import dev.quorumvip.agent.app.config.ConfigDraft;
-import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.InterfaceChoice;
+import dev.quorumvip.agent.model.definition.Subnets;
+import dev.quorumvip.agent.model.definition.VipAddressText;
 import dev.quorumvip.agent.model.definition.VipName;
+import dev.quorumvip.api.VipAddressException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -125,10 +128,11 @@ final class FirstVip {
         Set<InetAddress> taken = machines.stream().map(InetAddress::ofLiteral).collect(Collectors.toSet());
         for (String text : Optional.ofNullable(options.vips).orElse(List.of())) {
             try {
-                if (taken.contains(VipAddress.parse(text).ip())) {
+                if (taken.contains(VipAddressText.parse(text, new InterfaceChoice.NodeDefault(), Subnets.NONE)
+                        .ip())) {
                     problems.add("--vip", text + " is a machine's own address, which cannot move");
                 }
-            } catch (IllegalArgumentException e) {
+            } catch (VipAddressException e) {
                 // The reader of definitions has reported it.
             }
         }

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.net.rest;
 
 import dev.quorumvip.agent.model.definition.ObjectFields;
+import dev.quorumvip.agent.model.definition.ScalarText;
 import dev.quorumvip.api.ProblemReason;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -44,13 +45,9 @@ record QueryFields(Map<String, String> values) {
     }
 
     boolean flag(String name, boolean otherwise) throws InvalidRequestException {
-        return switch (values.getOrDefault(name, String.valueOf(otherwise))) {
-            case "true" -> true;
-            case "false" -> false;
-            default ->
-                throw new InvalidRequestException(
-                        name, ProblemReason.NOT_A_BOOLEAN, "'" + name + "' must be true or false");
-        };
+        return ScalarText.truth(values.getOrDefault(name, String.valueOf(otherwise)))
+                .orElseThrow(() -> new InvalidRequestException(
+                        name, ProblemReason.NOT_A_BOOLEAN, "'" + name + "' must be true or false"));
     }
 
     /** The server has already rejected invalid percent-encoding. */

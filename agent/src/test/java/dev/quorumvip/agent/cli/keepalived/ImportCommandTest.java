@@ -317,6 +317,14 @@ class ImportCommandTest {
     }
 
     @Test
+    void takesOneLinkLocalAddressOnTwoInterfaces() throws IOException {
+        Path config =
+                file("a.conf", "~SEQ(N, 2) vrrp_instance v$N { interface eth$N ; virtual_ipaddress { fe80::1/64 } }\n");
+        assertThat(run("a=" + config)).as(err.toString()).isZero();
+        assertThat(out.toString()).containsSubsequence("v1:", "fe80::1/64", "eth1", "v2:", "fe80::1/64", "eth2");
+    }
+
+    @Test
     void failsIfApplyWouldRefuseTheResult() throws IOException {
         assertThat(run("a=" + instance("a.conf", "", "virtual_ipaddress {;~SEQ(N, 11, 74) 192.0.2.$N;}")))
                 .isEqualTo(1);

@@ -218,7 +218,7 @@ class EventRoutesTest {
         "vip=, vip, INVALID_NAME",
         "vip=We+b, vip, INVALID_NAME",
         "follow=, follow, NOT_A_BOOLEAN",
-        "follow=yes, follow, NOT_A_BOOLEAN",
+        "follow=maybe, follow, NOT_A_BOOLEAN",
         "watch=true, watch, UNKNOWN_FIELD",
         "follow=false&, '', UNKNOWN_FIELD",
         "follow=false&%66ollow=true, follow, DUPLICATE_FIELD",

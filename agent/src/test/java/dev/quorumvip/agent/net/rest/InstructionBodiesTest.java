@@ -134,7 +134,7 @@ class InstructionBodiesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "takeOver=yes, takeOver, NOT_A_BOOLEAN",
+        "takeOver=maybe, takeOver, NOT_A_BOOLEAN",
         "takeOver, takeOver, NOT_A_BOOLEAN",
         "owner=, owner, INVALID_VALUE",
         "owner=a%20b, owner, INVALID_VALUE",

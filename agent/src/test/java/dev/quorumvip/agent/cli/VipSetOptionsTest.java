@@ -1,0 +1,32 @@
+package dev.quorumvip.agent.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorumvip.agent.app.config.DefinitionFiles;
+import dev.quorumvip.api.Json;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+class VipSetOptionsTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
+            --priority=n1= 010            | /priorities/n1           | 10
+            --paused=Yes                  | /paused                  | true
+            --paused=off                  | /paused                  | false
+            --paused                      | /paused                  | true
+            --port=443                    | /ports                   | ["443/TCP"]
+            --preempt=ALWAYS              | /preemption/mode         | "always"
+            --preempt=1m 30s              | /preemption/delay        | "90s"
+            --node=n2,n1                  | /nodes                   | ["n1","n2"]
+            --check=db=TCP://[::1]:5432   | /healthChecks/0/tcp/host | "::1"
+            """)
+    void takesTheFormsThatAFileTakes(String option, String field, String value) {
+        VipSetOptions options = new VipSetOptions();
+        QuorumVip.configured(new CommandLine(options)).parseArgs(option);
+        assertThat(Json.tree(DefinitionFiles.complete(options.spec(List.of("192.0.2.5/24"))))
+                        .at(field))
+                .hasToString(value);
+    }
+}
