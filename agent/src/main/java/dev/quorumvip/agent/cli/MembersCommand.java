@@ -57,7 +57,7 @@ final class MembersCommand extends PrintingCommand {
     @Command(
             name = "remove",
             description = "Remove a member for good. The machine can come back only as a new member, with an empty "
-                    + "data directory.")
+                    + "data directory. Waits until its vote has moved.")
     void remove(
             @Parameters(paramLabel = "ID|NAME", description = "its number or name, as 'members list' shows it")
                     String idOrName,
@@ -77,6 +77,7 @@ final class MembersCommand extends PrintingCommand {
         }
         client.delete(path(idOrName));
         print("member " + idOrName + " leaves; 'quorumvip members list' shows when it is gone");
+        new VoteWait(client, idOrName).afterRemoval().ifPresent(this::print);
     }
 
     /** As the agent sees it, which also finds the member that is to go. */
