@@ -43,7 +43,7 @@ final class FenceTable {
     static final String OWNER = "owner";
 
     /** The family of the table that has what exists only once. */
-    private static final int COMMON = PacketFamily.IPV4.number();
+    static final int COMMON = PacketFamily.IPV4.number();
 
     private static final List<Key> PERMIT_KEY = List.of(Key.of(1));
     static final NftChange USE_PERMIT = new NftChange.DeleteElements(COMMON, PERMITS, PERMIT_KEY);

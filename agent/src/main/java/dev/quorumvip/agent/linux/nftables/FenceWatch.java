@@ -187,8 +187,7 @@ final class FenceWatch implements AutoCloseable {
     }
 
     private void repair() throws NetlinkException {
-        // The first comparison needs no lock, and may see a change of the fence's own.
-        if (!ruleset.has(table, fence.content())
+        if (!fence.isIntact(ruleset)
                 || kernel.commitUnlessMissing(FenceTable.STILL_FENCING).isPresent()) {
             fence.repair(ruleset);
         }

@@ -334,9 +334,15 @@ public final class NftFence implements KernelFence {
         return guarded.contains(ip);
     }
 
-    /** The changes that create what the tables should contain now. */
-    List<NftChange> content() {
-        return FenceTable.write(content);
+    /** Whether the tables contain what they should. Without the lock, a change in progress may make it false. */
+    boolean isIntact(Ruleset ruleset) throws NetlinkException {
+        return hasPermitSets(ruleset) && ruleset.has(table, FenceTable.write(content));
+    }
+
+    private boolean hasPermitSets(Ruleset ruleset) throws NetlinkException {
+        Ruleset.Table common = new Ruleset.Table(FenceTable.COMMON, table);
+        return ruleset.hasSet(common, FenceTable.PERMITS)
+                && !ruleset.keys(common, FenceTable.SERIAL).isEmpty();
     }
 
     /** @param deleted these stay fenced if they have been guarded meanwhile */
@@ -349,11 +355,13 @@ public final class NftFence implements KernelFence {
 
     /** Restores what another program has changed. The gates stay open if the tables are still this process's. */
     synchronized void repair(Ruleset ruleset) throws NetlinkException {
-        if (ruleset.has(table, content()) && !isMissing(FenceTable.STILL_FENCING)) {
+        if (isIntact(ruleset) && !isMissing(FenceTable.STILL_FENCING)) {
             return;
         }
         try {
-            if (!isMissing(FenceTable.repair(content, serial)) && ruleset.isActive(table, PacketFamily.ALL)) {
+            if (hasPermitSets(ruleset)
+                    && !isMissing(FenceTable.repair(content, serial))
+                    && ruleset.isActive(table, PacketFamily.ALL)) {
                 LOG.atWarn()
                         .addKeyValue("table", table)
                         .log("another program changed the nftables table that fences this node's VIPs: restored");

@@ -83,6 +83,11 @@ final class Ruleset implements AutoCloseable {
         return kernel.ask(request, ListedRule::parse, wanted);
     }
 
+    boolean hasSet(Table table, String set) throws NetlinkException {
+        return kernel.ask(dump(Nft.NFT_MSG_GETSET, table), (family, each) -> each.text(Nft.NFTA_SET_NAME))
+                .contains(set);
+    }
+
     /** None if there is no such set. */
     Set<Key> keys(Table table, String set) throws NetlinkException {
         NetlinkWriter request = dump(Nft.NFT_MSG_GETSETELEM, table).attributeText(Nft.NFTA_SET_ELEM_LIST_SET, set);

@@ -173,12 +173,19 @@ abstract class TableKeeper<T> implements AutoCloseable {
 
     /** Writes the tables again if a part of them is gone, or they could not be written before. */
     final void look() {
-        if (!there.equals(nothing) && (problem.isPresent() || !lasts())) {
+        if (there.equals(nothing)) {
+            return;
+        }
+        if (problem.isPresent()) {
+            write(there, true);
+        } else if (!lasts()) {
+            LOG.atWarn().addKeyValue("table", table).log("another program changed this nftables table: restoring it");
             write(there, true);
         }
     }
 
-    private boolean lasts() {
+    /** Renews the tables; false if a part of them is missing. */
+    final boolean lasts() {
         try {
             return renew(there) && ruleset.has(table, tables(there));
         } catch (NetlinkException e) {

@@ -91,6 +91,18 @@ class FenceWatchTest {
         awaitFenced(many);
     }
 
+    @Test
+    void noticesAMissingSerialNumberOnANodeThatHoldsNothing() throws Exception {
+        try (Ruleset ruleset = net.inNear(Ruleset::new);
+                NftChannel other = net.inNear(() -> NftChannel.open(TABLE))) {
+            assertThat(fence.isIntact(ruleset)).isTrue();
+            other.commit(List.of(new NftChange.FlushSet(FenceTable.COMMON, FenceTable.SERIAL)));
+            fence.repair(ruleset);
+            assertThat(ruleset.keys(new Ruleset.Table(FenceTable.COMMON, TABLE), FenceTable.SERIAL))
+                    .hasSize(1);
+        }
+    }
+
     private NftFence start() throws Exception {
         return net.inNear(() -> NftFence.watched(TABLE, Optional.empty(), System::nanoTime));
     }

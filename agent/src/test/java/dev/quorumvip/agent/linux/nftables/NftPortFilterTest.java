@@ -96,6 +96,7 @@ class NftPortFilterTest {
         InetAddress vip = InetAddress.ofLiteral("192.0.2.10");
         many.put(vip, PORTS);
         filter.write(many);
+        assertThat(filter.lasts()).as("what was written counts as intact").isTrue();
         assertThat(filter.problem()).isEmpty();
         assertThat(reaches(vip, OPEN)).isTrue();
         assertThat(reaches(vip, OTHER)).isFalse();

@@ -203,6 +203,9 @@ class NftSourceNatTest {
 
     private void translate(Rule... rules) {
         nat.write(new Sources(List.of(rules), Set.of()));
+        if (rules.length > 0) {
+            assertThat(nat.lasts()).as("what was written counts as intact").isTrue();
+        }
     }
 
     private String sourceAt(String far, String container) throws Exception {
