@@ -35,7 +35,9 @@ project_version() {
 # The version with the commit, where git knows it: '0.3.0 (commit 1a2b3c4d)'. Uncommitted changes add '-dirty'.
 build_id() {
     local commit=
-    [[ ! -e $ROOT/.git ]] || commit=$(git -C "$ROOT" describe --always --dirty --abbrev=8 --exclude '*' 2> /dev/null) || true
+    [[ ! -e $ROOT/.git ]] || commit=$(git -C "$ROOT" rev-parse --short=8 HEAD 2> /dev/null) || commit=
+    # Not 'git describe --dirty', which writes to .git while bin/lib/shipped may be copying it.
+    [[ -z $commit || -z $(git -C "$ROOT" --no-optional-locks status --porcelain --untracked-files=no) ]] || commit+=-dirty
     printf '%s\n' "$(project_version)${commit:+ (commit $commit)}"
 }
 

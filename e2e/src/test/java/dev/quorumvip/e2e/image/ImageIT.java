@@ -1,5 +1,7 @@
 package dev.quorumvip.e2e.image;
 
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -49,6 +51,7 @@ class ImageIT {
     }
 
     @Test
+    @Timeout(value = Shipped.LIMIT_MINUTES, unit = TimeUnit.MINUTES)
     void sameInputGivesTheSameImage() throws IOException {
         Path again = directory.resolve("again.tar");
         Shipped.buildImageAgain(again);
