@@ -99,6 +99,7 @@ jobs:
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
+          cp deploy/install.yaml dist/
           cd dist
           rm image-*.tar
           sha256sum -- * > SHA256SUMS

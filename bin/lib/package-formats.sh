@@ -45,7 +45,7 @@ write_rpm() {
 # Its link in usr/bin is relative, so that it works wherever the file is unpacked.
 write_tar() {
     tar --create --directory "$1" --sort name --owner 0 --group 0 --numeric-owner --transform "flags=s;s,^/$PROGRAM/,../../$PROGRAM/," opt usr |
-        gzip -n > "$4/quorumvip-$2-linux-$3.tar.gz"
+        gzip -n -3 > "$4/quorumvip-$2-linux-$3.tar.gz"
 }
 
 # unpack_package FILE DIRECTORY: only its files; none of its scripts runs.
