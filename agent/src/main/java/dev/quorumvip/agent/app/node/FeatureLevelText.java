@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 final class FeatureLevelText {
     private FeatureLevelText() {}
 
-    /** @param cluster null if the leader runs the first release, which has no feature levels */
+    /** @param cluster null if the leader runs 0.1.0, which has no feature levels */
     static String refusal(LaterField field, @Nullable FeatureLevelStatus cluster) {
         String needs = "'" + field.name() + "' needs feature level " + field.level() + ", and the cluster has "
                 + (cluster == null ? 1 : cluster.level()) + ": ";

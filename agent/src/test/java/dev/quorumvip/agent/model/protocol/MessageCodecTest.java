@@ -99,7 +99,7 @@ class MessageCodecTest {
         assertThat(understood).as("mutations that got past the first checks").isGreaterThan(250);
     }
 
-    /** As the codec of the first release wrote them, four of each type: it takes nothing else. */
+    /** As the codec of 0.1.0 wrote them, four of each type: it takes nothing else. */
     @ParameterizedTest
     @MethodSource("messagesOfTheFirstRelease")
     void readsAndWritesWhatTheFirstReleaseDoes(String type, String bytes) throws PacketFormatException {
