@@ -6,10 +6,10 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -71,7 +71,7 @@ public final class PeerClient implements AutoCloseable {
     /** Whether the next connection is plaintext. Only that one is: the peer may have been upgraded when it ends. */
     private final AtomicBoolean fallBack = new AtomicBoolean();
 
-    private @Nullable Link link;
+    private volatile @Nullable Link link;
     private boolean closed;
 
     public PeerClient(InetSocketAddress address, PortSecurity security, SocketSource sockets) {
@@ -122,7 +122,8 @@ public final class PeerClient implements AutoCloseable {
 
     /** Starts to connect unless there is a connection. Call it regularly, so that a vote waits for no handshake. */
     public synchronized void keepConnected() {
-        if (!closed && (link == null || link.age().compareTo(CONNECT_AGAIN) > 0)) {
+        Link now = link;
+        if (!closed && (now == null || now.age().compareTo(CONNECT_AGAIN) > 0)) {
             var unused = usable().channel.getState(true);
         }
     }
@@ -135,17 +136,20 @@ public final class PeerClient implements AutoCloseable {
     }
 
     private Link usable() {
-        if (link == null || link.isUseless()) {
+        Link now = link;
+        if (now == null || now.isUseless()) {
             reconnect();
-            link = new Link();
+            now = new Link();
+            link = now;
         }
-        return link;
+        return now;
     }
 
-    /** Ends the connection. The calls on it fail, and the next call makes a new connection. */
-    public synchronized void reconnect() {
-        if (link != null) {
-            link.abort();
+    /** Ends the connection. Its calls fail, and the next call makes a new one. Never waits: the agent's loop calls it. */
+    public void reconnect() {
+        Link now = link;
+        if (now != null) {
+            now.abort();
         }
     }
 
@@ -158,9 +162,13 @@ public final class PeerClient implements AutoCloseable {
     /** A gRPC channel and its sockets. To gRPC they are plaintext; TLS is a handler in front of it. */
     private final class Link {
         private final long createdNanos = System.nanoTime();
-        private final Set<Channel> open = ConcurrentHashMap.newKeySet();
+
+        /** Only for Netty's thread. */
+        private final Set<Channel> open = new HashSet<>();
+
         private final ManagedChannel channel;
         private volatile long heardNanos = createdNanos;
+        private volatile boolean aborted;
         private volatile boolean plaintextPeer;
         private volatile boolean usesPlaintext;
         private volatile @Nullable String rejection;
@@ -185,14 +193,17 @@ public final class PeerClient implements AutoCloseable {
         }
 
         boolean isUseless() {
-            return channel.isShutdown()
+            return aborted
                     || (usesPlaintext && !security.acceptsPlaintext())
                     || channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
         }
 
         void abort() {
-            channel.shutdownNow();
-            open.forEach(Netty::abort);
+            aborted = true;
+            Netty.LOOP.execute(() -> {
+                channel.shutdownNow();
+                open.forEach(Netty::abort);
+            });
         }
 
         byte[] call(PeerMethod method, byte[] request, Deadline deadline) throws IOException, InterruptedException {

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -95,8 +96,13 @@ public final class PeerServer implements AutoCloseable {
         Netty.LOOP.execute(connections::closeAll);
         try {
             server.awaitTermination(CLOSING.toMillis(), TimeUnit.MILLISECONDS);
-            // The JDK closes a registered socket only in the selector's next round.
-            Netty.LOOP.schedule(() -> {}, 1, TimeUnit.MILLISECONDS).await(CLOSING.toMillis());
+            // The JDK closes a registered socket only in the selector's next round. A timer that is set on its thread
+            // fires after that.
+            CountDownLatch selected = new CountDownLatch(1);
+            Netty.LOOP.execute(() -> {
+                var _ = Netty.LOOP.schedule(selected::countDown, 1, TimeUnit.MILLISECONDS);
+            });
+            var unused = selected.await(CLOSING.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

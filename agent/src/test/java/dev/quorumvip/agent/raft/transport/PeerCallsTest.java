@@ -142,6 +142,17 @@ class PeerCallsTest {
         assertThat(client.call(ECHO, bytes(1), LONG)).isEqualTo(bytes(1));
     }
 
+    /** An agent replaces its Raft peer at once. */
+    @Test
+    void thePortIsFreeWhenTheServerHasClosed() throws Exception {
+        for (int i = 0; i < 200; i++) {
+            server.close();
+            new ServerSocket(address.getPort(), 1, address.getAddress()).close();
+            server = newServer();
+        }
+        assertThat(client.call(ECHO, bytes(1), LONG)).isEqualTo(bytes(1));
+    }
+
     @Test
     void tellsWhyNoSocketCanBeOpened() {
         PeerClient.SocketSource none = () -> {
