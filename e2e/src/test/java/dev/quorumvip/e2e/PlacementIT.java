@@ -81,6 +81,7 @@ class PlacementIT extends ClusterFixture {
                     .isZero();
         }
         assertThat(holder()).isEqualTo(successor);
+        awaitTrue("the votes are back", READY, () -> haveSettled(3));
     }
 
     @Test

@@ -1,0 +1,96 @@
+package dev.quorumvip.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Node;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Machines are drained or stopped until one is left. Their votes leave them first, and the last machine serves. */
+class VoteHandoverIT extends ClusterFixture {
+    /** After this time systemd kills an agent. */
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
+
+    @Override
+    void prepare() {
+        awaitTrue(
+                "three vote, and know each other's release",
+                READY,
+                () -> haveSettled(3)
+                        && nodes().stream().allMatch(node -> rest(node).hasNewestFeatureLevel()));
+    }
+
+    @Test
+    void twoOfThreeHandOverTheirVotesAndOneOfThreeDoesNot() {
+        Node last = allBut(holder()).getFirst();
+        stop(allBut(last));
+        assertServesAlone(last);
+
+        allBut(last).forEach(cluster::restart);
+        awaitTrue("one failure is survived again", READY, () -> survived(last) == 1 && rests(last));
+        assertThat(cluster.cli(last, "status").output()).contains("survives 1 failure");
+
+        Node other = allBut(last).getFirst();
+        long version = rest(other).status().path("voterSetVersion").asLong();
+        stop(List.of(last));
+        awaitTrue("no failure is survived", READY, () -> survived(other) == 0);
+        assertThat(rest(other).status().path("voterSetVersion").asLong()).isEqualTo(version);
+    }
+
+    @Test
+    void theOnlyVoterOfTwoIsDrainedOrStopped() {
+        assertThat(rest(node(1)).request("DELETE", "/v1/members/n3", "").status())
+                .isEqualTo(202);
+        awaitTrue(
+                "two members",
+                READY,
+                () -> rest(node(1)).members().count() == 2
+                        && rest(node(1)).voters().size() == 1);
+        cluster.kill(node(3));
+        Node first = rest(node(1)).voters().contains(rest(node(1)).id()) ? node(1) : node(2);
+        Node second = allBut(first, node(3)).getFirst();
+
+        Command.Outcome drain = cluster.cli(first, "node", "drain", first.name());
+        assertThat(drain.succeeded()).as(drain.output()).isTrue();
+        cluster.kill(first);
+        assertServesAlone(second);
+
+        cluster.restart(first);
+        awaitReady(List.of(first));
+        assertThat(rest(second)
+                        .request("POST", "/v1/members/" + first + "/undrain", "")
+                        .status())
+                .isEqualTo(202);
+        awaitTrue("the metric says 0", READY, () -> rest(second).metric("quorumvip_failure_tolerance", "") == 0);
+        assertThat(cluster.cli(second, "status").output())
+                .contains("survives 0 failures: " + second + " is the only voter; add a third machine");
+
+        stop(List.of(second));
+        assertServesAlone(first);
+    }
+
+    private void stop(List<Node> stopped) {
+        stopped.forEach(cluster::terminate);
+        stopped.forEach(node -> assertThat(cluster.awaitEnd(node, STOP_TIMEOUT)).hasValue(0));
+    }
+
+    /** It serves for longer than a lease, and the log takes entries. */
+    private void assertServesAlone(Node node) {
+        assertThat(awaitServed(Instant.now().plusSeconds(1), STOP_TIMEOUT)).isEqualTo(node);
+        assertThat(rest(node).putVip(CIDR).status()).isEqualTo(202);
+        assertThat(rest(node).voters()).containsExactly(rest(node).id());
+    }
+
+    private int survived(Node node) {
+        return rest(node).status().at("/failureTolerance/failures").asInt(-1);
+    }
+
+    private boolean rests(Node node) {
+        JsonNode changing = rest(node).status().at("/failureTolerance/changing");
+        return changing.isBoolean() && !changing.asBoolean();
+    }
+}
