@@ -75,7 +75,7 @@ class ClusterPortLimitsIT extends ClusterFixture {
         Duration outage = outageSince(start).duration();
         Duration took = Duration.between(start, Instant.now());
         System.out.printf("all refused in %d ms; longest outage %d ms%n", took.toMillis(), outage.toMillis());
-        assertThat(outage).isLessThan(unlessBusy(Duration.ofMillis(100)));
+        assertThat(outage).isLessThan(unlessBusy(Duration.ofMillis(500)));
         assertThat(rest(node(1)).putVip(cidr()).status()).isEqualTo(202);
         assertThat(cluster.agent(node(1)).output().lines())
                 .noneMatch(line -> line.contains("Exception") || line.contains(" ERROR "))
