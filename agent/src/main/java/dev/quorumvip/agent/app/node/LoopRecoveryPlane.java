@@ -124,7 +124,7 @@ final class LoopRecoveryPlane implements RecoveryPlane {
             throw new ConflictException(
                     "clusterId",
                     ProblemReason.CONFLICT,
-                    "this node is not in a cluster that it knows to be replaced. If there was a recovery, check that"
+                    "this node has heard of no recovery. Run 'quorumvip recover' on a survivor first, and check that"
                             + " UDP from that machine reaches this one's cluster port");
         }
         RecoveryRecord record = written();

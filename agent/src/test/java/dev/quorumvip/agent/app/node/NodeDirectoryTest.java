@@ -10,13 +10,19 @@ import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.RecoveredCluster;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.FoundingPromise;
 import dev.quorumvip.agent.storage.MachineMarks;
 import dev.quorumvip.agent.storage.Membership;
+import dev.quorumvip.agent.storage.RecoveryRecord;
+import dev.quorumvip.agent.storage.RecoveryRecord.NextNode;
+import dev.quorumvip.agent.storage.RecoveryRecord.Retired;
+import dev.quorumvip.agent.storage.SavedDefinitions;
 import dev.quorumvip.agent.storage.StoredInstruction;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.EnumMap;
@@ -90,6 +96,50 @@ class NodeDirectoryTest {
         });
         assertThat(second).isNotEqualTo(first);
         assertThat(live(awaiting(B), data -> {})).isEqualTo(second);
+    }
+
+    private static final UUID RECOVERED = new UUID(3, 4);
+
+    private static void recordRecovery(DataDirectory data, boolean founds) {
+        data.membership().write(MEMBER);
+        NextNode next = new NextNode(data.identity().nodeId(), true, 0, SavedDefinitions.none(MEMBER.clusterId()));
+        data.recovery()
+                .write(new RecoveryRecord(
+                        new RecoveredCluster(RECOVERED, 1, ClusterAddress.parse(A)),
+                        List.of(new Retired(MEMBER.clusterId(), List.of(), List.of(), false)),
+                        Optional.of(next).filter(step -> founds)));
+    }
+
+    @Test
+    void onlyTheNodeRightAfterARecoveryFoundsItsCluster() throws Exception {
+        NodeId survivor = live(awaiting(A), data -> recordRecovery(data, true));
+        NodeId founder = live(
+                awaiting(A),
+                data -> assertThat(data.membership().value().map(Membership::clusterId))
+                        .contains(RECOVERED));
+        assertThat(founder).isNotEqualTo(survivor).isEqualTo(live(awaiting(A), data -> {}));
+        live(awaiting(B), data -> assertThat(data.membership().value()).isEmpty());
+    }
+
+    @Test
+    void aNodeOfAReplacedClusterStartsAndRemembersThatUntilItIsReset() throws Exception {
+        AgentConfig config = config(A, Map.of());
+        NodeId first = live(config, data -> {
+            recordRecovery(data, false);
+            data.membership().write(new Membership(MEMBER.clusterId(), List.of(A), 1, true));
+        });
+        assertThat(live(config, data -> assertThat(data.recovery().value()).isPresent()))
+                .isEqualTo(first);
+        DataDirectory.reset(config.dataDir());
+        live(config, data -> assertThat(data.recovery().value()).isEmpty());
+    }
+
+    @Test
+    void aCorruptCopyOfTheDefinitionsIsDropped() throws Exception {
+        AgentConfig config = config(A, Map.of());
+        live(config, data -> data.savedDefinitions().write(SavedDefinitions.none(RECOVERED)));
+        Files.writeString(config.dataDir().resolve("definitions"), "torn");
+        live(config, data -> assertThat(data.savedDefinitions().value()).isEmpty());
     }
 
     @Test
