@@ -52,8 +52,16 @@ inline quorum_is_left() {
     assert(staying == 0 || majority(alive, voters))
 }
 
+/* A change takes longer than a datagram, so every agent has heard by then which others are stopping. */
+#define forget_stopping(n) said_stays[n] = said_stays[n] & staying
+
 inline change_to(set) {
     voters = set;
+    forget_stopping(0);
+    forget_stopping(1);
+    forget_stopping(2);
+    forget_stopping(3);
+    forget_stopping(4);
     printf("log   of nodes 0 to 4, %d %d %d %d %d vote\n",
         member(voters, 0), member(voters, 1), member(voters, 2), member(voters, 3), member(voters, 4));
     assert(!CLAIM_NO_VOTE_MOVES);
