@@ -2194,7 +2194,7 @@ spec:
             - name: tls
               mountPath: /etc/quorumvip/tls
               readOnly: true
-            # For programs that the agent runs. Images of the first release unpack a native library there.
+            # For programs that the agent runs. Images of 0.1.0 unpack a native library there.
             - name: tmp
               mountPath: /tmp
       volumes:

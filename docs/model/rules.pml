@@ -112,7 +112,7 @@
 
 #ifdef BREAK_EXPIRY_BY_MINORITY
 #define expires(m) (size((m) & voters[version]) > 0)
-#else                                         /* leaders of the first release wait for a majority, and for no more */
+#else                                         /* leaders of 0.1.0 wait for a majority, and for no more */
 #define expires(m) (majority(m, voters[version]) || (needs_one(m, voters[version]) && meets_former(m)))
 #endif
 

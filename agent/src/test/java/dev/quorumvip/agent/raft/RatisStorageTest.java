@@ -465,7 +465,7 @@ class RatisStorageTest {
         assertThat(files(directory)).containsExactly(odd);
     }
 
-    /** The first release does not start with a snapshot that has no configuration, and users may go back to it. */
+    /** 0.1.0 does not start with a snapshot that has no configuration, and users may go back to it. */
     @Test
     void theProcessEndsOnlyWhenTheFirstSnapshotIsWhole() throws Exception {
         TestPeer one = withSnapshot(directory.resolve("one"));

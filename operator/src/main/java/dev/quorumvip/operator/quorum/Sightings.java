@@ -136,7 +136,7 @@ final class Sightings {
         return all().stream().flatMap(s -> s.clusterId().stream()).distinct().toList();
     }
 
-    /** The highest that any agent has told of, since it never falls. Agents of the first release do not tell it. */
+    /** The highest that any agent has told of, since it never falls. Agents of 0.1.0 do not tell it. */
     int featureLevel() {
         return all().stream()
                 .flatMap(s -> s.standing().stream())

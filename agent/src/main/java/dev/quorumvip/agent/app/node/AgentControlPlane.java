@@ -66,7 +66,7 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     /**
-     * The cluster's feature level; empty if a leader of the first release was asked.
+     * The cluster's feature level; empty if a leader of 0.1.0 was asked.
      *
      * @throws NoQuorumException if neither this node's replica nor the leader can tell
      */

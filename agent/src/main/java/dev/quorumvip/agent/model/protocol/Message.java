@@ -312,7 +312,7 @@ public sealed interface Message {
         /** The VIP's interface, given by name, pattern or subnet, does not exist, is down, or has no carrier. */
         NO_INTERFACE,
         /**
-         * The node can serve the VIP, but checks with a weight fail. Agents of the first release cannot read this, but
+         * The node can serve the VIP, but checks with a weight fail. Agents of 0.1.0 cannot read this, but
          * they cannot read such definitions either.
          */
         LOWERED
@@ -476,7 +476,7 @@ public sealed interface Message {
 
     /**
      * A voter tells a member or a joining node the cluster's feature level, and asks which one it supports. Agents of
-     * the first release drop this message, so a node that does not answer counts as one of them.
+     * 0.1.0 drop this message, so a node that does not answer counts as one of them.
      */
     record AskLevel(UUID clusterId, FeatureLevel level) implements InCluster {}
 

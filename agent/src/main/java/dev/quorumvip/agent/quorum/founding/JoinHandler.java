@@ -34,7 +34,7 @@ public final class JoinHandler {
     private static final Logger LOG = LoggerFactory.getLogger(JoinHandler.class);
 
     /**
-     * After this many unanswered requests for its feature level, a node counts as one of the first release, which does
+     * After this many unanswered requests for its feature level, a node counts as one of 0.1.0, which does
      * not know the request. A joining node asks four times a second.
      */
     private static final int MAX_LEVEL_REQUESTS = 4;
@@ -104,8 +104,8 @@ public final class JoinHandler {
     /**
      * A node asks to become a member. It asks again until it is answered, so one proposal at a time is enough.
      *
-     * <p>After the cluster's feature level has risen, a joining node is first asked for its own. Agents of the first
-     * release do not answer that.
+     * <p>After the cluster's feature level has risen, a joining node is first asked for its own. Agents of 0.1.0
+     * do not answer that.
      */
     public void handle(Message.Join join) {
         FeatureLevel level = clusterLevel.get();

@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 /**
  * Finds out which feature level each member supports, and when the cluster's level may rise.
  *
- * <p>The request also tells members the cluster's level, because those that do not vote have no log. An agent of the
- * first release cannot read the request: it drops it, counts it, and logs that at most once a minute. So members that
+ * <p>The request also tells members the cluster's level, because those that do not vote have no log. An agent of
+ * 0.1.0 cannot read the request: it drops it, counts it, and logs that at most once a minute. So members that
  * do not answer are asked less and less often. An answer is valid for the member's current session, because the node
  * may run another release after a restart.
  */

@@ -12,7 +12,7 @@ import java.util.List;
  * and then only now and then: encrypting full datagrams would cause much of an agent's load.
  */
 public final class HoldingPages {
-    /** Agents of the first release forget VIPs when a page is empty. */
+    /** Agents of 0.1.0 forget VIPs when a page is empty. */
     private static final FeatureLevel EMPTY_PAGES = new FeatureLevel(2);
 
     /** An empty page of several says nothing, while the only page would say that the node holds nothing. */

@@ -95,7 +95,7 @@ containers:
       ${all}- {name: config, mountPath: ${config-dir}/quorumvip.yaml, subPath: quorumvip.yaml, readOnly: true}
       ${all}- {name: cluster-secret, mountPath: ${config-dir}/cluster, readOnly: true}
       ${all}${tls}- {name: tls, mountPath: ${config-dir}/tls, readOnly: true}
-      # For programs that the agent runs. Images of the first release unpack a native library there.
+      # For programs that the agent runs. Images of 0.1.0 unpack a native library there.
       - {name: tmp, mountPath: /tmp}
 volumes:
   - name: data

@@ -100,7 +100,7 @@ class DefinitionsFeedTest {
     }
 
     @Test
-    void aLeaderOfTheFirstReleaseNamesNoIndexAndIsAskedEachSecond() {
+    void aLeaderOfRelease010NamesNoIndexAndIsAskedEachSecond() {
         log.answer("{\"vips\":[],\"members\":[]}".getBytes(StandardCharsets.UTF_8));
         bench.run(feed::start);
         bench.advance(A_WHILE);

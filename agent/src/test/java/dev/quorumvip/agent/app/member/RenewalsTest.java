@@ -34,7 +34,7 @@ class RenewalsTest {
     }
 
     @Test
-    void asksAllVotersWhileAgentsOfTheFirstReleaseMayBeMembers() {
+    void asksAllVotersWhileAgentsOfRelease010MayBeMembers() {
         leaderRenewsInACalmCluster();
         assertThat(bench.outbox.takeAddressees(Message.Renew.class)).containsExactly(address(B), address(C));
     }

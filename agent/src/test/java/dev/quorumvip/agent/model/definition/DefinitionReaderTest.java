@@ -109,7 +109,7 @@ class DefinitionReaderTest {
         }
     }
 
-    /** Agents of the first release stop at a field that they do not know. */
+    /** Agents of 0.1.0 stop at a field that they do not know. */
     @Test
     void aGatewayNeedsALaterLevelAndIsLeftOutWhereThereIsNone() throws Exception {
         VipDefinition without = read("{\"address\":\"10.0.0.5/24\"}");

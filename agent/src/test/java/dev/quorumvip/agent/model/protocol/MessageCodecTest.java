@@ -101,14 +101,14 @@ class MessageCodecTest {
 
     /** As the codec of 0.1.0 wrote them, four of each type: it takes nothing else. */
     @ParameterizedTest
-    @MethodSource("messagesOfTheFirstRelease")
-    void readsAndWritesWhatTheFirstReleaseDoes(String type, String bytes) throws PacketFormatException {
+    @MethodSource("messagesOfRelease010")
+    void readsAndWritesWhatRelease010Does(String type, String bytes) throws PacketFormatException {
         Message message = MessageCodec.decode(HexFormat.of().parseHex(bytes));
         assertThat(MessageType.of(message)).hasToString(type);
         assertThat(HexFormat.of().formatHex(MessageCodec.encode(message))).isEqualTo(bytes);
     }
 
-    static Stream<Arguments> messagesOfTheFirstRelease() throws IOException {
+    static Stream<Arguments> messagesOfRelease010() throws IOException {
         try (InputStream in = MessageCodecTest.class.getResourceAsStream("/datagram/messages-v1.txt")) {
             return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.US_ASCII)
                     .lines()

@@ -50,7 +50,7 @@ class LogCodecTest {
             ONE,
             1_767_225_700_000L);
 
-    /** One of each command of the first release; the golden file holds the same. */
+    /** One of each command of 0.1.0; the golden file holds the same. */
     static List<Command> commands() {
         return List.of(
                 new Command.Found(CLUSTER, ONE, "alpha", V4),
@@ -113,7 +113,7 @@ class LogCodecTest {
                 new Command.Transaction(List.of(new Command.DeleteVip("web"), new Command.DeleteVip("db"))));
     }
 
-    /** A state in which each field of the first release has something in it. */
+    /** A state in which each field of 0.1.0 has something in it. */
     static ClusterState state() {
         ClusterState state = ClusterState.unfounded();
         for (Command command : List.of(

@@ -223,7 +223,7 @@ class JoinHandlerTest {
     }
 
     @Test
-    void refusesAnAgentOfTheFirstRelease() {
+    void refusesAnAgentOfRelease010() {
         log.append(new Command.RaiseLevel(FeatureLevel.NEWEST));
         for (int i = 0; i < 5; i++) {
             join(JOIN);

@@ -44,7 +44,7 @@ class HoldingPagesTest {
     }
 
     @Test
-    void leavesNothingOutBesideTheFirstRelease() {
+    void leavesNothingOutBesideRelease010() {
         hold(TWO_PAGES);
         assertThat(renewals(50, FeatureLevel.FIRST)).isEqualTo("L".repeat(50));
     }
