@@ -1,13 +1,21 @@
 package dev.quorumvip.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.marcnuri.helm.Helm;
 import dev.quorumvip.crd.ConditionType;
+import dev.quorumvip.e2e.agent.Launcher;
 import dev.quorumvip.e2e.kube.ControlPlane;
 import dev.quorumvip.e2e.net.Node;
 import io.fabric8.kubernetes.api.model.ConfigMap;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,6 +27,89 @@ import org.junit.jupiter.api.Test;
 @Tag("long")
 class KubernetesQuorumIT extends KubernetesFixture {
     private static final String CONFIG_MAP = "quorum-vip-cluster";
+
+    @Test
+    void nodesAreDeletedDownToOneWhichIsThenReplaced() throws IOException {
+        deleteNode(node(3), node(1), node(2));
+        deleteNode(node(2), node(1));
+        awaitCondition(NAME, ConditionType.FAULT_TOLERANT, "False SurvivesNoFailure", READY);
+        assertThat(message(NAME, ConditionType.FAULT_TOLERANT)).startsWith("survives 0 failures: ");
+
+        addNode(node(2));
+        awaitTrue("n2 is a spare", READY, () -> "n2".equals(published().get("spares")));
+        assertThat(kubernetes.kubectl().run("get", "vip", "-o", "wide")).containsPattern("\\[\"n1\"] +\\[\"n2\"]");
+        deleteNode(node(1), node(2));
+
+        addNode(node(1));
+        addNode(node(3));
+        awaitSurvivesAFailure();
+    }
+
+    /** {@code kubectl delete node}; its machine is switched off once the cluster is prepared for that. */
+    private void deleteNode(Node node, Node... staying) {
+        kubernetes.kubectl().run("delete", "node", node.name());
+        Set<String> names = List.of(staying).stream().map(Node::name).collect(Collectors.toSet());
+        awaitTrue(names + " have the VIP and a majority of the votes", SOON, () -> {
+            var status = rest(staying[0]).status();
+            Set<Long> voters = rest(staying[0]).voters();
+            long theirs = status.path("members")
+                    .valueStream()
+                    .filter(member -> names.contains(member.path("name").asText()))
+                    .filter(member -> voters.contains(member.path("id").asLong()))
+                    .count();
+            return 2 * theirs > voters.size()
+                    && rest(staying[0]).metric("quorumvip_voters_settling", "") == 0
+                    && !hasAddress(node);
+        });
+        cluster.kill(node);
+        kubernetes.remove(node);
+        assertThat(awaitServed(Instant.now(), SERVED_AGAIN)).isIn((Object[]) staying);
+        awaitTrue(
+                node + " is no member",
+                READY,
+                () -> rest(staying[0]).status().path("members").size() == staying.length);
+    }
+
+    private void addNode(Node node) throws IOException {
+        cluster.wipe(node);
+        startAgent(node);
+        kubernetes.register(node);
+    }
+
+    @Test
+    void helmRefusesToNarrowTheAgentsToOneNodeUntilTheVotesHaveMoved() throws IOException {
+        Path kubeconfig = kubernetes.relayedKubeconfig();
+        Helm chart =
+                new Helm(Launcher.path().resolveSibling("../charts/quorum-vip").normalize());
+        chart.install()
+                .withName(ControlPlane.RELEASE)
+                .withNamespace(ControlPlane.NAMESPACE)
+                .withKubeConfig(kubeconfig)
+                .call();
+        kubernetes.kubectl().run("label", "--overwrite", "node", "n1", "vip=here");
+        Runnable narrow = () -> chart.upgrade()
+                .withName(ControlPlane.RELEASE)
+                .withNamespace(ControlPlane.NAMESPACE)
+                .withKubeConfig(kubeconfig)
+                .set("agent.nodeSelector.vip", "here")
+                .call();
+
+        String advice = "annotate --overwrite node n2 n3 quorumvip.io/drain=always";
+        assertThatThrownBy(narrow::run).hasMessageContaining("kubectl " + advice);
+        kubernetes.kubectl().run(advice.split(" "));
+        awaitTrue("n1 alone votes", SOON, () -> {
+            Map<String, String> now = published();
+            return "n1".equals(now.get("voters")) && !now.containsKey("votersChanging");
+        });
+        narrow.run();
+        awaitReadyOn(NAME, node(1), SOON);
+        allBut(node(1)).forEach(cluster::kill);
+
+        assertThat(awaitServed(Instant.now().plusSeconds(2), SOON)).isEqualTo(node(1));
+        kubernetes.kubectl().run("annotate", "node", "n2", "n3", "quorumvip.io/drain-");
+        allBut(node(1)).forEach(cluster::start);
+        awaitSurvivesAFailure();
+    }
 
     @Test
     void anAnnotationRecoversFromALostMajorityAndIsRefusedBefore() {
