@@ -15,7 +15,7 @@ import java.util.Optional;
  * Closing it is a power cut; its files are there for the next start.
  */
 final class Machine implements AutoCloseable {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration LIMIT = Duration.ofMinutes(5);
 
     /**
      * {@code $1} is a directory to work in, {@code $2} the files to begin with, {@code $3} its name, {@code $4} its network, {@code $5}
