@@ -73,7 +73,7 @@ class BadDefinitionIT extends SharedClusterFixture {
     @Test
     void restNamesEveryFieldThatIsWrong() {
         HttpReply reply = define("""
-                {"addresses": ["10.77.0.0/24", 5], "priorities": {"n1": "high"}, "paused": 1, "lockDelay": "soon",
+                {"addresses": ["10.77.0.0/24", 5], "priorities": {"n1": "high"}, "paused": 2, "lockDelay": "soon",
                  "healthChecks": [{"name": "a", "tcp": {"port": 0}}], "colour": "red"}""");
         assertThat(reply.status()).isEqualTo(400);
         List<String> fields = new ArrayList<>();
