@@ -58,7 +58,7 @@ class KubernetesQuorumIT extends KubernetesFixture {
                     .filter(member -> voters.contains(member.path("id").asLong()))
                     .count();
             return 2 * theirs > voters.size()
-                    && rest(staying[0]).metric("quorumvip_voters_settling", "") == 0
+                    && !status.at("/failureTolerance/changing").asBoolean(true)
                     && !hasAddress(node);
         });
         cluster.kill(node);
