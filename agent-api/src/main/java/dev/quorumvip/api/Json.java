@@ -62,6 +62,11 @@ public final class Json {
         return fields;
     }
 
+    /** The same for the object that is the field {@code object} of a JSON text. */
+    public static Map<String, String> fields(byte[] json, String object) throws IOException {
+        return fields(MAPPER.readTree(json).path(object));
+    }
+
     /** A parser over bytes in memory, for those who look at each token. */
     public static JsonParser parser(byte[] json) throws IOException {
         return MAPPER.createParser(json);

@@ -18,6 +18,6 @@ public final class RecordReader {
     }
 
     public static Map<String, String> texts(byte[] json, String object) throws IOException {
-        return Json.fields(Json.mapper().readTree(json).path(object));
+        return Json.fields(json, object);
     }
 }

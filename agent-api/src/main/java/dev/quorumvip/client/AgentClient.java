@@ -216,7 +216,7 @@ public final class AgentClient implements AutoCloseable {
     /** What an object in such bytes says, each field as a text: strings as they are, and all else as JSON. */
     public Map<String, String> texts(byte[] body, String object) throws AgentCallException {
         try {
-            return Json.fields(Json.mapper().readTree(body).path(object));
+            return Json.fields(body, object);
         } catch (IOException e) {
             throw noAgent();
         }

@@ -68,7 +68,7 @@ class JsonReadingTest {
     void tellsAnObjectsFieldsAsTexts() throws Exception {
         byte[] json = "{\"a\":{\"x\":1},\"spec\":{\"s\":\"é\",\"l\":[1,\"é\"],\"n\":null,\"t\":true,\"o\":{}},\"z\":2}"
                 .getBytes(StandardCharsets.UTF_8);
-        assertThat(Json.fields(Json.mapper().readTree(json).path("spec")))
+        assertThat(Json.fields(json, "spec"))
                 .isEqualTo(Map.of("s", "é", "l", "[1,\"é\"]", "t", "true", "o", "{}"));
     }
 
