@@ -32,7 +32,7 @@ class RebalanceBodyTest {
             value = {
                 "{\"together\":0} | together",
                 "{\"together\":101} | together",
-                "{\"together\":\"2\"} | together",
+                "{\"together\":\"two\"} | together",
                 "{\"policy\":\"often\"} | policy",
                 "{\"policy\":1} | policy",
                 "{\"policy\":\"never\",\"together\":2} | together",
