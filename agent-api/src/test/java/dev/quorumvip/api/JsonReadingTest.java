@@ -68,8 +68,7 @@ class JsonReadingTest {
     void tellsAnObjectsFieldsAsTexts() throws Exception {
         byte[] json = "{\"a\":{\"x\":1},\"spec\":{\"s\":\"é\",\"l\":[1,\"é\"],\"n\":null,\"t\":true,\"o\":{}},\"z\":2}"
                 .getBytes(StandardCharsets.UTF_8);
-        assertThat(Json.fields(json, "spec"))
-                .isEqualTo(Map.of("s", "é", "l", "[1,\"é\"]", "t", "true", "o", "{}"));
+        assertThat(Json.fields(json, "spec")).isEqualTo(Map.of("s", "é", "l", "[1,\"é\"]", "t", "true", "o", "{}"));
     }
 
     private static ClusterEvent read(String json) throws IOException {

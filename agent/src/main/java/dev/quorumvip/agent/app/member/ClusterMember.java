@@ -309,7 +309,7 @@ public final class ClusterMember implements SessionClient.Events {
     public Optional<FailureTolerance> failureTolerance() {
         ClusterState state = parts.consensus().applied().state();
         long now = parts.loop().now();
-        return (state.isVoter(self) || leader.leading()) && session.confirmedAt(now)
+        return state.founded() && (state.isVoter(self) || leader.leading()) && session.confirmedAt(now)
                 ? Optional.of(leader.membership().failureTolerance(state, now))
                 : Optional.empty();
     }
