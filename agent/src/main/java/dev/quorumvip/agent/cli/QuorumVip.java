@@ -12,6 +12,7 @@ import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.client.AgentCallException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IExecutionExceptionHandler;
@@ -28,8 +29,10 @@ import picocli.CommandLine.Spec;
         scope = ScopeType.INHERIT,
         mixinStandardHelpOptions = true,
         versionProvider = QuorumVip.VersionLine.class,
-        synopsisSubcommandLabel = "COMMAND",
-        subcommands = {
+        synopsisSubcommandLabel = "COMMAND")
+public final class QuorumVip implements Runnable {
+    /** In the order of the help. */
+    private static final List<Class<?>> COMMANDS = List.of(
             StatusCommand.class,
             VipCommand.class,
             MembersCommand.class,
@@ -48,29 +51,49 @@ import picocli.CommandLine.Spec;
             InitCommand.class,
             JoinCommand.class,
             CompletionCommand.class,
-        })
-public final class QuorumVip implements Runnable {
+            StartCommand.class,
+            ElectCommand.class);
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     /** Runs the command line and exits with its code. */
     public static void main(String[] args) {
         JnaLibrary.locate();
-        CommandLine commandLine = commandLine();
+        CommandLine commandLine = commandLine(args);
         System.exit(commandLine.execute(ElectCommand.withTwoDashes(commandLine, args)));
     }
 
-    /** The whole command line, ready to execute. */
-    public static CommandLine commandLine() {
-        return configured(new CommandLine(new QuorumVip())
-                .addSubcommand(new CommandLine(new StartCommand(config -> {
-                    StopSignals.install();
-                    return AgentLifecycle.run(config, LogSetup::halt);
-                })))
-                .addSubcommand(new CommandLine(new ElectCommand(config -> {
-                    StopSignals.install();
-                    return ElectLifecycle.run(config, LogSetup::halt);
-                }))));
+    /**
+     * The command line for these arguments; without any, the whole of it. It has only the command that they name, because picocli
+     * takes a third of a second to read the options of all. Completion describes all of them.
+     */
+    public static CommandLine commandLine(String... args) {
+        List<Class<?>> named = COMMANDS.stream()
+                .filter(type -> args.length > 0
+                        && type != CompletionCommand.class
+                        && type.getAnnotation(Command.class).name().equals(args[0]))
+                .toList();
+        CommandLine program = new CommandLine(new QuorumVip());
+        (named.isEmpty() ? COMMANDS : named).forEach(type -> program.addSubcommand(new CommandLine(command(type))));
+        return configured(program);
+    }
+
+    /** An instance, or the class if picocli can create one. */
+    private static Object command(Class<?> type) {
+        if (type == StartCommand.class) {
+            return new StartCommand(config -> {
+                StopSignals.install();
+                return AgentLifecycle.run(config, LogSetup::halt);
+            });
+        }
+        if (type == ElectCommand.class) {
+            return new ElectCommand(config -> {
+                StopSignals.install();
+                return ElectLifecycle.run(config, LogSetup::halt);
+            });
+        }
+        return type;
     }
 
     /** A refusal is one line; only a fault of the program itself shows where it came from. */

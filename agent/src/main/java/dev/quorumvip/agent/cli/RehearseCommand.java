@@ -31,7 +31,7 @@ final class RehearseCommand implements Callable<Integer> {
     }
 
     private static void run(String... words) {
-        int exitCode = QuorumVip.commandLine().execute(words);
+        int exitCode = QuorumVip.commandLine(words).execute(words);
         if (exitCode != ExitCode.OK) {
             throw new CommandFailedException("'quorumvip " + String.join(" ", words) + "' exited with " + exitCode);
         }

@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** What a command line did. */
 record Execution(int code, String out, String err) {
     static Execution of(String... args) {
-        return run(QuorumVip.commandLine(), args);
+        return run(QuorumVip.commandLine(args), args);
     }
 
     /** Fails with what the command printed, unless it succeeded. */
