@@ -64,11 +64,18 @@ class DqliteVipManualIT implements RepeatOnBusyMachine.Repeatable {
                 stops(agents, leader, "QUIT");
 
                 Node next = awaitLeader(left);
-                stops(agents, next, "PWR");
                 Node last = left.get(next.equals(left.getFirst()) ? 1 : 0);
+                AgentProcess paused = requireNonNull(agents.get(next));
+                paused.pause();
                 await(
                         "nobody leads without a quorum",
                         () -> status(last, "[.leader_id, .is_leader]").equals("[0,false]"));
+                paused.resume();
+
+                // A clean stop hands the vote over, so the last machine goes on.
+                awaitLeader(left);
+                stops(agents, next, "PWR");
+                assertThat(awaitLeader(List.of(last))).isEqualTo(last);
             } finally {
                 agents.values().forEach(AgentProcess::kill);
             }
