@@ -24,6 +24,9 @@ class BurstIT implements RepeatOnBusyMachine.Repeatable {
     private static final int VIPS = 1_000;
     private static final Duration LIMIT = Duration.ofSeconds(120);
 
+    /** Other tests build beside this one, which costs shorter leases without any burst. */
+    private static final String PROFILE = System.getProperty("burst.profile", "conservative");
+
     /** The test makes all that it needs. */
     @Override
     public void beginAgain() {}
@@ -41,7 +44,7 @@ class BurstIT implements RepeatOnBusyMachine.Repeatable {
                             .formatted(Launcher.path()));
             Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
             nodes.forEach(node -> cluster.install(node, launcher));
-            cluster.found(nodes);
+            cluster.found(nodes, "--failover-profile", PROFILE);
             assertThat(cluster.awaitFounded(LIMIT)).as(cluster::condition).isTrue();
             Fleet fleet = new Fleet(cluster, VIPS);
             fleet.define();
