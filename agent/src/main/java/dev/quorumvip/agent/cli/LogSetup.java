@@ -155,8 +155,8 @@ public final class LogSetup {
     }
 
     /**
-     * Writes an event's time as {@code 2026-03-01T09:30:00.123+01:00}. Logback's own one loads the rules of all time zones, and the JDK
-     * looks for more of them in each library: 30 ms of a start.
+     * Writes an event's time as {@code 2026-03-01T09:30:00.123+01:00}. Logback's converter loads the rules of all time
+     * zones, and the JDK searches each library for more. That adds 30 ms to the start.
      */
     static final class TimeConverter extends ClassicConverter {
         /** What it is called in a pattern. */

@@ -306,7 +306,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
         return restart;
     }
 
-    /** Asks for a restart, once nothing writes to the data directory any more. This node must have retired. */
+    /** Asks for a restart, once all writes to the data directory have ended. This node must have retired. */
     void restart() {
         raft.afterStop(() -> recovery.afterWrites(
                 () -> loop.deliver(() -> loop.after(BEFORE_RESTART, () -> restart.complete(null)))));

@@ -37,7 +37,7 @@ public final class DefinitionRestorer {
     private final BooleanSupplier wanted;
     private final Runnable done;
 
-    /** @param wanted false once this node is no member any more */
+    /** @param wanted false once this node is no longer a member */
     public DefinitionRestorer(
             NodeId self, AgentLoop loop, Consensus consensus, NextNode next, BooleanSupplier wanted, Runnable done) {
         this.self = self;

@@ -48,7 +48,7 @@ public final class RetirementNotices {
         this.outbox = outbox;
     }
 
-    /** The message by which an agent of any release learns that it is no member any more, and removes its VIPs. */
+    /** The message by which an agent of any release learns that it is no longer a member, and removes its VIPs. */
     public static Message.Notice removal(UUID clusterId, NodeId node, ClusterAddress address) {
         VoterSet unread = new VoterSet(VoterSetVersion.FIRST, new TreeMap<>(Map.of(node, address)));
         return new Message.Notice(

@@ -203,7 +203,7 @@ public final class ElectConfigLoader {
         }
     }
 
-    /** A valid configuration, and what should be corrected all the same. */
+    /** A valid configuration and its warnings. */
     public record LoadedElectConfig(ElectConfig config, List<ConfigProblem> warnings) {
         public LoadedElectConfig {
             warnings = List.copyOf(warnings);

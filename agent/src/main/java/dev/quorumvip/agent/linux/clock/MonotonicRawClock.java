@@ -83,7 +83,7 @@ public final class MonotonicRawClock implements MonotonicClock {
         static final int STATUS = 5;
         static final int TICK = 11;
 
-        /** The microseconds between two ticks, unless somebody changes them: {@code TICK_USEC} for 100 ticks a second. */
+        /** The default tick length in microseconds: {@code TICK_USEC} for 100 ticks a second. */
         private static final long DEFAULT_TICK = 10_000;
 
         /** Not synchronized. After the boot, this is the only flag. */

@@ -281,7 +281,7 @@ final class FenceTable {
         return changes;
     }
 
-    /** Only the table itself can be missing: what is to be deleted is added first. */
+    /** Adds each element before it deletes it, so that only a missing table is an error. */
     static List<NftChange> unfence(Collection<InetAddress> ips) {
         List<NftChange> changes = new ArrayList<>();
         for (NftChange change : fence(ips)) {
@@ -297,7 +297,7 @@ final class FenceTable {
         return add(GRANTED, ips);
     }
 
-    /** Only the table itself can be missing: what is to be deleted is added first. */
+    /** Adds each element before it deletes it, so that only a missing table is an error. */
     static List<NftChange> shut(Collection<InetAddress> ips) {
         List<NftChange> changes = new ArrayList<>(grant(ips));
         changes.addAll(delete(GRANTED, ips));

@@ -281,7 +281,7 @@ final class FenceWatch implements AutoCloseable {
         deleteConnections(left, arrived);
     }
 
-    /** Stops fencing addresses that are no VIPs any more, or belong to Services. */
+    /** Stops fencing addresses that are no longer VIPs, or that belong to Services. */
     private void release() throws NetlinkException {
         Coverage now = coverage;
         Set<InetAddress> services = new HashSet<>();
