@@ -5,7 +5,6 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.encoder.JsonEncoder;
-import ch.qos.logback.classic.pattern.ClassicConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.core.OutputStreamAppender;
@@ -19,10 +18,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
-import java.util.TimeZone;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +30,8 @@ public final class LogSetup {
 
     private static final String MESSAGE = "%logger{0} %msg %kvp%n";
 
-    private static final String TEXT_PATTERN = "%" + TimeConverter.WORD + " %-5level " + MESSAGE;
+    static final String TIME_FORMAT = "yyyy-MM-dd'T'HH:mm:ss.SSSXXX";
+    private static final String TEXT_PATTERN = "%d{" + TIME_FORMAT + "} %-5level " + MESSAGE;
 
     /** The journal has its own time, and takes the level from a number at the beginning (sd-daemon(3)). */
     private static final String JOURNAL_PATTERN =
@@ -130,7 +126,6 @@ public final class LogSetup {
 
     private static Encoder<ILoggingEvent> text(LoggerContext context) {
         PatternLayout layout = new PatternLayout();
-        layout.getInstanceConverterMap().put(TimeConverter.WORD, TimeConverter::new);
         layout.setPattern(
                 isJournal(Path.of("/proc/self/fd/2"), System.getenv("JOURNAL_STREAM"))
                         ? JOURNAL_PATTERN
@@ -152,28 +147,5 @@ public final class LogSetup {
         encoder.setWithArguments(false);
         encoder.setWithFormattedMessage(true);
         return encoder;
-    }
-
-    /**
-     * Writes an event's time as {@code 2026-03-01T09:30:00.123+01:00}. Logback's converter loads the rules of all time
-     * zones, and the JDK searches each library for more. That adds 30 ms to the start.
-     */
-    static final class TimeConverter extends ClassicConverter {
-        /** What it is called in a pattern. */
-        static final String WORD = "time";
-
-        @Override
-        public String convert(ILoggingEvent event) {
-            long millis = event.getTimeStamp();
-            return text(millis, ZoneOffset.ofTotalSeconds(TimeZone.getDefault().getOffset(millis) / 1_000));
-        }
-
-        static String text(long millis, ZoneOffset offset) {
-            Instant instant = Instant.ofEpochMilli(millis);
-            // The text of a time leaves out zeros at its end, so it gets a thousandth that is cut off again.
-            String local = LocalDateTime.ofEpochSecond(instant.getEpochSecond(), instant.getNano() + 1, offset)
-                    .toString();
-            return local.substring(0, "2026-03-01T09:30:00.123".length()) + offset;
-        }
     }
 }

@@ -2,13 +2,13 @@ package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.cli.LogSetup.TimeConverter;
+import ch.qos.logback.core.util.CachingDateFormatter;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class TimeConverterTest {
+class LogTimeTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -19,8 +19,8 @@ class TimeConverterTest {
             })
     void hasTheSameLengthWithEachTime(String text) {
         OffsetDateTime time = OffsetDateTime.parse(text);
+        var formatter = new CachingDateFormatter(LogSetup.TIME_FORMAT, ZoneOffset.from(time));
 
-        assertThat(TimeConverter.text(time.toInstant().toEpochMilli(), ZoneOffset.from(time)))
-                .isEqualTo(text);
+        assertThat(formatter.format(time.toInstant().toEpochMilli())).isEqualTo(text);
     }
 }
