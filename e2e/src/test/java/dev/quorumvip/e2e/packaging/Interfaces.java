@@ -76,9 +76,9 @@ record Interfaces(Path home) {
     }
 
     /** All commands, each with its options. */
-    static SortedSet<String> commands(Class<?> program) {
+    static SortedSet<String> commands(CommandLine program) {
         SortedSet<String> lines = new TreeSet<>();
-        addCommand("quorumvip", new CommandLine(program).getCommandSpec(), lines);
+        addCommand("quorumvip", program.getCommandSpec(), lines);
         return lines;
     }
 

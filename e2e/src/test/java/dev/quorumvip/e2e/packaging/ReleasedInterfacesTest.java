@@ -41,7 +41,7 @@ class ReleasedInterfacesTest {
 
     @Test
     void theCommandsOnlyGrow() throws IOException {
-        expectGrowth("commands", Interfaces.commands(QuorumVip.class));
+        expectGrowth("commands", Interfaces.commands(QuorumVip.commandLine()));
     }
 
     @Test
