@@ -166,6 +166,15 @@ spec:
                 description: "Settings for the virtual IPs that get the pool's addresses,\
                   \ as in a VirtualIP's spec."
                 properties:
+                  advertise:
+                    description: "How traffic is drawn to the holder. Layer2: by ARP.\
+                      \ Route: by a route that a routing daemon announces. Provider:\
+                      \ by a program that calls a cloud's API. Default: Layer2."
+                    enum:
+                    - "Layer2"
+                    - "Provider"
+                    - "Route"
+                    type: "string"
                   announcement:
                     default:
                       count: 5
@@ -213,6 +222,14 @@ spec:
                     enum:
                     - "Refuse"
                     - "Report"
+                    type: "string"
+                  connections:
+                    description: "What happens to open TCP connections when the virtual\
+                      \ IP moves. Reset: they are reset on both ends. Keep: they are\
+                      \ left to time out. Default: Reset."
+                    enum:
+                    - "Keep"
+                    - "Reset"
                     type: "string"
                   failover:
                     description: "The failover timing that the virtual IP needs. It\

@@ -134,6 +134,15 @@ spec:
                     \ + \"' is given twice\""
                   rule: "self.all(a, self.exists_one(b, (a == b || (isCIDR(a) && isCIDR(b)\
                     \ && cidr(a).ip() == cidr(b).ip()))))"
+              advertise:
+                description: "How traffic is drawn to the holder. Layer2: by ARP.\
+                  \ Route: by a route that a routing daemon announces. Provider: by\
+                  \ a program that calls a cloud's API. Default: Layer2."
+                enum:
+                - "Layer2"
+                - "Provider"
+                - "Route"
+                type: "string"
               announcement:
                 default:
                   count: 5
@@ -181,6 +190,14 @@ spec:
                 enum:
                 - "Refuse"
                 - "Report"
+                type: "string"
+              connections:
+                description: "What happens to open TCP connections when the virtual\
+                  \ IP moves. Reset: they are reset on both ends. Keep: they are left\
+                  \ to time out. Default: Reset."
+                enum:
+                - "Keep"
+                - "Reset"
                 type: "string"
               egress:
                 description: "Whose connections through the holder leave with the\

@@ -44,6 +44,8 @@ import org.jspecify.annotations.Nullable;
  * @param egress what leaves with it as its source, of all that others send through its holder; default: nothing. Left out as the
  *     gateway is
  * @param nodes the names of the only nodes that may hold it; default: all. Left out as the gateway is
+ * @param advertise {@code layer2}, {@code route} or {@code provider}: how traffic is drawn to the holder. Left out for {@code layer2}
+ * @param connections {@code reset} or {@code keep}: what happens to open TCP connections when it moves. Left out for {@code reset}
  */
 @JsonInclude(Include.NON_NULL)
 public record VipSpec(
@@ -67,7 +69,9 @@ public record VipSpec(
         @Nullable String gateway,
         @Nullable List<String> ports,
         @Nullable EgressSpec egress,
-        @Nullable List<String> nodes) {
+        @Nullable List<String> nodes,
+        @Nullable String advertise,
+        @Nullable String connections) {
     public VipSpec {
         nodes = nodes == null ? null : List.copyOf(nodes);
         addresses = addresses == null ? null : List.copyOf(addresses);
@@ -162,6 +166,8 @@ public record VipSpec(
                 gateway,
                 ports,
                 egress,
+                null,
+                null,
                 null);
     }
 
@@ -193,6 +199,8 @@ public record VipSpec(
         private @Nullable List<String> ports;
         private @Nullable EgressSpec egress;
         private @Nullable List<String> nodes;
+        private @Nullable String advertise;
+        private @Nullable String connections;
 
         private Builder() {}
 
@@ -301,6 +309,16 @@ public record VipSpec(
             return this;
         }
 
+        public Builder advertise(@Nullable String value) {
+            advertise = value;
+            return this;
+        }
+
+        public Builder connections(@Nullable String value) {
+            connections = value;
+            return this;
+        }
+
         public VipSpec build() {
             return new VipSpec(
                     address,
@@ -323,7 +341,9 @@ public record VipSpec(
                     gateway,
                     ports,
                     egress,
-                    nodes);
+                    nodes,
+                    advertise,
+                    connections);
         }
     }
 }

@@ -147,7 +147,17 @@ public record VirtualIPSpec(
         @JsonPropertyDescription(
                 "Whose connections through the holder leave with the virtual IP as their source. Default: nobody's.")
         @Nullable
-        Egress egress) {
+        Egress egress,
+
+        @JsonPropertyDescription(
+                "How traffic is drawn to the holder. Layer2: by ARP. Route: by a route that a routing daemon announces. Provider: by a program that calls a cloud's API. Default: Layer2.")
+        @Nullable
+        Advertise advertise,
+
+        @JsonPropertyDescription(
+                "What happens to open TCP connections when the virtual IP moves. Reset: they are reset on both ends. Keep: they are left to time out. Default: Reset.")
+        @Nullable
+        Connections connections) {
     /** What is left out, or null, is the default. */
     public VirtualIPSpec {
         addresses = addresses == null ? List.of() : List.copyOf(addresses);
@@ -164,5 +174,48 @@ public record VirtualIPSpec(
         paused = paused != null && paused;
         lockDelay = lockDelay == null ? "1s" : lockDelay;
         ports = ports == null ? List.of() : List.copyOf(ports);
+    }
+
+    /** As in 0.2.0. */
+    public VirtualIPSpec(
+            List<String> addresses,
+            @Nullable String interfaceName,
+            Boolean interfaceBySubnet,
+            Map<String, String> nodeSelector,
+            List<NodeExpression> nodeExpressions,
+            List<String> preferredNodes,
+            Preemption preemption,
+            List<HealthCheck> healthChecks,
+            NoneHealthyPolicy ifNoneHealthy,
+            Announcement announcement,
+            ConflictPolicy conflictPolicy,
+            @Nullable Failover failover,
+            QuorumLossPolicy onQuorumLoss,
+            Boolean paused,
+            String lockDelay,
+            @Nullable String gateway,
+            List<String> ports,
+            @Nullable Egress egress) {
+        this(
+                addresses,
+                interfaceName,
+                interfaceBySubnet,
+                nodeSelector,
+                nodeExpressions,
+                preferredNodes,
+                preemption,
+                healthChecks,
+                ifNoneHealthy,
+                announcement,
+                conflictPolicy,
+                failover,
+                onQuorumLoss,
+                paused,
+                lockDelay,
+                gateway,
+                ports,
+                egress,
+                null,
+                null);
     }
 }

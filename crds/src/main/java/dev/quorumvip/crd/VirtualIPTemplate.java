@@ -115,7 +115,17 @@ public record VirtualIPTemplate(
         @Size(min = 1, max = 80)
         @ValidationRule(value = SpecRules.GATEWAY, message = SpecRules.GATEWAY_SAYS)
         @Nullable
-        String gateway) {
+        String gateway,
+
+        @JsonPropertyDescription(
+                "How traffic is drawn to the holder. Layer2: by ARP. Route: by a route that a routing daemon announces. Provider: by a program that calls a cloud's API. Default: Layer2.")
+        @Nullable
+        Advertise advertise,
+
+        @JsonPropertyDescription(
+                "What happens to open TCP connections when the virtual IP moves. Reset: they are reset on both ends. Keep: they are left to time out. Default: Reset.")
+        @Nullable
+        Connections connections) {
     /** The name of the check that a Service's virtual IP has for the traffic policy Local. */
     public static final String LOCAL_ENDPOINTS = "local-endpoints";
 
@@ -151,6 +161,41 @@ public record VirtualIPTemplate(
         lockDelay = lockDelay == null ? "1s" : lockDelay;
     }
 
+    /** As in 0.2.0. */
+    public VirtualIPTemplate(
+            @Nullable String interfaceName,
+            Boolean interfaceBySubnet,
+            Map<String, String> nodeSelector,
+            List<NodeExpression> nodeExpressions,
+            List<String> preferredNodes,
+            Preemption preemption,
+            List<HealthCheck> healthChecks,
+            NoneHealthyPolicy ifNoneHealthy,
+            Announcement announcement,
+            ConflictPolicy conflictPolicy,
+            @Nullable Failover failover,
+            QuorumLossPolicy onQuorumLoss,
+            String lockDelay,
+            @Nullable String gateway) {
+        this(
+                interfaceName,
+                interfaceBySubnet,
+                nodeSelector,
+                nodeExpressions,
+                preferredNodes,
+                preemption,
+                healthChecks,
+                ifNoneHealthy,
+                announcement,
+                conflictPolicy,
+                failover,
+                onQuorumLoss,
+                lockDelay,
+                gateway,
+                null,
+                null);
+    }
+
     /** The template after which a virtual IP of this spec was made. */
     public static VirtualIPTemplate of(VirtualIPSpec spec) {
         return new VirtualIPTemplate(
@@ -171,7 +216,9 @@ public record VirtualIPTemplate(
                 spec.failover(),
                 spec.onQuorumLoss(),
                 spec.lockDelay(),
-                spec.gateway());
+                spec.gateway(),
+                spec.advertise(),
+                spec.connections());
     }
 
     /**
@@ -214,6 +261,8 @@ public record VirtualIPTemplate(
                 lockDelay,
                 gateway,
                 ports,
-                egress);
+                egress,
+                advertise,
+                connections);
     }
 }

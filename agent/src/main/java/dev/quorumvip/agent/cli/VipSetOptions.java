@@ -136,6 +136,20 @@ final class VipSetOptions {
                             + "IP as their source; may be repeated. A file can name exceptions")
     private @Nullable List<String> egressFrom;
 
+    @Option(
+            names = "--advertise",
+            paramLabel = "layer2|route|provider",
+            description =
+                    "how traffic is drawn to the holder: by ARP, by a route that a routing daemon announces, or by "
+                            + "a program that calls a cloud's API; default: layer2")
+    private @Nullable String advertise;
+
+    @Option(
+            names = "--connections",
+            paramLabel = "reset|keep",
+            description = "when it moves: reset open TCP connections, or leave them to time out; default: reset")
+    private @Nullable String connections;
+
     VipSpec spec(List<String> addresses) {
         return addresses.size() == 1 ? spec(addresses.getFirst(), null) : spec(null, addresses);
     }
@@ -169,6 +183,8 @@ final class VipSetOptions {
                 .gateway(gateway)
                 .ports(ports)
                 .egress(egressFrom == null ? null : new EgressSpec(egressFrom, null))
+                .advertise(advertise)
+                .connections(connections)
                 .build();
     }
 

@@ -223,7 +223,9 @@ class FailureMemoryTest {
                         usual.gateways(),
                         usual.ports(),
                         usual.egress(),
-                        List.of())));
+                        List.of(),
+                        VipDefinition.Advertise.LAYER2,
+                        VipDefinition.Connections.RESET)));
         assign(A);
         end(TransitionReason.UNHEALTHY);
         pass(delay.minusNanos(1));

@@ -788,7 +788,9 @@ class PlacementPlannerTest {
                         definition.gateways(),
                         definition.ports(),
                         definition.egress(),
-                        List.of())));
+                        List.of(),
+                        VipDefinition.Advertise.LAYER2,
+                        VipDefinition.Connections.RESET)));
     }
 
     private void pause(String vip) {

@@ -7,6 +7,8 @@ import dev.quorumvip.api.Json;
 import dev.quorumvip.api.PreemptionSpec;
 import dev.quorumvip.api.TimingStatus;
 import dev.quorumvip.api.VipSpec;
+import dev.quorumvip.crd.Advertise;
+import dev.quorumvip.crd.Connections;
 import dev.quorumvip.crd.Egress;
 import dev.quorumvip.crd.Failover;
 import dev.quorumvip.crd.HealthCheck;
@@ -77,7 +79,14 @@ final class Definitions {
                 .gateway(spec.gateway())
                 .ports(spec.ports().isEmpty() || level < KNOWS_PORTS_AND_EGRESS ? null : spec.ports())
                 .egress(level < KNOWS_PORTS_AND_EGRESS ? null : egress(spec.egress()))
+                .advertise(unlessDefault(spec.advertise(), Advertise.LAYER2))
+                .connections(unlessDefault(spec.connections(), Connections.RESET))
                 .build();
+    }
+
+    /** Agents leave these defaults out, and older ones do not know the fields. */
+    private static <E extends Enum<E>> @Nullable String unlessDefault(@Nullable E value, E usual) {
+        return value == null || value == usual ? null : word(value);
     }
 
     private static @Nullable EgressSpec egress(@Nullable Egress egress) {

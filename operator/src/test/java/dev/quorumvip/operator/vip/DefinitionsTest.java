@@ -56,6 +56,18 @@ class DefinitionsTest {
     }
 
     @Test
+    void tellsAgentsOfAdvertisingAndConnectionsUnlessTheyAreTheDefault() {
+        assertThat(Definitions.of(
+                        virtualIp("web", "{addresses: [192.0.2.5/32], advertise: Route, connections: Keep}"), 3))
+                .extracting("advertise", "connections")
+                .containsExactly("route", "keep");
+        assertThat(Definitions.of(
+                        virtualIp("web", "{addresses: [192.0.2.5/32], advertise: Layer2, connections: Reset}"), 2))
+                .extracting("advertise", "connections")
+                .containsOnlyNulls();
+    }
+
+    @Test
     void agentsThatCannotReadPortsAndEgressAreNotToldOfThem() {
         assertThat(Definitions.of(virtualIp("web", EVERYTHING), 1).ports()).isNull();
         assertThat(Definitions.of(virtualIp("web", EVERYTHING), 1).egress()).isNull();

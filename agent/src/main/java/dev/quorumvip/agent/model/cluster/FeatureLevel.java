@@ -19,6 +19,7 @@ package dev.quorumvip.agent.model.cluster;
  *   <li>3: release 0.3.0. Virtual IPs have up to 64 addresses, and {@code nodes}, as their checks do; a program may take longer than
  *       its check's interval. Held virtual IPs change under their grant, and may share a link-local address.
  *       Agents report that they stop, announce the settling of a single voter, and test each other's ports.
+ *       Virtual IPs have {@code advertise} and {@code connections}.
  *       With a cluster secret, Raft accepts only TLS.
  * </ul>
  *

@@ -7,7 +7,9 @@ import dev.quorumvip.agent.model.cluster.NodeName;
 import dev.quorumvip.agent.model.cluster.PackedAddresses;
 import dev.quorumvip.agent.model.cluster.Port;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.model.definition.VipDefinition.ConflictPolicy;
+import dev.quorumvip.agent.model.definition.VipDefinition.Connections;
 import dev.quorumvip.agent.model.definition.VipDefinition.Draft;
 import dev.quorumvip.agent.model.definition.VipDefinition.NamedTiming;
 import dev.quorumvip.agent.model.definition.VipDefinition.NoneHealthyPolicy;
@@ -64,7 +66,9 @@ public final class DefinitionReader {
             "ownerGeneration",
             "gateway",
             "ports",
-            "egress");
+            "egress",
+            "advertise",
+            "connections");
 
     private final List<FieldProblem> problems = new ArrayList<>();
     private final ObjectFields fields;
@@ -130,6 +134,8 @@ public final class DefinitionReader {
                 .orElse(draft.gateways);
         draft.ports = new TreeSet<>(list(fields, "ports", MOST_PORTS, Port::parse));
         draft.egress = egress();
+        draft.advertise = fields.word("advertise", Advertise.class).orElse(draft.advertise);
+        draft.connections = fields.word("connections", Connections.class).orElse(draft.connections);
         return problems.isEmpty() ? new Reading.Read(draft.done()) : new Reading.Wrong(problems);
     }
 

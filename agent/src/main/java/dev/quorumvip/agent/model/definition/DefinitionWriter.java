@@ -4,6 +4,8 @@ import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.cluster.Network;
 import dev.quorumvip.agent.model.cluster.Port;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
+import dev.quorumvip.agent.model.definition.VipDefinition.Connections;
 import dev.quorumvip.api.AnnouncementSpec;
 import dev.quorumvip.api.DurationText;
 import dev.quorumvip.api.EgressSpec;
@@ -59,6 +61,8 @@ public final class DefinitionWriter {
                                         .map(Port::toString)
                                         .toList())
                 .egress(definition.egress().equals(Egress.NONE) ? null : egress(definition.egress()))
+                .advertise(definition.advertise() == Advertise.LAYER2 ? null : word(definition.advertise()))
+                .connections(definition.connections() == Connections.RESET ? null : word(definition.connections()))
                 .build();
     }
 

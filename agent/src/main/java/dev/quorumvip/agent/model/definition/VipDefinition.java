@@ -38,6 +38,8 @@ import java.util.function.Consumer;
  * @param ports the only ports that other machines reach; none for all
  * @param egress what leaves with it as its source, of all that others send through the holder
  * @param nodes the names of the only nodes that may hold it; empty for every node
+ * @param advertise how traffic is drawn to the holder
+ * @param connections what happens to open TCP connections when it moves
  */
 public record VipDefinition(
         List<VipAddress> addresses,
@@ -57,7 +59,9 @@ public record VipDefinition(
         Gateways gateways,
         SortedSet<Port> ports,
         Egress egress,
-        List<String> nodes) {
+        List<String> nodes,
+        Advertise advertise,
+        Connections connections) {
     /** The priority of a node that is not named. */
     public static final int DEFAULT_PRIORITY = 100;
 
@@ -112,6 +116,12 @@ public record VipDefinition(
                 .map(HealthCheck::timing)
                 .anyMatch(timing -> timing.timeout().compareTo(timing.interval()) > 0)) {
             later.add(new LaterField("healthChecks.timeout", FeatureLevel.THIRD));
+        }
+        if (advertise != Advertise.LAYER2) {
+            later.add(new LaterField("advertise", FeatureLevel.THIRD));
+        }
+        if (connections != Connections.RESET) {
+            later.add(new LaterField("connections", FeatureLevel.THIRD));
         }
         return List.copyOf(later);
     }
@@ -177,6 +187,16 @@ public record VipDefinition(
     /** The same, answering by these. */
     public VipDefinition answeringBy(Gateways routers) {
         return with(draft -> draft.gateways = routers);
+    }
+
+    /** The same, advertised in this way. */
+    public VipDefinition advertisedBy(Advertise way) {
+        return with(draft -> draft.advertise = way);
+    }
+
+    /** The same, with this treatment of open connections. */
+    public VipDefinition withConnections(Connections treatment) {
+        return with(draft -> draft.connections = treatment);
     }
 
     /** How much a node of that name is preferred. */
@@ -272,6 +292,8 @@ public record VipDefinition(
         SortedSet<Port> ports = new TreeSet<>();
         Egress egress = Egress.NONE;
         List<String> nodes = List.of();
+        Advertise advertise = Advertise.LAYER2;
+        Connections connections = Connections.RESET;
 
         Draft() {}
 
@@ -294,6 +316,8 @@ public record VipDefinition(
             this.ports = from.ports;
             this.egress = from.egress;
             this.nodes = from.nodes;
+            this.advertise = from.advertise;
+            this.connections = from.connections;
         }
 
         VipDefinition done() {
@@ -315,7 +339,9 @@ public record VipDefinition(
                     gateways,
                     ports,
                     egress,
-                    nodes);
+                    nodes,
+                    advertise,
+                    connections);
         }
     }
 
@@ -359,5 +385,23 @@ public record VipDefinition(
         REFUSE,
         /** Claim it all the same, and say so. */
         REPORT
+    }
+
+    /** How traffic is drawn to the holder. */
+    public enum Advertise {
+        /** By ARP and neighbor discovery, on one Ethernet segment. */
+        LAYER2,
+        /** By a kernel route, which a routing daemon announces. */
+        ROUTE,
+        /** By a program that calls a hosting provider's API. */
+        PROVIDER
+    }
+
+    /** What happens to the open TCP connections of a VIP that moves to another node. */
+    public enum Connections {
+        /** They are reset on both ends. */
+        RESET,
+        /** They are left to time out. */
+        KEEP
     }
 }

@@ -89,7 +89,9 @@ class DefinitionReaderTest {
                         new Egress(
                                 List.of(Network.parse("10.88.0.0/24"), Network.parse("2001:db8::7")),
                                 List.of(Network.parse("10.0.0.0/8"))),
-                        List.of()));
+                        List.of(),
+                        VipDefinition.Advertise.LAYER2,
+                        VipDefinition.Connections.RESET));
     }
 
     @Test
@@ -238,6 +240,24 @@ class DefinitionReaderTest {
                          "onQuorumLoss": "release",
                          "paused": false,
                          "lockDelay": "1s"}"""));
+    }
+
+    @Test
+    void advertisingAndConnectionsNeedTheThirdLevelUnlessTheyAreTheDefault() throws JsonProcessingException {
+        VipDefinition usual = read("{\"address\":\"10.0.0.5/24\",\"advertise\":\"layer2\",\"connections\":\"reset\"}");
+        assertThat(usual.laterFields()).isEmpty();
+        assertThat(DefinitionWriter.write(usual))
+                .extracting("advertise", "connections")
+                .containsOnlyNulls();
+
+        VipDefinition routed = read("{\"address\":\"10.0.0.5/32\",\"advertise\":\"Route\",\"connections\":\"keep\"}");
+        assertThat(routed.laterFields())
+                .extracting(VipDefinition.LaterField::name)
+                .containsExactly("advertise", "connections");
+        assertThat(routed.neededLevel().value()).isEqualTo(3);
+        assertThat(DefinitionWriter.write(routed))
+                .extracting("advertise", "connections")
+                .containsExactly("route", "keep");
     }
 
     @Test
