@@ -100,10 +100,10 @@ spec:
                   rule: "self.all(a, (isCIDR(a) || (a.split('-').size() == 2 && isIP(a.split('-')[0])\
                     \ && isIP(a.split('-')[1]) && ip(a.split('-')[0]).family() ==\
                     \ ip(a.split('-')[1]).family())))"
-                - message: "each CIDR must be a network, without bits behind its prefix"
+                - message: "each CIDR must be a network, without host bits"
                   messageExpression: "\"'\" + self.filter(a, (isCIDR(a) && !(cidr(a).masked().ip()\
                     \ == cidr(a).ip())))[0] + \"' is an address and not a network:\
-                    \ clear the bits behind the prefix, or give a range\""
+                    \ clear the host bits, or give a range\""
                   rule: "!self.exists(a, (isCIDR(a) && !(cidr(a).masked().ip() ==\
                     \ cidr(a).ip())))"
                 - message: "each range must go from its lowest to its highest address"
@@ -114,7 +114,7 @@ spec:
                     \ * 65536 + int(a.split('-')[0].split('.')[2]) * 256 + int(a.split('-')[0].split('.')[3]))\
                     \ > (int(a.split('-')[1].split('.')[0]) * 16777216 + int(a.split('-')[1].split('.')[1])\
                     \ * 65536 + int(a.split('-')[1].split('.')[2]) * 256 + int(a.split('-')[1].split('.')[3]))))[0]\
-                    \ + \"' begins behind its end\""
+                    \ + \"' begins after its end\""
                   rule: "!self.exists(a, ((a.split('-').size() == 2 && isIP(a.split('-')[0])\
                     \ && isIP(a.split('-')[1]) && ip(a.split('-')[0]).family() ==\
                     \ ip(a.split('-')[1]).family()) && ip(a.split('-')[0]).family()\
@@ -122,7 +122,7 @@ spec:
                     \ * 65536 + int(a.split('-')[0].split('.')[2]) * 256 + int(a.split('-')[0].split('.')[3]))\
                     \ > (int(a.split('-')[1].split('.')[0]) * 16777216 + int(a.split('-')[1].split('.')[1])\
                     \ * 65536 + int(a.split('-')[1].split('.')[2]) * 256 + int(a.split('-')[1].split('.')[3]))))"
-                - message: "each must have addresses that a host can have on a segment"
+                - message: "each must contain only valid host addresses"
                   messageExpression: "\"'\" + self.filter(a, ((isCIDR(a) && ['0.0.0.0/8',\
                     \ '127.0.0.0/8', '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
                     \ cidr(r).containsCIDR(a) || cidr(a).containsCIDR(r))) || ((a.split('-').size()\
@@ -130,9 +130,8 @@ spec:
                     \ == ip(a.split('-')[1]).family()) && ['0.0.0.0/8', '127.0.0.0/8',\
                     \ '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
                     \ cidr(r).containsIP(a.split('-')[0]) || cidr(r).containsIP(a.split('-')[1])))))[0]\
-                    \ + \"' has addresses that no host can have on a segment: unspecified,\
-                    \ loopback, multicast or reserved ones, or IPv4 addresses that\
-                    \ hosts give themselves\""
+                    \ + \"' contains invalid host addresses: unspecified, loopback,\
+                    \ multicast or reserved ones, or IPv4 link-local addresses\""
                   rule: "!self.exists(a, ((isCIDR(a) && ['0.0.0.0/8', '127.0.0.0/8',\
                     \ '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
                     \ cidr(r).containsCIDR(a) || cidr(a).containsCIDR(r))) || ((a.split('-').size()\
@@ -167,12 +166,12 @@ spec:
                 maxProperties: 16
                 type: "object"
                 x-kubernetes-validations:
-                - message: "each key must be a label's: letters, digits, '-', '_'\
-                    \ and '.', begun and ended by a letter or digit, with or without\
-                    \ a DNS name and '/' before it"
+                - message: "each key must be a label key: letters, digits, '-', '_'\
+                    \ and '.', beginning and ending with a letter or digit, with or\
+                    \ without a DNS name and '/' before it"
                   rule: "self.all(k, !format.qualifiedName().validate(k).hasValue())"
-                - message: "each value must be a label's: up to 63 letters, digits,\
-                    \ '-', '_' and '.', begun and ended by a letter or digit"
+                - message: "each value must be a label value: up to 63 letters, digits,\
+                    \ '-', '_' and '.', beginning and ending with a letter or digit"
                   rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
               template:
                 default:
@@ -204,8 +203,8 @@ spec:
                       count: 5
                       interval: "100ms"
                       refresh: "10s"
-                    description: "How the holder tells the network where the virtual\
-                      \ IP is."
+                    description: "How the holder announces the virtual IP, by gratuitous\
+                      \ ARP or neighbor advertisements."
                     properties:
                       count:
                         default: 5
@@ -372,7 +371,7 @@ spec:
                               maxProperties: 16
                               type: "object"
                               x-kubernetes-validations:
-                              - message: "each name must be a header's, of at most\
+                              - message: "each name must be a header name of at most\
                                   \ 64 characters"
                                 rule: "self.all(h, h.size() <= 64 && h.matches('^[!#$%&\\\
                                   '*+.^_`|~0-9A-Za-z-]+$'))"
@@ -385,8 +384,8 @@ spec:
                                 rule: "self.all(h, !(h.lowerAscii() in ['host', 'connection',\
                                   \ 'content-length', 'expect', 'keep-alive', 'te',\
                                   \ 'trailer', 'transfer-encoding', 'upgrade']))"
-                              - message: "a header is given twice, in capital and\
-                                  \ in small letters"
+                              - message: "a header is given twice, in upper and lower\
+                                  \ case"
                                 rule: "self.all(h, self.exists_one(other, other.lowerAscii()\
                                   \ == h.lowerAscii()))"
                               - message: "must be at most 8192 characters together"
@@ -492,7 +491,7 @@ spec:
                               type: "object"
                               x-kubernetes-validations:
                               - fieldPath: ".ca"
-                                message: "is of no use if any certificate will do"
+                                message: "has no effect with skipVerify"
                                 reason: "FieldValueForbidden"
                                 rule: "!(has(self.ca) && self.skipVerify)"
                           required:
@@ -500,12 +499,12 @@ spec:
                           type: "object"
                           x-kubernetes-validations:
                           - fieldPath: ".body"
-                            message: "cannot be expected of HEAD, whose answer has\
-                              \ none"
+                            message: "cannot be used with HEAD, whose response has\
+                              \ no body"
                             reason: "FieldValueForbidden"
                             rule: "!has(self.body) || self.method != 'HEAD'"
                           - fieldPath: ".tls"
-                            message: "is of no use with the scheme HTTP: give scheme\
+                            message: "has no effect with the scheme HTTP: give scheme\
                               \ HTTPS"
                             reason: "FieldValueForbidden"
                             rule: "!has(self.tls) || self.scheme == 'HTTPS'"
@@ -583,9 +582,9 @@ spec:
                               \ && duration(self) >= duration('10ms') && duration(self)\
                               \ <= duration('1m')"
                         weight:
-                          description: "What a node's priority changes by while the\
-                            \ check fails there, -1000 to -1. Without it the node\
-                            \ cannot have the virtual IP then."
+                          description: "Added to a node's priority while the check\
+                            \ fails there, -1000 to -1. Without a weight, a node whose\
+                            \ check fails cannot hold the virtual IP."
                           maximum: -1.0
                           minimum: -1000.0
                           type: "integer"
@@ -710,12 +709,13 @@ spec:
                     maxProperties: 16
                     type: "object"
                     x-kubernetes-validations:
-                    - message: "each key must be a label's: letters, digits, '-',\
-                        \ '_' and '.', begun and ended by a letter or digit, with\
-                        \ or without a DNS name and '/' before it"
+                    - message: "each key must be a label key: letters, digits, '-',\
+                        \ '_' and '.', beginning and ending with a letter or digit,\
+                        \ with or without a DNS name and '/' before it"
                       rule: "self.all(k, !format.qualifiedName().validate(k).hasValue())"
-                    - message: "each value must be a label's: up to 63 letters, digits,\
-                        \ '-', '_' and '.', begun and ended by a letter or digit"
+                    - message: "each value must be a label value: up to 63 letters,\
+                        \ digits, '-', '_' and '.', beginning and ending with a letter\
+                        \ or digit"
                       rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
                   onQuorumLoss:
                     default: "Release"
@@ -776,8 +776,8 @@ spec:
                     - message: "each must be the name of a node: lower-case letters,\
                         \ digits, '-' and '.'"
                       messageExpression: "\"'\" + self.filter(n, format.dns1123Subdomain().validate(n).hasValue())[0]\
-                        \ + \"' is no name of a node: lower-case letters, digits,\
-                        \ '-' and '.'\""
+                        \ + \"' is not a node name: lower-case letters, digits, '-'\
+                        \ and '.'\""
                       rule: "self.all(n, !format.dns1123Subdomain().validate(n).hasValue())"
                     - message: "a node is named twice"
                       messageExpression: "\"'\" + self.filter(n, !self.exists_one(m,\
@@ -969,29 +969,29 @@ spec:
                   messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (cidr(a).prefixLength()\
                     \ == 0))[0] + \"' has the prefix 0; it must be 1 or more\""
                   rule: "self.all(a, !isCIDR(a) || !(cidr(a).prefixLength() == 0))"
-                - message: "each must be an address that a host can have on a segment"
+                - message: "each must be a valid host address"
                   messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (['0.0.0.0/8',\
                     \ '127.0.0.0/8', '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
-                    \ cidr(r).containsIP(cidr(a).ip()))))[0] + \"' is no address that\
-                    \ a host can have on a segment: it is unspecified, loopback, multicast,\
-                    \ reserved, or an IPv4 address that hosts give themselves\""
+                    \ cidr(r).containsIP(cidr(a).ip()))))[0] + \"' is not a valid\
+                    \ host address: it is unspecified, loopback, multicast, reserved,\
+                    \ or an IPv4 link-local address\""
                   rule: "self.all(a, !isCIDR(a) || !(['0.0.0.0/8', '127.0.0.0/8',\
                     \ '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
                     \ cidr(r).containsIP(cidr(a).ip()))))"
-                - message: "none may be its network's own address"
+                - message: "none may be a network address"
                   messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (cidr(a).prefixLength()\
                     \ < (cidr(a).ip().family() == 4 ? 31 : 127) && cidr(a).masked().ip()\
-                    \ == cidr(a).ip()))[0] + \"' is the network's own address; give\
-                    \ one of its hosts'\""
+                    \ == cidr(a).ip()))[0] + \"' is the network address; use a host\
+                    \ address\""
                   rule: "self.all(a, !isCIDR(a) || !(cidr(a).prefixLength() < (cidr(a).ip().family()\
                     \ == 4 ? 31 : 127) && cidr(a).masked().ip() == cidr(a).ip()))"
-                - message: "none may be its network's broadcast address"
+                - message: "none may be a broadcast address"
                   messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (cidr(a).ip().family()\
                     \ == 4 && cidr(a).prefixLength() < 31 && [0, 1, 2, 3].all(i, cidr(a).prefixLength()\
                     \ >= 8 * i + 8 || (int(a.split('/')[0].split('.')[i]) + 1) % [256,\
                     \ 128, 64, 32, 16, 8, 4, 2][cidr(a).prefixLength() <= 8 * i ?\
                     \ 0 : cidr(a).prefixLength() - 8 * i] == 0)))[0] + \"' is the\
-                    \ network's broadcast address; give one of its hosts'\""
+                    \ broadcast address; use a host address\""
                   rule: "self.all(a, !isCIDR(a) || !(cidr(a).ip().family() == 4 &&\
                     \ cidr(a).prefixLength() < 31 && [0, 1, 2, 3].all(i, cidr(a).prefixLength()\
                     \ >= 8 * i + 8 || (int(a.split('/')[0].split('.')[i]) + 1) % [256,\
@@ -1017,8 +1017,8 @@ spec:
                   count: 5
                   interval: "100ms"
                   refresh: "10s"
-                description: "How the holder tells the network where the virtual IP\
-                  \ is."
+                description: "How the holder announces the virtual IP, by gratuitous\
+                  \ ARP or neighbor advertisements."
                 properties:
                   count:
                     default: 5
@@ -1069,12 +1069,12 @@ spec:
                 - "Reset"
                 type: "string"
               egress:
-                description: "Whose connections through the holder leave with the\
-                  \ virtual IP as their source. Default: nobody's."
+                description: "Forwarded traffic that the holder source-NATs to the\
+                  \ virtual IP. Default: none."
                 properties:
                   except:
-                    description: "Addresses and networks to which they keep their\
-                      \ own source."
+                    description: "Destination addresses and networks that are exempt\
+                      \ from source NAT."
                     items:
                       maxLength: 43
                       type: "string"
@@ -1217,7 +1217,7 @@ spec:
                           maxProperties: 16
                           type: "object"
                           x-kubernetes-validations:
-                          - message: "each name must be a header's, of at most 64\
+                          - message: "each name must be a header name of at most 64\
                               \ characters"
                             rule: "self.all(h, h.size() <= 64 && h.matches('^[!#$%&\\\
                               '*+.^_`|~0-9A-Za-z-]+$'))"
@@ -1230,8 +1230,8 @@ spec:
                             rule: "self.all(h, !(h.lowerAscii() in ['host', 'connection',\
                               \ 'content-length', 'expect', 'keep-alive', 'te', 'trailer',\
                               \ 'transfer-encoding', 'upgrade']))"
-                          - message: "a header is given twice, in capital and in small\
-                              \ letters"
+                          - message: "a header is given twice, in upper and lower\
+                              \ case"
                             rule: "self.all(h, self.exists_one(other, other.lowerAscii()\
                               \ == h.lowerAscii()))"
                           - message: "must be at most 8192 characters together"
@@ -1336,7 +1336,7 @@ spec:
                           type: "object"
                           x-kubernetes-validations:
                           - fieldPath: ".ca"
-                            message: "is of no use if any certificate will do"
+                            message: "has no effect with skipVerify"
                             reason: "FieldValueForbidden"
                             rule: "!(has(self.ca) && self.skipVerify)"
                       required:
@@ -1344,11 +1344,13 @@ spec:
                       type: "object"
                       x-kubernetes-validations:
                       - fieldPath: ".body"
-                        message: "cannot be expected of HEAD, whose answer has none"
+                        message: "cannot be used with HEAD, whose response has no\
+                          \ body"
                         reason: "FieldValueForbidden"
                         rule: "!has(self.body) || self.method != 'HEAD'"
                       - fieldPath: ".tls"
-                        message: "is of no use with the scheme HTTP: give scheme HTTPS"
+                        message: "has no effect with the scheme HTTP: give scheme\
+                          \ HTTPS"
                         reason: "FieldValueForbidden"
                         rule: "!has(self.tls) || self.scheme == 'HTTPS'"
                     interval:
@@ -1425,9 +1427,9 @@ spec:
                           \ && duration(self) >= duration('10ms') && duration(self)\
                           \ <= duration('1m')"
                     weight:
-                      description: "What a node's priority changes by while the check\
-                        \ fails there, -1000 to -1. Without it the node cannot have\
-                        \ the virtual IP then."
+                      description: "Added to a node's priority while the check fails\
+                        \ there, -1000 to -1. Without a weight, a node whose check\
+                        \ fails cannot hold the virtual IP."
                       maximum: -1.0
                       minimum: -1000.0
                       type: "integer"
@@ -1543,12 +1545,12 @@ spec:
                 maxProperties: 16
                 type: "object"
                 x-kubernetes-validations:
-                - message: "each key must be a label's: letters, digits, '-', '_'\
-                    \ and '.', begun and ended by a letter or digit, with or without\
-                    \ a DNS name and '/' before it"
+                - message: "each key must be a label key: letters, digits, '-', '_'\
+                    \ and '.', beginning and ending with a letter or digit, with or\
+                    \ without a DNS name and '/' before it"
                   rule: "self.all(k, !format.qualifiedName().validate(k).hasValue())"
-                - message: "each value must be a label's: up to 63 letters, digits,\
-                    \ '-', '_' and '.', begun and ended by a letter or digit"
+                - message: "each value must be a label value: up to 63 letters, digits,\
+                    \ '-', '_' and '.', beginning and ending with a letter or digit"
                   rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
               onQuorumLoss:
                 default: "Release"
@@ -1628,8 +1630,8 @@ spec:
                 - message: "each must be the name of a node: lower-case letters, digits,\
                     \ '-' and '.'"
                   messageExpression: "\"'\" + self.filter(n, format.dns1123Subdomain().validate(n).hasValue())[0]\
-                    \ + \"' is no name of a node: lower-case letters, digits, '-'\
-                    \ and '.'\""
+                    \ + \"' is not a node name: lower-case letters, digits, '-' and\
+                    \ '.'\""
                   rule: "self.all(n, !format.dns1123Subdomain().validate(n).hasValue())"
                 - message: "a node is named twice"
                   messageExpression: "\"'\" + self.filter(n, !self.exists_one(m, m\
@@ -1709,7 +1711,7 @@ spec:
                     description: "The interface that carries it."
                     type: "string"
                   mac:
-                    description: "The interface's hardware address."
+                    description: "The interface's MAC address."
                     type: "string"
                   node:
                     description: "The node's name."
@@ -1735,7 +1737,7 @@ spec:
                     format: "date-time"
                     type: "string"
                   node:
-                    description: "The node that had it then."
+                    description: "The holder at that time."
                     type: "string"
                 required:
                 - "node"
@@ -1786,8 +1788,8 @@ spec:
                       type: "array"
                       x-kubernetes-list-type: "atomic"
                     seenMac:
-                      description: "The hardware address that answered when this node\
-                        \ last asked the network for the virtual IP."
+                      description: "The MAC address that answered when this node last\
+                        \ asked the network for the virtual IP."
                       type: "string"
                   required:
                   - "name"
@@ -1824,7 +1826,7 @@ spec:
                 description: "The revision of the definition that the agents have."
                 type: "integer"
               transitions:
-                description: "How many times a node has got it."
+                description: "How many times it has been assigned to a node."
                 type: "integer"
             type: "object"
         required:

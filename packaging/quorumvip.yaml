@@ -1,5 +1,5 @@
 # The agent's configuration. 'quorumvip init' and 'quorumvip join' write it; or write it yourself, the same for all machines, and
-# 'systemctl enable --now quorumvip'. 'quorumvip start --help' tells all settings, 'quorumvip doctor' what is missing.
+# 'systemctl enable --now quorumvip'. 'quorumvip start --help' lists all settings, 'quorumvip doctor' what is missing.
 # Variables in /etc/quorumvip/quorumvip.env, such as QUORUMVIP_LOG_LEVEL=debug, win over what is here.
 data-dir: /var/lib/quorumvip
 

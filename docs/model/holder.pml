@@ -51,7 +51,7 @@ inline send_round(n) {
 inline round_confirmed(n) {
     lease[n] = lease_left(n);
     forget_round(n);
-    printf("%d     has its majority: the lease is good for %d ticks\n", n, lease[n])
+    printf("%d     has its majority: the lease is valid for %d ticks\n", n, lease[n])
 }
 
 #define may_confirm(n) (acting(n) && round[n] != NONE && confirms(acks[n], voters[judged_by(n)]))

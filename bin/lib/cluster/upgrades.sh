@@ -65,7 +65,7 @@ said() {
     ((silence <= LONGEST_OUTAGE)) || die "that is longer than $LONGEST_OUTAGE ms"
 }
 
-# changes_of_neighbour IP FILE: how often another hardware address took its place, in what 'ip monitor neigh' wrote.
+# changes_of_neighbour IP FILE: how often another MAC address took its place, in what 'ip monitor neigh' wrote.
 changes_of_neighbour() {
     awk -v ip="$1" '$1 == ip {
         for (i = 2; i < NF; i++) if ($i == "lladdr") {

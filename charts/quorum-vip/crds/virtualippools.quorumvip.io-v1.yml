@@ -76,10 +76,10 @@ spec:
                   rule: "self.all(a, (isCIDR(a) || (a.split('-').size() == 2 && isIP(a.split('-')[0])\
                     \ && isIP(a.split('-')[1]) && ip(a.split('-')[0]).family() ==\
                     \ ip(a.split('-')[1]).family())))"
-                - message: "each CIDR must be a network, without bits behind its prefix"
+                - message: "each CIDR must be a network, without host bits"
                   messageExpression: "\"'\" + self.filter(a, (isCIDR(a) && !(cidr(a).masked().ip()\
                     \ == cidr(a).ip())))[0] + \"' is an address and not a network:\
-                    \ clear the bits behind the prefix, or give a range\""
+                    \ clear the host bits, or give a range\""
                   rule: "!self.exists(a, (isCIDR(a) && !(cidr(a).masked().ip() ==\
                     \ cidr(a).ip())))"
                 - message: "each range must go from its lowest to its highest address"
@@ -90,7 +90,7 @@ spec:
                     \ * 65536 + int(a.split('-')[0].split('.')[2]) * 256 + int(a.split('-')[0].split('.')[3]))\
                     \ > (int(a.split('-')[1].split('.')[0]) * 16777216 + int(a.split('-')[1].split('.')[1])\
                     \ * 65536 + int(a.split('-')[1].split('.')[2]) * 256 + int(a.split('-')[1].split('.')[3]))))[0]\
-                    \ + \"' begins behind its end\""
+                    \ + \"' begins after its end\""
                   rule: "!self.exists(a, ((a.split('-').size() == 2 && isIP(a.split('-')[0])\
                     \ && isIP(a.split('-')[1]) && ip(a.split('-')[0]).family() ==\
                     \ ip(a.split('-')[1]).family()) && ip(a.split('-')[0]).family()\
@@ -98,7 +98,7 @@ spec:
                     \ * 65536 + int(a.split('-')[0].split('.')[2]) * 256 + int(a.split('-')[0].split('.')[3]))\
                     \ > (int(a.split('-')[1].split('.')[0]) * 16777216 + int(a.split('-')[1].split('.')[1])\
                     \ * 65536 + int(a.split('-')[1].split('.')[2]) * 256 + int(a.split('-')[1].split('.')[3]))))"
-                - message: "each must have addresses that a host can have on a segment"
+                - message: "each must contain only valid host addresses"
                   messageExpression: "\"'\" + self.filter(a, ((isCIDR(a) && ['0.0.0.0/8',\
                     \ '127.0.0.0/8', '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
                     \ cidr(r).containsCIDR(a) || cidr(a).containsCIDR(r))) || ((a.split('-').size()\
@@ -106,9 +106,8 @@ spec:
                     \ == ip(a.split('-')[1]).family()) && ['0.0.0.0/8', '127.0.0.0/8',\
                     \ '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
                     \ cidr(r).containsIP(a.split('-')[0]) || cidr(r).containsIP(a.split('-')[1])))))[0]\
-                    \ + \"' has addresses that no host can have on a segment: unspecified,\
-                    \ loopback, multicast or reserved ones, or IPv4 addresses that\
-                    \ hosts give themselves\""
+                    \ + \"' contains invalid host addresses: unspecified, loopback,\
+                    \ multicast or reserved ones, or IPv4 link-local addresses\""
                   rule: "!self.exists(a, ((isCIDR(a) && ['0.0.0.0/8', '127.0.0.0/8',\
                     \ '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
                     \ cidr(r).containsCIDR(a) || cidr(a).containsCIDR(r))) || ((a.split('-').size()\
@@ -143,12 +142,12 @@ spec:
                 maxProperties: 16
                 type: "object"
                 x-kubernetes-validations:
-                - message: "each key must be a label's: letters, digits, '-', '_'\
-                    \ and '.', begun and ended by a letter or digit, with or without\
-                    \ a DNS name and '/' before it"
+                - message: "each key must be a label key: letters, digits, '-', '_'\
+                    \ and '.', beginning and ending with a letter or digit, with or\
+                    \ without a DNS name and '/' before it"
                   rule: "self.all(k, !format.qualifiedName().validate(k).hasValue())"
-                - message: "each value must be a label's: up to 63 letters, digits,\
-                    \ '-', '_' and '.', begun and ended by a letter or digit"
+                - message: "each value must be a label value: up to 63 letters, digits,\
+                    \ '-', '_' and '.', beginning and ending with a letter or digit"
                   rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
               template:
                 default:
@@ -180,8 +179,8 @@ spec:
                       count: 5
                       interval: "100ms"
                       refresh: "10s"
-                    description: "How the holder tells the network where the virtual\
-                      \ IP is."
+                    description: "How the holder announces the virtual IP, by gratuitous\
+                      \ ARP or neighbor advertisements."
                     properties:
                       count:
                         default: 5
@@ -348,7 +347,7 @@ spec:
                               maxProperties: 16
                               type: "object"
                               x-kubernetes-validations:
-                              - message: "each name must be a header's, of at most\
+                              - message: "each name must be a header name of at most\
                                   \ 64 characters"
                                 rule: "self.all(h, h.size() <= 64 && h.matches('^[!#$%&\\\
                                   '*+.^_`|~0-9A-Za-z-]+$'))"
@@ -361,8 +360,8 @@ spec:
                                 rule: "self.all(h, !(h.lowerAscii() in ['host', 'connection',\
                                   \ 'content-length', 'expect', 'keep-alive', 'te',\
                                   \ 'trailer', 'transfer-encoding', 'upgrade']))"
-                              - message: "a header is given twice, in capital and\
-                                  \ in small letters"
+                              - message: "a header is given twice, in upper and lower\
+                                  \ case"
                                 rule: "self.all(h, self.exists_one(other, other.lowerAscii()\
                                   \ == h.lowerAscii()))"
                               - message: "must be at most 8192 characters together"
@@ -468,7 +467,7 @@ spec:
                               type: "object"
                               x-kubernetes-validations:
                               - fieldPath: ".ca"
-                                message: "is of no use if any certificate will do"
+                                message: "has no effect with skipVerify"
                                 reason: "FieldValueForbidden"
                                 rule: "!(has(self.ca) && self.skipVerify)"
                           required:
@@ -476,12 +475,12 @@ spec:
                           type: "object"
                           x-kubernetes-validations:
                           - fieldPath: ".body"
-                            message: "cannot be expected of HEAD, whose answer has\
-                              \ none"
+                            message: "cannot be used with HEAD, whose response has\
+                              \ no body"
                             reason: "FieldValueForbidden"
                             rule: "!has(self.body) || self.method != 'HEAD'"
                           - fieldPath: ".tls"
-                            message: "is of no use with the scheme HTTP: give scheme\
+                            message: "has no effect with the scheme HTTP: give scheme\
                               \ HTTPS"
                             reason: "FieldValueForbidden"
                             rule: "!has(self.tls) || self.scheme == 'HTTPS'"
@@ -559,9 +558,9 @@ spec:
                               \ && duration(self) >= duration('10ms') && duration(self)\
                               \ <= duration('1m')"
                         weight:
-                          description: "What a node's priority changes by while the\
-                            \ check fails there, -1000 to -1. Without it the node\
-                            \ cannot have the virtual IP then."
+                          description: "Added to a node's priority while the check\
+                            \ fails there, -1000 to -1. Without a weight, a node whose\
+                            \ check fails cannot hold the virtual IP."
                           maximum: -1.0
                           minimum: -1000.0
                           type: "integer"
@@ -686,12 +685,13 @@ spec:
                     maxProperties: 16
                     type: "object"
                     x-kubernetes-validations:
-                    - message: "each key must be a label's: letters, digits, '-',\
-                        \ '_' and '.', begun and ended by a letter or digit, with\
-                        \ or without a DNS name and '/' before it"
+                    - message: "each key must be a label key: letters, digits, '-',\
+                        \ '_' and '.', beginning and ending with a letter or digit,\
+                        \ with or without a DNS name and '/' before it"
                       rule: "self.all(k, !format.qualifiedName().validate(k).hasValue())"
-                    - message: "each value must be a label's: up to 63 letters, digits,\
-                        \ '-', '_' and '.', begun and ended by a letter or digit"
+                    - message: "each value must be a label value: up to 63 letters,\
+                        \ digits, '-', '_' and '.', beginning and ending with a letter\
+                        \ or digit"
                       rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
                   onQuorumLoss:
                     default: "Release"
@@ -752,8 +752,8 @@ spec:
                     - message: "each must be the name of a node: lower-case letters,\
                         \ digits, '-' and '.'"
                       messageExpression: "\"'\" + self.filter(n, format.dns1123Subdomain().validate(n).hasValue())[0]\
-                        \ + \"' is no name of a node: lower-case letters, digits,\
-                        \ '-' and '.'\""
+                        \ + \"' is not a node name: lower-case letters, digits, '-'\
+                        \ and '.'\""
                       rule: "self.all(n, !format.dns1123Subdomain().validate(n).hasValue())"
                     - message: "a node is named twice"
                       messageExpression: "\"'\" + self.filter(n, !self.exists_one(m,\

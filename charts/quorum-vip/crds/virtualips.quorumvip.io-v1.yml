@@ -100,29 +100,29 @@ spec:
                   messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (cidr(a).prefixLength()\
                     \ == 0))[0] + \"' has the prefix 0; it must be 1 or more\""
                   rule: "self.all(a, !isCIDR(a) || !(cidr(a).prefixLength() == 0))"
-                - message: "each must be an address that a host can have on a segment"
+                - message: "each must be a valid host address"
                   messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (['0.0.0.0/8',\
                     \ '127.0.0.0/8', '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
-                    \ cidr(r).containsIP(cidr(a).ip()))))[0] + \"' is no address that\
-                    \ a host can have on a segment: it is unspecified, loopback, multicast,\
-                    \ reserved, or an IPv4 address that hosts give themselves\""
+                    \ cidr(r).containsIP(cidr(a).ip()))))[0] + \"' is not a valid\
+                    \ host address: it is unspecified, loopback, multicast, reserved,\
+                    \ or an IPv4 link-local address\""
                   rule: "self.all(a, !isCIDR(a) || !(['0.0.0.0/8', '127.0.0.0/8',\
                     \ '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
                     \ cidr(r).containsIP(cidr(a).ip()))))"
-                - message: "none may be its network's own address"
+                - message: "none may be a network address"
                   messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (cidr(a).prefixLength()\
                     \ < (cidr(a).ip().family() == 4 ? 31 : 127) && cidr(a).masked().ip()\
-                    \ == cidr(a).ip()))[0] + \"' is the network's own address; give\
-                    \ one of its hosts'\""
+                    \ == cidr(a).ip()))[0] + \"' is the network address; use a host\
+                    \ address\""
                   rule: "self.all(a, !isCIDR(a) || !(cidr(a).prefixLength() < (cidr(a).ip().family()\
                     \ == 4 ? 31 : 127) && cidr(a).masked().ip() == cidr(a).ip()))"
-                - message: "none may be its network's broadcast address"
+                - message: "none may be a broadcast address"
                   messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (cidr(a).ip().family()\
                     \ == 4 && cidr(a).prefixLength() < 31 && [0, 1, 2, 3].all(i, cidr(a).prefixLength()\
                     \ >= 8 * i + 8 || (int(a.split('/')[0].split('.')[i]) + 1) % [256,\
                     \ 128, 64, 32, 16, 8, 4, 2][cidr(a).prefixLength() <= 8 * i ?\
                     \ 0 : cidr(a).prefixLength() - 8 * i] == 0)))[0] + \"' is the\
-                    \ network's broadcast address; give one of its hosts'\""
+                    \ broadcast address; use a host address\""
                   rule: "self.all(a, !isCIDR(a) || !(cidr(a).ip().family() == 4 &&\
                     \ cidr(a).prefixLength() < 31 && [0, 1, 2, 3].all(i, cidr(a).prefixLength()\
                     \ >= 8 * i + 8 || (int(a.split('/')[0].split('.')[i]) + 1) % [256,\
@@ -148,8 +148,8 @@ spec:
                   count: 5
                   interval: "100ms"
                   refresh: "10s"
-                description: "How the holder tells the network where the virtual IP\
-                  \ is."
+                description: "How the holder announces the virtual IP, by gratuitous\
+                  \ ARP or neighbor advertisements."
                 properties:
                   count:
                     default: 5
@@ -200,12 +200,12 @@ spec:
                 - "Reset"
                 type: "string"
               egress:
-                description: "Whose connections through the holder leave with the\
-                  \ virtual IP as their source. Default: nobody's."
+                description: "Forwarded traffic that the holder source-NATs to the\
+                  \ virtual IP. Default: none."
                 properties:
                   except:
-                    description: "Addresses and networks to which they keep their\
-                      \ own source."
+                    description: "Destination addresses and networks that are exempt\
+                      \ from source NAT."
                     items:
                       maxLength: 43
                       type: "string"
@@ -348,7 +348,7 @@ spec:
                           maxProperties: 16
                           type: "object"
                           x-kubernetes-validations:
-                          - message: "each name must be a header's, of at most 64\
+                          - message: "each name must be a header name of at most 64\
                               \ characters"
                             rule: "self.all(h, h.size() <= 64 && h.matches('^[!#$%&\\\
                               '*+.^_`|~0-9A-Za-z-]+$'))"
@@ -361,8 +361,8 @@ spec:
                             rule: "self.all(h, !(h.lowerAscii() in ['host', 'connection',\
                               \ 'content-length', 'expect', 'keep-alive', 'te', 'trailer',\
                               \ 'transfer-encoding', 'upgrade']))"
-                          - message: "a header is given twice, in capital and in small\
-                              \ letters"
+                          - message: "a header is given twice, in upper and lower\
+                              \ case"
                             rule: "self.all(h, self.exists_one(other, other.lowerAscii()\
                               \ == h.lowerAscii()))"
                           - message: "must be at most 8192 characters together"
@@ -467,7 +467,7 @@ spec:
                           type: "object"
                           x-kubernetes-validations:
                           - fieldPath: ".ca"
-                            message: "is of no use if any certificate will do"
+                            message: "has no effect with skipVerify"
                             reason: "FieldValueForbidden"
                             rule: "!(has(self.ca) && self.skipVerify)"
                       required:
@@ -475,11 +475,13 @@ spec:
                       type: "object"
                       x-kubernetes-validations:
                       - fieldPath: ".body"
-                        message: "cannot be expected of HEAD, whose answer has none"
+                        message: "cannot be used with HEAD, whose response has no\
+                          \ body"
                         reason: "FieldValueForbidden"
                         rule: "!has(self.body) || self.method != 'HEAD'"
                       - fieldPath: ".tls"
-                        message: "is of no use with the scheme HTTP: give scheme HTTPS"
+                        message: "has no effect with the scheme HTTP: give scheme\
+                          \ HTTPS"
                         reason: "FieldValueForbidden"
                         rule: "!has(self.tls) || self.scheme == 'HTTPS'"
                     interval:
@@ -556,9 +558,9 @@ spec:
                           \ && duration(self) >= duration('10ms') && duration(self)\
                           \ <= duration('1m')"
                     weight:
-                      description: "What a node's priority changes by while the check\
-                        \ fails there, -1000 to -1. Without it the node cannot have\
-                        \ the virtual IP then."
+                      description: "Added to a node's priority while the check fails\
+                        \ there, -1000 to -1. Without a weight, a node whose check\
+                        \ fails cannot hold the virtual IP."
                       maximum: -1.0
                       minimum: -1000.0
                       type: "integer"
@@ -674,12 +676,12 @@ spec:
                 maxProperties: 16
                 type: "object"
                 x-kubernetes-validations:
-                - message: "each key must be a label's: letters, digits, '-', '_'\
-                    \ and '.', begun and ended by a letter or digit, with or without\
-                    \ a DNS name and '/' before it"
+                - message: "each key must be a label key: letters, digits, '-', '_'\
+                    \ and '.', beginning and ending with a letter or digit, with or\
+                    \ without a DNS name and '/' before it"
                   rule: "self.all(k, !format.qualifiedName().validate(k).hasValue())"
-                - message: "each value must be a label's: up to 63 letters, digits,\
-                    \ '-', '_' and '.', begun and ended by a letter or digit"
+                - message: "each value must be a label value: up to 63 letters, digits,\
+                    \ '-', '_' and '.', beginning and ending with a letter or digit"
                   rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
               onQuorumLoss:
                 default: "Release"
@@ -759,8 +761,8 @@ spec:
                 - message: "each must be the name of a node: lower-case letters, digits,\
                     \ '-' and '.'"
                   messageExpression: "\"'\" + self.filter(n, format.dns1123Subdomain().validate(n).hasValue())[0]\
-                    \ + \"' is no name of a node: lower-case letters, digits, '-'\
-                    \ and '.'\""
+                    \ + \"' is not a node name: lower-case letters, digits, '-' and\
+                    \ '.'\""
                   rule: "self.all(n, !format.dns1123Subdomain().validate(n).hasValue())"
                 - message: "a node is named twice"
                   messageExpression: "\"'\" + self.filter(n, !self.exists_one(m, m\
@@ -840,7 +842,7 @@ spec:
                     description: "The interface that carries it."
                     type: "string"
                   mac:
-                    description: "The interface's hardware address."
+                    description: "The interface's MAC address."
                     type: "string"
                   node:
                     description: "The node's name."
@@ -866,7 +868,7 @@ spec:
                     format: "date-time"
                     type: "string"
                   node:
-                    description: "The node that had it then."
+                    description: "The holder at that time."
                     type: "string"
                 required:
                 - "node"
@@ -917,8 +919,8 @@ spec:
                       type: "array"
                       x-kubernetes-list-type: "atomic"
                     seenMac:
-                      description: "The hardware address that answered when this node\
-                        \ last asked the network for the virtual IP."
+                      description: "The MAC address that answered when this node last\
+                        \ asked the network for the virtual IP."
                       type: "string"
                   required:
                   - "name"
@@ -955,7 +957,7 @@ spec:
                 description: "The revision of the definition that the agents have."
                 type: "integer"
               transitions:
-                description: "How many times a node has got it."
+                description: "How many times it has been assigned to a node."
                 type: "integer"
             type: "object"
         required:

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param id the member's number
  * @param name the member's name
  * @param interfaceName where the address is bound; null while that is not known here
- * @param mac the interface's hardware address, {@code aa:bb:cc:dd:ee:ff}; null while that is not known here
+ * @param mac the interface's MAC address, {@code aa:bb:cc:dd:ee:ff}; null while that is not known here
  * @param since when it was bound, by the holder's wall clock; null while it is not known to be bound
  */
 public record HolderStatus(

@@ -4,7 +4,7 @@ package dev.quorumvip.api;
  * A node that could not serve a virtual IP now.
  *
  * @param node the member's name
- * @param reason {@code UNCHECKED}: its health checks have not said yet; {@code UNHEALTHY}: one of them fails; {@code
+ * @param reason {@code UNCHECKED}: no health check result yet; {@code UNHEALTHY}: one of them fails; {@code
  *     OTHER_TIMING}: its leases have another timing than the VIP needs; {@code NO_INTERFACE}: the interface that the VIP
  *     names, by name, pattern or subnet, is not there, not up, or without carrier; {@code CUT_OFF}: no other machine
  *     answers it on the VIP's segment, which other members reach; {@code

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param address {@code host:port} it is reached by
  * @param role its part in the quorum
  * @param labels what virtual IPs may ask of a node
- * @param macs the hardware addresses of its interfaces, as far as they matter
+ * @param macs the MAC addresses of its interfaces, as far as they matter
  * @param drained whether it hands over what it has and is given nothing
  * @param session whether it has an open session in the lease protocol
  * @param live whether it was heard of within the lease duration; null when the answering node cannot tell

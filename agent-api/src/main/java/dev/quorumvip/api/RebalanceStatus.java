@@ -3,7 +3,7 @@ package dev.quorumvip.api;
 /**
  * Whether virtual IPs are moved to spread them evenly, and how many may be on the move at once; 0 where they are not.
  *
- * @param once because somebody asked for it; ends by itself when they are spread
+ * @param once because a user requested it; ends by itself when they are spread
  * @param always by policy
  */
 public record RebalanceStatus(int once, int always) {

@@ -114,7 +114,7 @@ public final class VipAddressSyntax {
             throw refuse(
                     ProblemReason.SCOPED_ADDRESS,
                     text,
-                    "a zone means something on one machine only; write it without, and name the interface");
+                    "an IPv6 zone is not allowed: remove it, and name the interface");
         }
         Matcher matcher = COLONS.matcher(text);
         if (!matcher.matches() || FIVE_DIGITS.matcher(matcher.group(1)).find()) {
@@ -126,7 +126,9 @@ public final class VipAddressSyntax {
             ip = InetAddress.ofLiteral(literal);
         } catch (IllegalArgumentException e) {
             throw refuse(
-                    ProblemReason.NOT_CIDR, text, literal + " is no IPv6 address; expected one such as 2001:db8::5/64");
+                    ProblemReason.NOT_CIDR,
+                    text,
+                    literal + " is not an IPv6 address; expected one such as 2001:db8::5/64");
         }
         // The JDK makes an IPv4 address of ::ffff:192.0.2.1 (RFC 4291 section 2.5.5.2).
         if (ip instanceof Inet4Address) {
@@ -167,7 +169,7 @@ public final class VipAddressSyntax {
     private static void refuseUnservable(String text, InetAddress ip, boolean v6) throws VipAddressException {
         int first = Byte.toUnsignedInt(ip.getAddress()[0]);
         if (ip.isAnyLocalAddress()) {
-            throw refuse(ProblemReason.UNSPECIFIED_ADDRESS, text, IpText.of(ip) + " stands for no address");
+            throw refuse(ProblemReason.UNSPECIFIED_ADDRESS, text, IpText.of(ip) + " is the unspecified address");
         } else if (ip.isLoopbackAddress()) {
             throw refuse(
                     ProblemReason.LOOPBACK_ADDRESS, text, (v6 ? "::1" : "127.0.0.0/8") + " never leaves a machine");
@@ -178,14 +180,14 @@ public final class VipAddressSyntax {
                 throw refuse(
                         ProblemReason.RESERVED_ADDRESS,
                         text,
-                        "::/96 was for IPv4 addresses, and is used no more (RFC 4291)");
+                        "::/96 (IPv4-compatible addresses) is deprecated (RFC 4291)");
             }
         } else if (ip.getHostAddress().equals("255.255.255.255")) {
             throw refuse(ProblemReason.BROADCAST_ADDRESS, text, "255.255.255.255 is the limited broadcast address");
         } else if (first == 0) {
             throw refuse(ProblemReason.THIS_NETWORK, text, "0.0.0.0/8 is for hosts that do not know their address yet");
         } else if (ip.isLinkLocalAddress()) {
-            throw refuse(ProblemReason.LINK_LOCAL_ADDRESS, text, "169.254.0.0/16 is what hosts give themselves");
+            throw refuse(ProblemReason.LINK_LOCAL_ADDRESS, text, "169.254.0.0/16 is for link-local addresses");
         } else if (first >= 240) {
             throw refuse(ProblemReason.RESERVED_ADDRESS, text, "240.0.0.0/4 is reserved");
         }
@@ -200,17 +202,11 @@ public final class VipAddressSyntax {
                     ? refuse(
                             ProblemReason.ANYCAST_ADDRESS,
                             text,
-                            "every router of that subnet has it (RFC 4291 section 2.6.1); give a host's")
-                    : refuse(
-                            ProblemReason.NETWORK_ADDRESS,
-                            text,
-                            "it is the network's own address; give one of its hosts'");
+                            "it is the Subnet-Router anycast address (RFC 4291 section 2.6.1); use a host address")
+                    : refuse(ProblemReason.NETWORK_ADDRESS, text, "it is the network address; use a host address");
         }
         if (!v6 && host.equals(ones)) {
-            throw refuse(
-                    ProblemReason.BROADCAST_ADDRESS,
-                    text,
-                    "it is the network's broadcast address; give one of its hosts'");
+            throw refuse(ProblemReason.BROADCAST_ADDRESS, text, "it is the broadcast address; use a host address");
         }
     }
 

@@ -16,7 +16,7 @@ public enum VipState {
     UNASSIGNED,
     /** Promised to a node that is not yet known to have bound it. */
     ASSIGNED,
-    /** Its holder takes it off for a planned move or a removal. */
+    /** Its holder is releasing it for a planned move or a removal. */
     RELEASING,
     /** Nothing confirms where it is; what was true earlier is not repeated. */
     @JsonEnumDefaultValue

@@ -82,7 +82,7 @@ public record VipStatus(
                 transitions);
     }
 
-    /** Whether it was deleted, and its holder has not let go of it yet: that one is named no more. */
+    /** Whether it was deleted, and its holder has not released it yet: that one is named no more. */
     public boolean beingDeleted() {
         return state == VipState.RELEASING && holder == null;
     }

@@ -224,8 +224,7 @@ public final class AgentClient implements AutoCloseable {
 
     private AgentCallException noAgent() {
         return new AgentCallException(
-                Kind.NOT_AN_AGENT,
-                "what answers at " + endpoint + " is no quorum-vip agent, or one of another version");
+                Kind.NOT_AN_AGENT, "the server at " + endpoint + " is not a quorum-vip agent, or runs another version");
     }
 
     /** How long to wait for an answer. */
@@ -272,7 +271,8 @@ public final class AgentClient implements AutoCloseable {
         if (!answer.headers().firstValue("Content-Type").orElse("").startsWith("application/problem+json")) {
             return new AgentCallException(
                     Kind.NOT_AN_AGENT,
-                    "what answers at " + endpoint + " said HTTP " + answer.statusCode() + ": no quorum-vip agent?",
+                    "the server at " + endpoint + " returned HTTP " + answer.statusCode()
+                            + ": is it a quorum-vip agent?",
                     answer.statusCode(),
                     null);
         }
@@ -309,7 +309,7 @@ public final class AgentClient implements AutoCloseable {
             }
         }
         if (endpoint.scheme() == Scheme.HTTP && failure != null && isNoHttp(failure)) {
-            return "no answer in HTTP; does it speak HTTPS only?";
+            return "no HTTP response; does it require HTTPS?";
         }
         if (failure instanceof ConnectException refused) {
             // java.net.http leaves the message of a refused connection empty, and fills it in for other errors.

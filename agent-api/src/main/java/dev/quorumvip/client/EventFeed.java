@@ -49,7 +49,7 @@ public final class EventFeed implements AutoCloseable {
             Line line = lines.poll(patience.toNanos(), TimeUnit.NANOSECONDS);
             if (line == null) {
                 throw new AgentCallException(
-                        Kind.SILENT, "the agent at " + agent + " has said nothing for " + patience.toSeconds() + " s");
+                        Kind.SILENT, "the agent at " + agent + " has been silent for " + patience.toSeconds() + " s");
             }
             if (line.text == null) {
                 return Optional.empty();

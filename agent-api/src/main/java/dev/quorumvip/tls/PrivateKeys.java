@@ -55,7 +55,7 @@ final class PrivateKeys {
             }
             if (block.label().equals("ENCRYPTED PRIVATE KEY")) {
                 throw new InvalidKeyException(
-                        "is encrypted: give the key in clear, in a file that only its user reads");
+                        "is encrypted: use an unencrypted key, in a file that only the agent's user can read");
             }
         }
         throw new InvalidKeyException("has no '-----BEGIN PRIVATE KEY-----'");

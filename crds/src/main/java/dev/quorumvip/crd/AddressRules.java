@@ -26,8 +26,8 @@ final class AddressRules {
     private static final String IS_UNSERVABLE = UNSERVABLE + ".exists(r, cidr(r).containsIP(cidr(a).ip()))";
     static final String SERVABLE = NONE_IS + IS_UNSERVABLE + END;
     static final String SERVABLE_SAYS = FIRST_THAT_IS + IS_UNSERVABLE + SAYS
-            + "is no address that a host can have on a segment: it is unspecified, loopback, multicast, reserved, or"
-            + " an IPv4 address that hosts give themselves\"";
+            + "is not a valid host address: it is unspecified, loopback, multicast, reserved, or"
+            + " an IPv4 link-local address\"";
 
     /** RFC 4291 §2.6.1 for IPv6; RFC 3021 and RFC 6164: a link of two hosts has no such address. */
     private static final String IS_NETWORK = "cidr(a).prefixLength() < (cidr(a).ip().family() == 4 ? 31 : 127)"
@@ -35,7 +35,7 @@ final class AddressRules {
 
     static final String NETWORK = NONE_IS + IS_NETWORK + END;
     static final String NETWORK_SAYS =
-            FIRST_THAT_IS + IS_NETWORK + SAYS + "is the network's own address; give one of its hosts'\"";
+            FIRST_THAT_IS + IS_NETWORK + SAYS + "is the network address; use a host address\"";
 
     /**
      * Whether all bits behind the prefix are ones. The language cannot calculate with addresses, hence octet by octet:
@@ -49,7 +49,7 @@ final class AddressRules {
 
     static final String BROADCAST = NONE_IS + IS_BROADCAST + END;
     static final String BROADCAST_SAYS =
-            FIRST_THAT_IS + IS_BROADCAST + SAYS + "is the network's broadcast address; give one of its hosts'\"";
+            FIRST_THAT_IS + IS_BROADCAST + SAYS + "is the broadcast address; use a host address\"";
 
     private static final String SAME = "(a == b || (isCIDR(a) && isCIDR(b) && cidr(a).ip() == cidr(b).ip()))";
     static final String ONCE = "self.all(a, self.exists_one(b, " + SAME + "))";

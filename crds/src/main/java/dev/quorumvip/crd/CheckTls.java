@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 @Tolerant
 @ValidationRule(
         value = "!(has(self.ca) && self.skipVerify)",
-        message = "is of no use if any certificate will do",
+        message = "has no effect with skipVerify",
         fieldPath = ".ca",
         reason = "FieldValueForbidden")
 public record CheckTls(

@@ -2,7 +2,7 @@ package dev.quorumvip.crd;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** What to do when a machine that is no member has an address. */
+/** What to do when a non-member has an address. */
 public enum ConflictPolicy {
     /** It is not claimed. */
     @JsonProperty("Refuse")

@@ -19,7 +19,7 @@ public record Egress(
         @ValidationRule(value = SpecRules.NETWORKS, message = SpecRules.NETWORKS_SAY)
         List<@Size(max = 43) String> from,
 
-        @JsonPropertyDescription("Addresses and networks to which they keep their own source.")
+        @JsonPropertyDescription("Destination addresses and networks that are exempt from source NAT.")
         @Size(max = MOST_NETWORKS)
         @ValidationRule(value = SpecRules.NETWORKS, message = SpecRules.NETWORKS_SAY)
         List<@Size(max = 43) String> except) {

@@ -80,7 +80,7 @@ public record HealthCheck(
         String startDelay,
 
         @JsonPropertyDescription(
-                "What a node's priority changes by while the check fails there, -1000 to -1. Without it the node cannot have the virtual IP then.")
+                "Added to a node's priority while the check fails there, -1000 to -1. Without a weight, a node whose check fails cannot hold the virtual IP.")
         @Nullable
         @Min(-1000)
         @Max(-1)

@@ -15,7 +15,7 @@ public record HolderStatus(
         @JsonPropertyDescription("The interface that carries it.") @JsonProperty("interface") @Nullable
         String interfaceName,
 
-        @JsonPropertyDescription("The interface's hardware address.") @Nullable
+        @JsonPropertyDescription("The interface's MAC address.") @Nullable
         String mac,
 
         @JsonPropertyDescription("When it was bound, by the holder's clock.") @Nullable

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 @Tolerant
 @ValidationRule(
         value = "!has(self.body) || self.method != 'HEAD'",
-        message = "cannot be expected of HEAD, whose answer has none",
+        message = "cannot be used with HEAD, whose response has no body",
         fieldPath = ".body",
         reason = "FieldValueForbidden")
 @ValidationRule(
         value = "!has(self.tls) || self.scheme == 'HTTPS'",
-        message = "is of no use with the scheme HTTP: give scheme HTTPS",
+        message = "has no effect with the scheme HTTP: give scheme HTTPS",
         fieldPath = ".tls",
         reason = "FieldValueForbidden")
 public record HttpCheck(
@@ -53,7 +53,7 @@ public record HttpCheck(
         @Size(max = 16)
         @ValidationRule(
                 value = "self.all(h, h.size() <= 64 && h.matches('^[!#$%&\\'*+.^_`|~0-9A-Za-z-]+$'))",
-                message = "each name must be a header's, of at most 64 characters")
+                message = "each name must be a header name of at most 64 characters")
         @ValidationRule(
                 value = "self.all(h, self[h].matches('^([!-~]([ -~]*[!-~])?)?$'))",
                 message = "each value must be visible ASCII characters with blanks between them")
@@ -64,7 +64,7 @@ public record HttpCheck(
                 reason = "FieldValueForbidden")
         @ValidationRule(
                 value = "self.all(h, self.exists_one(other, other.lowerAscii() == h.lowerAscii()))",
-                message = "a header is given twice, in capital and in small letters")
+                message = "a header is given twice, in upper and lower case")
         @ValidationRule(
                 value = "self.map(h, h.size() + self[h].size()).sum() <= 8192",
                 message = "must be at most 8192 characters together")

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Where a virtual IP was when that was last confirmed. It is no statement about now. */
 @Tolerant
 public record LastSeen(
-        @JsonPropertyDescription("The node that had it then.") @Required
+        @JsonPropertyDescription("The holder at that time.") @Required
         String node,
 
         @JsonPropertyDescription("When that was confirmed.") @Nullable

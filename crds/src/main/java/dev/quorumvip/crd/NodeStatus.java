@@ -22,7 +22,7 @@ public record NodeStatus(
         List<String> reasons,
 
         @JsonPropertyDescription(
-                "The hardware address that answered when this node last asked the network for the virtual IP.")
+                "The MAC address that answered when this node last asked the network for the virtual IP.")
         @Nullable
         String seenMac) {
     /** Reasons that are null are none. */

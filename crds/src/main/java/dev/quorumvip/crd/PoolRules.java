@@ -26,7 +26,7 @@ final class PoolRules {
 
     static final String MASKED = "!self.exists(a, " + HAS_HOST_BITS + ")";
     static final String MASKED_SAYS = FIRST_THAT + HAS_HOST_BITS + SAYS
-            + "is an address and not a network: clear the bits behind the prefix, or give a range\"";
+            + "is an address and not a network: clear the host bits, or give a range\"";
 
     /** An IPv4 address as one number: octet after octet. */
     private static final String FIRST_NUMBER = "(int(" + FIRST + ".split('.')[0]) * 16777216 + int(" + FIRST
@@ -38,7 +38,7 @@ final class PoolRules {
     private static final String IS_BACKWARD =
             "(" + IS_RANGE + " && ip(" + FIRST + ").family() == 4 && " + FIRST_NUMBER + " > " + LAST_NUMBER + ")";
     static final String FORWARD = "!self.exists(a, " + IS_BACKWARD + ")";
-    static final String FORWARD_SAYS = FIRST_THAT + IS_BACKWARD + SAYS + "begins behind its end\"";
+    static final String FORWARD_SAYS = FIRST_THAT + IS_BACKWARD + SAYS + "begins after its end\"";
 
     private static final String IS_UNSERVABLE = "((isCIDR(a) && " + AddressRules.UNSERVABLE
             + ".exists(r, cidr(r).containsCIDR(a) || cidr(a).containsCIDR(r))) || (" + IS_RANGE + " && "
@@ -46,8 +46,8 @@ final class PoolRules {
             + "))))";
     static final String SERVABLE = "!self.exists(a, " + IS_UNSERVABLE + ")";
     static final String SERVABLE_SAYS = FIRST_THAT + IS_UNSERVABLE + SAYS
-            + "has addresses that no host can have on a segment: unspecified, loopback, multicast or reserved ones, or"
-            + " IPv4 addresses that hosts give themselves\"";
+            + "contains invalid host addresses: unspecified, loopback, multicast or reserved ones, or"
+            + " IPv4 link-local addresses\"";
 
     private PoolRules() {}
 }

@@ -16,13 +16,13 @@ final class SpecRules {
     static final String NETWORKS_SAY = "each must be an address or a network, such as 10.244.1.7 or 10.244.0.0/16";
     static final String LABEL_KEYS = "self.all(k, !format.qualifiedName().validate(k).hasValue())";
     static final String LABEL_KEYS_SAY =
-            "each key must be a label's: letters, digits, '-', '_' and '.', begun and ended by a letter or digit, with or without a DNS name and '/' before it";
+            "each key must be a label key: letters, digits, '-', '_' and '.', beginning and ending with a letter or digit, with or without a DNS name and '/' before it";
     static final String LABEL_VALUES = "self.all(k, !format.labelValue().validate(self[k]).hasValue())";
     static final String LABEL_VALUES_SAY =
-            "each value must be a label's: up to 63 letters, digits, '-', '_' and '.', begun and ended by a letter or digit";
+            "each value must be a label value: up to 63 letters, digits, '-', '_' and '.', beginning and ending with a letter or digit";
     static final String NODE_NAMES = "self.all(n, !format.dns1123Subdomain().validate(n).hasValue())";
     static final String NODE_NAMES_SAY =
-            "\"'\" + self.filter(n, format.dns1123Subdomain().validate(n).hasValue())[0] + \"' is no name of a node: lower-case letters, digits, '-' and '.'\"";
+            "\"'\" + self.filter(n, format.dns1123Subdomain().validate(n).hasValue())[0] + \"' is not a node name: lower-case letters, digits, '-' and '.'\"";
     static final String NODES_ONCE = "self.all(n, self.exists_one(m, m == n))";
     static final String NODES_ONCE_SAYS =
             "\"'\" + self.filter(n, !self.exists_one(m, m == n))[0] + \"' is named twice\"";

@@ -24,7 +24,7 @@ public record VirtualIPPoolSpec(
         @ValidationRule(
                 value = PoolRules.MASKED,
                 messageExpression = PoolRules.MASKED_SAYS,
-                message = "each CIDR must be a network, without bits behind its prefix")
+                message = "each CIDR must be a network, without host bits")
         @ValidationRule(
                 value = PoolRules.FORWARD,
                 messageExpression = PoolRules.FORWARD_SAYS,
@@ -32,7 +32,7 @@ public record VirtualIPPoolSpec(
         @ValidationRule(
                 value = PoolRules.SERVABLE,
                 messageExpression = PoolRules.SERVABLE_SAYS,
-                message = "each must have addresses that a host can have on a segment")
+                message = "each must contain only valid host addresses")
         List<@Size(max = 79) String> addresses,
 
         @JsonPropertyDescription(

@@ -35,15 +35,15 @@ public record VirtualIPSpec(
         @ValidationRule(
                 value = AddressRules.SERVABLE,
                 messageExpression = AddressRules.SERVABLE_SAYS,
-                message = "each must be an address that a host can have on a segment")
+                message = "each must be a valid host address")
         @ValidationRule(
                 value = AddressRules.NETWORK,
                 messageExpression = AddressRules.NETWORK_SAYS,
-                message = "none may be its network's own address")
+                message = "none may be a network address")
         @ValidationRule(
                 value = AddressRules.BROADCAST,
                 messageExpression = AddressRules.BROADCAST_SAYS,
-                message = "none may be its network's broadcast address")
+                message = "none may be a broadcast address")
         @ValidationRule(
                 value = AddressRules.ONCE,
                 messageExpression = AddressRules.ONCE_SAYS,
@@ -101,7 +101,9 @@ public record VirtualIPSpec(
         @Default("Release")
         NoneHealthyPolicy ifNoneHealthy,
 
-        @JsonPropertyDescription("How the holder tells the network where the virtual IP is.") @Default("{}")
+        @JsonPropertyDescription(
+                "How the holder announces the virtual IP, by gratuitous ARP or neighbor advertisements.")
+        @Default("{}")
         Announcement announcement,
 
         @JsonPropertyDescription(
@@ -144,8 +146,7 @@ public record VirtualIPSpec(
         @ValidationRule(value = SpecRules.PORTS, message = SpecRules.PORTS_SAY)
         List<@Size(max = 10) String> ports,
 
-        @JsonPropertyDescription(
-                "Whose connections through the holder leave with the virtual IP as their source. Default: nobody's.")
+        @JsonPropertyDescription("Forwarded traffic that the holder source-NATs to the virtual IP. Default: none.")
         @Nullable
         Egress egress,
 

@@ -33,7 +33,7 @@ public record VirtualIPStatus(
         @JsonPropertyDescription("Nodes that could get it now.")
         List<String> eligibleNodes,
 
-        @JsonPropertyDescription("How many times a node has got it.") @Nullable
+        @JsonPropertyDescription("How many times it has been assigned to a node.") @Nullable
         Long transitions,
 
         @JsonPropertyDescription("The last change of holder.") @Nullable

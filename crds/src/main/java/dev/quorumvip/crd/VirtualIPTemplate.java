@@ -84,7 +84,9 @@ public record VirtualIPTemplate(
         @Default("Release")
         NoneHealthyPolicy ifNoneHealthy,
 
-        @JsonPropertyDescription("How the holder tells the network where the virtual IP is.") @Default("{}")
+        @JsonPropertyDescription(
+                "How the holder announces the virtual IP, by gratuitous ARP or neighbor advertisements.")
+        @Default("{}")
         Announcement announcement,
 
         @JsonPropertyDescription(

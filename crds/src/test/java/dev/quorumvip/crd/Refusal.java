@@ -43,7 +43,7 @@ record Refusal(String what, String spec, String message) {
     }
 
     private static List<Refusal> addresses() {
-        String unservable = " is no address that a host can have on a segment: it is unspecified, loopback,";
+        String unservable = " is not a valid host address: it is unspecified, loopback,";
         return List.of(
                 new Refusal("no addresses", "{paused: true}", "spec.addresses: Required value"),
                 new Refusal(
@@ -73,13 +73,13 @@ record Refusal(String what, String spec, String message) {
                 address("limited broadcast", "255.255.255.255/32", "'255.255.255.255/32'" + unservable),
                 address("IPv6 loopback", "\"::1/128\"", "'::1/128'" + unservable),
                 address("IPv6 multicast", "\"ff02::5/64\"", "'ff02::5/64'" + unservable),
-                address("a network's address", "192.0.2.0/24", "'192.0.2.0/24' is the network's own address"),
-                address("a small network's", "192.0.2.4/30", "'192.0.2.4/30' is the network's own address"),
-                address("an IPv6 network's", "\"2001:db8::/64\"", "'2001:db8::/64' is the network's own address"),
-                address("broadcast", "192.0.2.255/24", "'192.0.2.255/24' is the network's broadcast address"),
-                address("a small network's broadcast", "192.0.2.7/30", "'192.0.2.7/30' is the network's broadcast"),
-                address("a large network's", "10.0.127.255/17", "'10.0.127.255/17' is the network's broadcast"),
-                address("a huge network's", "11.255.255.255/7", "'11.255.255.255/7' is the network's broadcast"),
+                address("a network's address", "192.0.2.0/24", "'192.0.2.0/24' is the network address"),
+                address("a small network's", "192.0.2.4/30", "'192.0.2.4/30' is the network address"),
+                address("an IPv6 network's", "\"2001:db8::/64\"", "'2001:db8::/64' is the network address"),
+                address("broadcast", "192.0.2.255/24", "'192.0.2.255/24' is the broadcast address"),
+                address("a small network's broadcast", "192.0.2.7/30", "'192.0.2.7/30' is the broadcast"),
+                address("a large network's", "10.0.127.255/17", "'10.0.127.255/17' is the broadcast"),
+                address("a huge network's", "11.255.255.255/7", "'11.255.255.255/7' is the broadcast"),
                 address("the same address", "192.0.2.5/24, 192.0.2.5/25", "'192.0.2.5/24' is given twice"),
                 address(
                         "the same IPv6 address, written otherwise",
@@ -135,15 +135,15 @@ record Refusal(String what, String spec, String message) {
                 field(
                         "a label with a blank",
                         "nodeSelector: {\"a b\": x}",
-                        "nodeSelector: Invalid value: each key must be a label's"),
+                        "nodeSelector: Invalid value: each key must be a label value"),
                 field(
                         "a label's value with a blank",
                         "nodeSelector: {zone: \"a b\"}",
-                        "nodeSelector: Invalid value: each value must be a label's"),
+                        "nodeSelector: Invalid value: each value must be a label value"),
                 field(
                         "a node in capitals",
                         "preferredNodes: [n1, N2]",
-                        "preferredNodes: Invalid value: 'N2' is no name of a node"),
+                        "preferredNodes: Invalid value: 'N2' is not a node name"),
                 field(
                         "the same node twice",
                         "preferredNodes: [n1, n2, n1]",
@@ -295,7 +295,7 @@ record Refusal(String what, String spec, String message) {
                 http(
                         "a header with a blank in its name",
                         "headers: {a b: x}",
-                        ".headers: Invalid value: each name must be a header's"),
+                        ".headers: Invalid value: each name must be a header name"),
                 http(
                         "a header with a line feed",
                         "headers: {a: \"x\\ny\"}",
@@ -303,7 +303,7 @@ record Refusal(String what, String spec, String message) {
                 http(
                         "a header twice",
                         "headers: {a: v, A: w}",
-                        ".headers: Invalid value: a header is given twice, in capital and in small letters"),
+                        ".headers: Invalid value: a header is given twice, in upper and lower case"),
                 http(
                         "a Host header with a line feed",
                         "hostHeader: \"a\\nb\"",
@@ -316,11 +316,11 @@ record Refusal(String what, String spec, String message) {
                         "a range from high to low",
                         "statuses: [\"299-200\"]",
                         ".statuses: Invalid value: each must be a status within 200-599"),
-                http("a body of HEAD", "method: HEAD, body: ok", ".body: Forbidden: cannot be expected of HEAD"),
+                http("a body of HEAD", "method: HEAD, body: ok", ".body: Forbidden: cannot be used with HEAD"),
                 http(
                         "TLS without HTTPS",
                         "tls: {skipVerify: true}",
-                        ".tls: Forbidden: is of no use with the scheme HTTP: give scheme HTTPS"),
+                        ".tls: Forbidden: has no effect with the scheme HTTP: give scheme HTTPS"),
                 http(
                         "no certificate",
                         "scheme: HTTPS, tls: {ca: hello}",

@@ -79,8 +79,8 @@ class RefusalIT {
     void namesEverythingThatIsWrongAtOnce() {
         assertThat(create("web", "{addresses: [192.0.2.0/24, 127.0.0.1/8], interface: a/b, lockDelay: 2h}")
                         .output())
-                .contains("'192.0.2.0/24' is the network's own address")
-                .contains("'127.0.0.1/8' is no address")
+                .contains("'192.0.2.0/24' is the network address")
+                .contains("'127.0.0.1/8' is not a valid host address")
                 .contains("spec.interface: Invalid value")
                 .contains("spec.lockDelay: Invalid value");
     }

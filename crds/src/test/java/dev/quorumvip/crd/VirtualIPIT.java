@@ -181,7 +181,7 @@ class VirtualIPIT {
     void refusesAnUpdateThatWouldNotBeTakenAsNew() {
         create("{addresses: [192.0.2.5/24], preemption: {policy: Delayed, delay: 5s}}");
 
-        assertThat(patch("{\"addresses\":[\"192.0.2.0/24\"]}")).contains("'192.0.2.0/24' is the network's own address");
+        assertThat(patch("{\"addresses\":[\"192.0.2.0/24\"]}")).contains("'192.0.2.0/24' is the network address");
         assertThat(patch("{\"addresses\":null}")).contains("spec.addresses: Required value");
         assertThat(patch("{\"preemption\":{\"policy\":\"Always\"}}"))
                 .contains("spec.preemption.delay: Forbidden: 'delay' goes with the policy Delayed only");

@@ -61,7 +61,7 @@ class ChangingInterfaceIT extends ClusterFixture {
                 "ip address del " + address + " dev eth0",
                 "ip address add " + address + " dev br0");
         assertReachable(bridged);
-        // Pings are answered at once: the client knows the hardware address, which is the bridge's as well.
+        // Pings are answered at once: the client knows the MAC address, which is the bridge's as well.
         awaitTrue(
                 "the VIP is on the bridge",
                 SOON,

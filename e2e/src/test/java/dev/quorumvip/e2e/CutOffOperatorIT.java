@@ -49,7 +49,7 @@ class CutOffOperatorIT extends KubernetesFixture {
             assertThat(operator.isAlive()).isTrue();
             assertThat(output(operator))
                     .contains("the Lease was not renewed recently")
-                    .doesNotContain("VIP deleted", "deleted a VIP", "member drained no more");
+                    .doesNotContain("VIP deleted", "deleted a VIP", "member undrained");
             // Deleted and put back it would have another one.
             awaitCondition("made-since", ConditionType.READY, "True Held", READY);
             assertThat(status("made-since").orElseThrow().revision()).isEqualTo(defined);

@@ -96,7 +96,7 @@ class FailoverIT extends SharedClusterFixture {
 
     private boolean hasNoticed(Node node) {
         try {
-            return Files.readString(cluster.log(node)).contains("both secrets count");
+            return Files.readString(cluster.log(node)).contains("both secrets are accepted");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

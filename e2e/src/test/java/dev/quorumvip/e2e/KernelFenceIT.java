@@ -246,7 +246,7 @@ class KernelFenceIT extends ClusterFixture {
     private void awaitFencedUntilTheAddressIsOff(Node stopped) {
         awaitMovedFrom(stopped, SERVED_AGAIN);
         awaitTrue(
-                "the kernel takes the address off",
+                "the kernel removes the address",
                 SOON,
                 () -> !stopped.namespace().ip("address", "show", "to", VIP).contains(VIP));
     }

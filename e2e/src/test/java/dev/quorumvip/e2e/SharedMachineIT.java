@@ -107,7 +107,7 @@ class SharedMachineIT extends ClusterFixture {
         AgentProcess other =
                 AgentProcess.start(node, options, "", cluster.directory().resolve("other.log"));
         try {
-            awaitTrue("the other agent is ready", READY, () -> other.output().contains("the lease is good"));
+            awaitTrue("the other agent is ready", READY, () -> other.output().contains("the lease is valid"));
             assertThat(cluster.cli(node, "vip", "set", "other", OTHER_VIP + "/24", "--http", OTHER_HTTP))
                     .matches(Command.Outcome::succeeded);
             awaitTrue("it holds its VIP", SOON, () -> hasAddress(node, OTHER_VIP));

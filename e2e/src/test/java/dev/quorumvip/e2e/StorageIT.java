@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A data directory that is locked, read-only or damaged: the agent says so and ends, the others serve the VIP, and the
- * node is of use again once its data is as it was.
+ * node is of use again once its data is restored.
  */
 @Tag("thorough")
 @SuppressWarnings("NullAway.Init") // the fields are set before each test

@@ -204,7 +204,7 @@ class TlsIT extends ClusterFixture {
         assertThat(refused.output()).contains("allows only reading");
         Command.Outcome inClear = cli(node, new String[0], "status");
         assertThat(inClear.exitCode()).isEqualTo(1);
-        assertThat(inClear.output()).contains("does it speak HTTPS only?");
+        assertThat(inClear.output()).contains("does it require HTTPS?");
         assertThat(cli(node, asOperator, "vip", "delete", "spare").exitCode()).isZero();
     }
 

@@ -226,7 +226,7 @@ final class ClusterController extends Loop.Worker {
                 store.remember(founding);
                 LOG.atInfo()
                         .addKeyValue("cluster", founding.clusterId().orElse(""))
-                        .log("the agents are a cluster");
+                        .log("the agents have formed a cluster");
                 known = null;
             }
             case FormationStep.Found(AgentPod agent, List<String> founders) ->
@@ -315,7 +315,7 @@ final class ClusterController extends Loop.Worker {
                             .addKeyValue("node", member)
                             .addKeyValue("labels", leftOut)
                             .log(
-                                    "the node has more labels than a member can: these are left out until a nodeSelector names them");
+                                    "the node has more labels than a member can have: these are left out until a nodeSelector names them");
                 }
             }
             case MemberStep.Drain(String member, String why) -> {
@@ -327,7 +327,7 @@ final class ClusterController extends Loop.Worker {
             }
             case MemberStep.Undrain(String member) -> {
                 api.drain(member, false);
-                LOG.atInfo().addKeyValue("node", member).log("member drained no more");
+                LOG.atInfo().addKeyValue("node", member).log("member undrained");
             }
             case MemberStep.Remove(String member, String why) -> {
                 api.remove(member);
@@ -372,7 +372,7 @@ final class ClusterController extends Loop.Worker {
                         .addKeyValue("node", agent.node())
                         .addKeyValue("wanted", what)
                         .addKeyValue("reason", why)
-                        .log("an agent did not carry out a request; trying again");
+                        .log("a request to an agent failed; trying again");
             }
             return false;
         }

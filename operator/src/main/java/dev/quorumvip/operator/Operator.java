@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "Each option can also be given in the environment, as QUORUMVIP_OPERATOR_ and its name in capitals.",
-            "Exit codes: 0 told to stop; 1 it could not start; 2 wrong usage."
+            "Exit codes: 0 stopped; 1 it could not start; 2 wrong usage."
         })
 public final class Operator implements Callable<Integer> {
     private static final int PORT_MAX = 65_535;
@@ -53,7 +53,7 @@ public final class Operator implements Callable<Integer> {
 
     @Option(
             names = "--namespace",
-            description = "its own namespace, of its Lease and ConfigMap; default: ${DEFAULT-VALUE}")
+            description = "the operator's namespace, for its Lease and ConfigMap; default: ${DEFAULT-VALUE}")
     private String namespace = "quorum-vip";
 
     @Option(names = "--identity", description = "its name among the replicas; default: HOSTNAME, with something random")
@@ -62,7 +62,7 @@ public final class Operator implements Callable<Integer> {
     @Option(
             names = "--agent-namespaces",
             split = ",",
-            description = "where agents' Pods may be; default: its own namespace and kube-system, for static Pods")
+            description = "the namespaces of agent Pods; default: its own namespace and kube-system, for static Pods")
     private List<String> agentNamespaces = List.of();
 
     @Option(names = "--agent-selector", description = "labels of agents' Pods; default: ${DEFAULT-VALUE}")
@@ -70,7 +70,7 @@ public final class Operator implements Callable<Integer> {
 
     @Option(
             names = "--agent-http-port",
-            description = "where agents serve REST whose Pod has no port named 'rest'; default: ${DEFAULT-VALUE}")
+            description = "the REST port of agents whose Pod has no port named 'rest'; default: ${DEFAULT-VALUE}")
     private int agentHttpPort = 9900;
 
     @Option(
@@ -88,7 +88,7 @@ public final class Operator implements Callable<Integer> {
     @Option(
             names = "--leader-election",
             arity = "1",
-            description = "whether there may be several replicas, of which one acts; default: ${DEFAULT-VALUE}")
+            description = "use leader election, for several replicas; default: ${DEFAULT-VALUE}")
     private boolean leaderElection = true;
 
     @Option(
@@ -98,13 +98,13 @@ public final class Operator implements Callable<Integer> {
 
     @Option(
             names = "--tls-cert-file",
-            description = "its certificate for the agents, PEM; without it, agents are asked in clear")
+            description = "its certificate for the agents, PEM; without it, the operator uses plain HTTP")
     private String tlsCertFile = "";
 
     @Option(names = "--tls-key-file", description = "the certificate's key, PEM")
     private String tlsKeyFile = "";
 
-    @Option(names = "--tls-ca-file", description = "whose certificates agents have, PEM")
+    @Option(names = "--tls-ca-file", description = "the CA of the agents' certificates, PEM")
     private String tlsCaFile = "";
 
     @Option(
@@ -118,7 +118,7 @@ public final class Operator implements Callable<Integer> {
             names = "--honour-exclude-label",
             arity = "1",
             description =
-                    "whether addresses of new Services keep off nodes with the label node.kubernetes.io/exclude-from-external-load-balancers; default: ${DEFAULT-VALUE}")
+                    "whether addresses of new Services avoid nodes with the label node.kubernetes.io/exclude-from-external-load-balancers; default: ${DEFAULT-VALUE}")
     private boolean honourExcludeLabel = true;
 
     @Option(
@@ -131,24 +131,29 @@ public final class Operator implements Callable<Integer> {
     @Option(
             names = "--egress-except",
             split = ",",
-            description = "networks to which Pods keep their own address though their Service has the label "
-                    + "quorumvip.io/egress; those of nodes and their Pods are always among them")
+            description =
+                    "destinations that are exempt from source NAT for Services with the label quorumvip.io/egress; node and Pod networks always are")
     private List<String> egressExcept = List.of();
 
     @Option(
             names = "--make-cluster-secret",
-            description = "the Secret with the agents' cluster secret, which it makes if it does not exist")
+            description = "the Secret with the agents' cluster secret, created if it does not exist")
     private String clusterSecret = "";
 
     @Option(
             names = "--make-agent-tls",
-            description = "the Secret with the agents' certificate, which it makes if it does not exist")
+            description = "the Secret with the agents' certificate, created if it does not exist")
     private String agentTls = "";
 
-    @Option(names = "--make-operator-tls", description = "the same for its own; together with --make-agent-tls")
+    @Option(
+            names = "--make-operator-tls",
+            description =
+                    "the Secret with the operator's certificate, created if it does not exist; needs --make-agent-tls")
     private String operatorTls = "";
 
-    @Option(names = "--tls-validity-days", description = "of the certificates that it makes; default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--tls-validity-days",
+            description = "the validity of the certificates that it creates; default: ${DEFAULT-VALUE}")
     private int tlsValidityDays = 3650;
 
     @Option(names = "--log-format", description = "${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}")
@@ -177,7 +182,7 @@ public final class Operator implements Callable<Integer> {
         Thread.setDefaultUncaughtExceptionHandler((thread, e) -> log.atError()
                 .setCause(e)
                 .addKeyValue("thread", thread.getName())
-                .log("this should not have happened"));
+                .log("uncaught exception"));
         OperatorProcess process = new OperatorProcess(settings);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stopWith(process), "stop"));
         try {

@@ -144,7 +144,7 @@ final class OperatorProcess {
         try {
             return keeper.files();
         } catch (KubernetesClientException | IOException e) {
-            throw new StartException("its certificate is not there and cannot be made: " + Reason.of(e), e);
+            throw new StartException("its certificate is missing and cannot be created: " + Reason.of(e), e);
         }
     }
 
@@ -185,7 +185,7 @@ final class OperatorProcess {
         Term acting = alone;
         SecretKeeper keeper = secrets;
         if ((acting != null && !acting.live()) || (keeper != null && !keeper.live())) {
-            return Optional.of("it has stopped to act");
+            return Optional.of("it has stopped reconciling");
         }
         return contending == null ? Optional.empty() : contending.trouble();
     }

@@ -30,13 +30,13 @@ record Admission(AgentClient agent, ClusterAddress own, ClusterAddress member) {
         NodeStatus status = StatusWait.until(agent, now -> !blocked(now).isEmpty() || isComplete(now));
         if (!blocked(status).isEmpty()) {
             throw new CommandFailedException(
-                    "this machine is a member, but cannot do its part:\n  "
+                    "this machine is a member, but is not fully working:\n  "
                             + String.join("\n  ", PortReport.sentences(blocked(status)))
                             + "\nThe agent keeps running and needs no restart. 'quorumvip status' shows when all ports are open.");
         }
         if (!isMember(status)) {
             throw new CommandFailedException("the agent runs, and " + member
-                    + " has not let it in within a minute; it goes on asking. " + diagnosis() + " "
+                    + " has not admitted it within a minute; it keeps trying. " + diagnosis() + " "
                     + String.join("; ", status.warnings()));
         }
         return Optional.ofNullable(status.failureTolerance());

@@ -27,15 +27,15 @@ final class AgentOptions implements IModelTransformer {
             command.addOption(text(
                             "FILE",
                             "YAML file with any of these settings, each under its option's name without the leading "
-                                    + "dashes. Options win over QUORUMVIP_* environment variables (QUORUMVIP_BIND_CLUSTER for "
-                                    + "--bind-cluster), and these win over the file. Default, if no setting is given at all: "
+                                    + "dashes. Options override QUORUMVIP_* environment variables (QUORUMVIP_BIND_CLUSTER for "
+                                    + "--bind-cluster), which override the file. Default, if no setting is given at all: "
                                     + "/etc/quorumvip/quorumvip.yaml",
                             ConfigFlags.CONFIG_FLAG)
                     .build());
             command.addOption(text(
                             "FILE",
                             "File with QUORUMVIP_* variables, one NAME=VALUE per line, such as the systemd unit's. "
-                                    + "Variables that are already set win over it.",
+                                    + "Variables that are already set override it.",
                             EnvironmentFile.FLAG)
                     .build());
             Stream.of(ConfigKey.values()).map(AgentOptions::option).forEach(command::addOption);

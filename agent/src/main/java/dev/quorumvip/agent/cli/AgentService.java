@@ -69,8 +69,7 @@ final class AgentService {
     void requireNew() {
         if (DataDirectory.hasMember(data)) {
             throw new CommandFailedException(
-                    "this machine belongs to a cluster already, as 'quorumvip status' shows. To have"
-                            + " it in another one: 'quorumvip members remove' it there, 'systemctl stop quorumvip', 'quorumvip"
+                    "this machine belongs to a cluster already, as 'quorumvip status' shows. To move it to another cluster: 'quorumvip members remove' it there, 'systemctl stop quorumvip', 'quorumvip"
                             + " reset --data-dir " + data + "', and try again");
         }
     }
@@ -95,8 +94,8 @@ final class AgentService {
     /** The cluster that this machine belongs to. */
     DataDirectory.Whereabouts cluster() {
         return DataDirectory.whereabouts(data)
-                .orElseThrow(() -> new CommandFailedException("this machine belongs to no cluster, as far as " + data
-                        + " tells: 'quorumvip join' has it join one"));
+                .orElseThrow(() -> new CommandFailedException(
+                        "this machine belongs to no cluster, according to " + data + ": run 'quorumvip join'"));
     }
 
     /**
@@ -146,7 +145,7 @@ final class AgentService {
             }
             write(
                     config,
-                    "# Written by 'quorumvip init' or 'join'. 'quorumvip start --help' tells all settings; restart the service for a"
+                    "# Written by 'quorumvip init' or 'join'. 'quorumvip start --help' lists all settings; restart the service for a"
                             + " change.\n" + ConfigDraft.text(settings),
                     "rw-r--r--",
                     "");

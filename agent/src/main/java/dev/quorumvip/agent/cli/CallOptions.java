@@ -30,7 +30,7 @@ final class CallOptions {
             paramLabel = "FILE",
             defaultValue = "${env:QUORUMVIP_TLS_CERT_FILE}",
             description = "PEM file with your certificate, for agents that use TLS. One for the DNS name "
-                    + "operator.quorumvip may change things, one for agent.quorumvip may only read. Needs the "
+                    + "operator.quorumvip may make changes; one for agent.quorumvip may only read. Needs the "
                     + "other two files (env QUORUMVIP_TLS_CERT_FILE)")
     private @Nullable String certificate;
 

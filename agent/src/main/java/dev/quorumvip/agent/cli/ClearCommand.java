@@ -51,7 +51,7 @@ final class ClearCommand extends PrintingCommand {
             removeTablesOfStoppedElectors();
         } catch (IOException e) {
             throw new CommandFailedException(
-                    "not everything could be taken off: " + e.getMessage() + "; is this run as root?");
+                    "not everything could be removed: " + e.getMessage() + "; is this run as root?");
         }
     }
 

@@ -28,9 +28,9 @@ import picocli.CommandLine.Spec;
         description = {
             "Decide by a lock in Consul which machine holds a VIP. vip-manager follows that decision, "
                     + "or with --bind this program holds the VIP itself. It needs no quorum-vip cluster.",
-            "Flags win over Consul's environment variables (CONSUL_HTTP_ADDR, CONSUL_HTTP_TOKEN, CONSUL_HTTP_TOKEN_FILE,"
+            "Flags override Consul's environment variables (CONSUL_HTTP_ADDR, CONSUL_HTTP_TOKEN, CONSUL_HTTP_TOKEN_FILE,"
                     + " CONSUL_HTTP_SSL, CONSUL_HTTP_SSL_VERIFY, CONSUL_CACERT, CONSUL_CAPATH, CONSUL_CLIENT_CERT,"
-                    + " CONSUL_CLIENT_KEY, CONSUL_TLS_SERVER_NAME, CONSUL_NAMESPACE), these over vip-manager's file."
+                    + " CONSUL_CLIENT_KEY, CONSUL_TLS_SERVER_NAME, CONSUL_NAMESPACE), which override vip-manager's file."
                     + " Durations are Go's: 10s, 1m30s, 500ms."
         },
         modelTransformer = ElectCommand.ElectOptions.class,
@@ -38,7 +38,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:told to stop; the lock and the session were handed back",
+            "0:stopped; the lock and the session were released",
             "1:it could not start, had to give up, or the key is no lock",
             "2:the configuration is wrong; every problem has been printed"
         })

@@ -70,9 +70,8 @@ final class EventsCommand extends PrintingCommand {
     @Option(
             names = "--since",
             paramLabel = "ID|TIME",
-            description =
-                    "only what came after the event with this id, or since then: 2h, 09:30, yesterday, 2026-01-31,"
-                            + " 2026-01-31T09:30; default: all that the agent remembers")
+            description = "only events after this event id or time: 2h, 09:30, yesterday, 2026-01-31,"
+                    + " 2026-01-31T09:30; default: all that the agent remembers")
     private @Nullable String since;
 
     @Option(names = "--vip", paramLabel = "NAME", description = "only events of this virtual IP")
@@ -150,7 +149,8 @@ final class EventsCommand extends PrintingCommand {
             AgentClient agent = agents.get(turn % agents.size());
             try (EventFeed feed = agent.follow(path(true), last)) {
                 if (turn > 0) {
-                    say("going on at " + agent + last.map(id -> " after " + id).orElse(""));
+                    say("continuing with " + agent
+                            + last.map(id -> " after " + id).orElse(""));
                 }
                 everHeard = true;
                 Optional<Block> block = feed.next(silence);

@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorumvip init}. */
 @Command(
         name = "init",
-        description = "Begin a cluster with this machine. Writes the agent's configuration and a secret, starts "
+        description = "Create a cluster on this machine. Writes the agent's configuration and a secret, starts "
                 + "the service, sets the virtual IP, and prints the command with which other machines join.")
 final class InitCommand extends PrintingCommand {
     /** Of the cluster, unless another is asked for. */

@@ -63,7 +63,7 @@ final class MembersCommand extends PrintingCommand {
                     String idOrName,
             @Option(
                             names = {"-y", "--yes"},
-                            description = "do not ask, on a terminal, whether a live member is meant")
+                            description = "do not ask for confirmation before removing a running member")
                     boolean yes,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {

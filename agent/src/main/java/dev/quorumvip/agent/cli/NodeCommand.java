@@ -7,9 +7,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorumvip node}. */
-@Command(
-        name = "node",
-        description = "Move virtual IPs away from a node before maintenance, and back into use afterwards.")
+@Command(name = "node", description = "Drain a node before maintenance, and undrain it afterwards.")
 final class NodeCommand extends PrintingCommand {
     @Override
     void run() {
@@ -32,7 +30,7 @@ final class NodeCommand extends PrintingCommand {
         new VoteWait(agent, idOrName).afterDrain().ifPresent(this::print);
     }
 
-    @Command(name = "undrain", description = "Let a node have virtual IPs again.")
+    @Command(name = "undrain", description = "Allow a node to hold virtual IPs again.")
     void undrain(
             @Parameters(paramLabel = "ID|NAME", description = "its number or name, as 'members list' shows it")
                     String idOrName,

@@ -27,7 +27,7 @@ final class OwnAddresses {
                 .findFirst()
                 .orElseThrow(() -> new CommandFailedException(
                         "no interface of this machine has an address in the subnet of " + vip + "; it has " + text(all)
-                                + ". Say with --bind-cluster IP:PORT which one other machines reach it by"));
+                                + ". Choose the address for cluster traffic with --bind-cluster IP:PORT"));
     }
 
     /** The only one that is there, apart from loopback. */
@@ -37,7 +37,7 @@ final class OwnAddresses {
                 .toList();
         if (all.size() != 1) {
             throw new CommandFailedException("this machine has " + text(all)
-                    + ": say with --bind-cluster IP:PORT which one other machines reach it by");
+                    + ": choose the address for cluster traffic with --bind-cluster IP:PORT");
         }
         return all.getFirst().getAddress();
     }
@@ -53,7 +53,7 @@ final class OwnAddresses {
             }
             return own;
         } catch (IOException | IllegalArgumentException e) {
-            throw new CommandFailedException("there is no way from here to " + other + ": " + e.getMessage());
+            throw new CommandFailedException("there is no route to " + other + ": " + e.getMessage());
         }
     }
 

@@ -16,8 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "readdress",
         description =
-                "Have this machine's agent go on at the machine's new address. Run this as root on the machine itself, on one"
-                        + " after the other, while a majority of the voters can be reached at the addresses they have.")
+                "Change this machine's cluster address. Run this as root on one machine at a time, while a majority of the voters is reachable at their current addresses.")
 final class ReaddressCommand extends PrintingCommand {
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
@@ -28,7 +27,7 @@ final class ReaddressCommand extends PrintingCommand {
             paramLabel = "IP[:PORT]",
             arity = "0..1",
             description =
-                    "its address for the others from now on; default: the one that leads to them, and the port as it was")
+                    "the new cluster address; default: the source address of the route to the other members, and the current port")
     private @Nullable String address;
 
     ReaddressCommand() {
@@ -50,13 +49,13 @@ final class ReaddressCommand extends PrintingCommand {
         ClusterAddress own = own(former, others.getFirst());
         if (own.equals(former)) {
             throw new CommandFailedException("this machine is a member at " + former
-                    + " already, and still has that address. Say which one it is to have from now on");
+                    + " already, and still has that address. Give the new address");
         }
         service.startAt(own, others);
         try (NewMember member = new NewMember(agent)) {
             if (!member.joined()) {
                 throw new CommandFailedException("the agent runs at " + own + ", and " + others
-                        + " have not let it in within a minute; it goes on asking. " + member.waitingFor());
+                        + " have not admitted it within a minute; it keeps trying. " + member.waitingFor());
             }
             boolean replaced = member.replaced(former, cluster.voters().size());
             print("This machine is in the cluster at " + own + ":\n");
@@ -77,11 +76,11 @@ final class ReaddressCommand extends PrintingCommand {
                 .toList();
         int majority = cluster.voters().size() / 2 + 1;
         if (others.size() < majority) {
-            throw new CommandFailedException("nothing was changed: without this machine " + others.size() + " of "
-                    + cluster.voters().size() + " voters can be reached, " + cluster.voters() + ", and it takes "
-                    + majority
-                    + " to let it in again. Where others have new addresses as well, give all machines their former ones back beside"
-                    + " the new ones, and run this on one after the other");
+            throw new CommandFailedException(
+                    "nothing was changed: without this machine " + others.size() + " of "
+                            + cluster.voters().size() + " voters can be reached, " + cluster.voters() + ", and "
+                            + majority
+                            + " are needed to admit it again. If other machines have new addresses too, add each machine's former address back, and run this on one machine at a time");
         }
         return others;
     }

@@ -19,20 +19,20 @@ final class Reasons {
         return switch (reason) {
             case "FIRST_ASSIGNMENT" -> "nobody had it";
             case "SESSION_EXPIRED" -> "its machine was dead, cut off or paused";
-            case "NODE_RESTARTED" -> "its agent was started again";
-            case "NODE_STOPPING" -> "its agent was told to stop";
+            case "NODE_RESTARTED" -> "its agent was restarted";
+            case "NODE_STOPPING" -> "its agent was stopped";
             case "INTERFACE_LOST" -> "its link was down, cut off or lost many packets";
-            case "BIND_FAILED" -> "it could not be put on the interface";
+            case "BIND_FAILED" -> "it could not be added to the interface";
             case "VIP_CHANGED" -> "its definition was changed";
             case "VIP_DELETED" -> "it was deleted";
             case "MEMBER_LEAVING" -> "its machine was removed from the cluster";
-            case "MOVED" -> "somebody asked for it";
+            case "MOVED" -> "a user requested it";
             case "DRAINED" -> "its machine was drained";
             case "NOT_SELECTED" -> "its nodes or nodeSelector exclude its machine";
             case "PREEMPTED" -> "a machine with a higher priority could have it";
             case "REBALANCED" -> "its machine had more than others";
             case "UNHEALTHY" -> "its health checks failed there";
-            case "ADDRESS_CONFLICT" -> "a machine that is no member had the address";
+            case "ADDRESS_CONFLICT" -> "a non-member had the address";
             default -> reason;
         };
     }
@@ -40,12 +40,12 @@ final class Reasons {
     /** Why a node could not have a virtual IP. */
     static String ofInability(String reason) {
         return switch (reason) {
-            case "UNCHECKED" -> "its health checks have not said yet";
+            case "UNCHECKED" -> "no health check result yet";
             case "UNHEALTHY" -> "a health check fails";
-            case "OTHER_TIMING" -> "it runs with another failover profile";
-            case "NO_INTERFACE" -> "the interface is not there, down or without carrier";
+            case "OTHER_TIMING" -> "it runs with a different failover profile";
+            case "NO_INTERFACE" -> "the interface is missing, down or without carrier";
             case "CUT_OFF" -> "no other machine on the segment answers it";
-            case "BIND_FAILED" -> "it could not be put on the interface, see the log there";
+            case "BIND_FAILED" -> "it could not be added to the interface, see the log there";
             default -> reason;
         };
     }
@@ -61,8 +61,8 @@ final class Reasons {
             if (vip.state() == VipState.UNASSIGNED) {
                 sentences.add(vip.name() + " is on no machine: " + inTheWay(vip, members));
             } else if (vip.state() == VipState.UNKNOWN && !vip.keptWithoutQuorum()) {
-                sentences.add("nobody knows here where " + vip.name()
-                        + " is: this machine reaches no majority of the voters");
+                sentences.add(
+                        "the holder of " + vip.name() + " is unknown: this machine reaches no majority of the voters");
             }
         }
         return sentences;
@@ -70,7 +70,7 @@ final class Reasons {
 
     private static String inTheWay(VipStatus vip, List<MemberStatus> members) {
         if (vip.addressConflict() != null) {
-            return "a machine that is no member has the address, see below";
+            return "a non-member has the address, see below";
         }
         if (Boolean.TRUE.equals(vip.spec().paused())) {
             return "it is paused";

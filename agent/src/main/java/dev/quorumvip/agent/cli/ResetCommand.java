@@ -23,7 +23,6 @@ final class ResetCommand extends PrintingCommand {
     @Override
     void run() {
         DataDirectory.reset(dataDir);
-        print("the next agent on " + dataDir
-                + " is a new node: start it with --join and the address of a member to have it in a cluster");
+        print("the next agent on " + dataDir + " is a new node: start it with --join and the address of a member");
     }
 }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:the agent was told to stop, and gave its VIPs back",
+            "0:the agent was stopped, and released its VIPs",
             "1:the agent could not start or had to give up",
             "2:the configuration is wrong; every problem has been printed",
             "78:the agent must not use its data directory, because the machine was copied, restored or "

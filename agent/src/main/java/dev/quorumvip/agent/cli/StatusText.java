@@ -98,7 +98,7 @@ final class StatusText {
 
     private static String lease(NodeStatus status) {
         SessionStatus session = status.session();
-        String timing = status.timing().leaseMillis() + " ms, renewed each "
+        String timing = status.timing().leaseMillis() + " ms, renewed every "
                 + status.timing().renewMillis() + " ms (" + status.timing().profile() + ")";
         return session == null
                 ? "no session; " + timing

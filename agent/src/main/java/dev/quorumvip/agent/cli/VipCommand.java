@@ -81,8 +81,7 @@ final class VipCommand extends PrintingCommand {
     @Command(
             name = "set",
             description =
-                    "Set a virtual IP, or replace it: what is not said is the default, whatever it was before. 'vip patch'"
-                            + " and 'vip edit' change single things.")
+                    "Create or replace a virtual IP. Omitted fields get their defaults; 'vip patch' and 'vip edit' change single fields.")
     void set(
             @Parameters(paramLabel = "NAME", description = "its name, a DNS label") String name,
             @Parameters(
@@ -95,8 +94,7 @@ final class VipCommand extends PrintingCommand {
                             names = {"-f", "--file"},
                             paramLabel = "FILE",
                             description =
-                                    "the whole definition as YAML or JSON, in place of addresses and options; what 'vip show"
-                                            + " -o yaml' and '-o json' print will do")
+                                    "the whole definition as YAML or JSON, in place of addresses and options; the output of 'vip show -o yaml' or '-o json' is accepted")
                     @Nullable
                     Path file,
             @Option(
@@ -149,32 +147,29 @@ final class VipCommand extends PrintingCommand {
         lost.remove("addresses");
         if (!lost.isEmpty()) {
             print("WARNING: what it had of " + String.join(", ", lost) + " is the default now; 'quorumvip vip patch "
-                    + name + "' changes only what it is told");
+                    + name + "' changes only the given fields");
         }
     }
 
     @Command(
             name = "patch",
-            description =
-                    "Change some of what is wanted of a virtual IP, and leave the rest. --select and --priority add to those"
-                            + " that there are.")
+            description = "Change some fields of a virtual IP. --select and --priority add to the existing values.")
     void patch(
             @Parameters(paramLabel = "NAME", description = "its name") String name,
             @Parameters(
                             paramLabel = "ADDRESS/PREFIX",
                             arity = "0..*",
-                            description = "in place of all its addresses; default: those it has")
+                            description = "replace all its addresses; default: keep them")
                     @Nullable
                     List<String> addresses,
             @Option(
                             names = {"-f", "--file"},
                             paramLabel = "FILE",
                             description =
-                                    "the changed fields as YAML or JSON, in place of addresses and options; null has a field be"
-                                            + " the default")
+                                    "the changed fields as YAML or JSON, in place of addresses and options; null resets a field to its default")
                     @Nullable
                     Path file,
-            @Option(names = "--take-over", description = "change it though somebody else owns it") boolean takeOver,
+            @Option(names = "--take-over", description = "change it even if it has an owner") boolean takeOver,
             @Mixin VipSetOptions options,
             @Mixin ConnectionOptions connection)
             throws AgentCallException, IOException {
@@ -182,7 +177,7 @@ final class VipCommand extends PrintingCommand {
                 ? options.changes(addresses == null ? List.of() : addresses)
                 : DefinitionFiles.readOne(file);
         if (Json.fields(changes).isEmpty() && file == null) {
-            throw wrongUsage("say what to change: an address, an option or --file");
+            throw wrongUsage("nothing to change: give an address, an option or --file");
         }
         AgentClient client = connection.client();
         VipSpec now = client.get(path(name), VipStatus.class).spec();
@@ -192,15 +187,13 @@ final class VipCommand extends PrintingCommand {
 
     private static String changed(VipSpec now, Object wanted) {
         List<String> fields = DefinitionFiles.differences(now, wanted);
-        return fields.isEmpty() ? " is as it was" : " is changed: " + String.join(", ", fields);
+        return fields.isEmpty() ? " is unchanged" : " is changed: " + String.join(", ", fields);
     }
 
-    @Command(
-            name = "edit",
-            description = "Change what is wanted of a virtual IP in your editor (VISUAL, EDITOR, or vi).")
+    @Command(name = "edit", description = "Edit the definition of a virtual IP in your editor (VISUAL, EDITOR, or vi).")
     void edit(
             @Parameters(paramLabel = "NAME", description = "its name") String name,
-            @Option(names = "--take-over", description = "change it though somebody else owns it") boolean takeOver,
+            @Option(names = "--take-over", description = "change it even if it has an owner") boolean takeOver,
             @Mixin ConnectionOptions connection)
             throws AgentCallException, IOException {
         AgentClient client = connection.client();
@@ -228,7 +221,7 @@ final class VipCommand extends PrintingCommand {
         }
     }
 
-    @Command(name = "show", description = "Show all that is wanted of a virtual IP, and where it is.")
+    @Command(name = "show", description = "Show the definition and the holder of a virtual IP.")
     void show(
             @Parameters(paramLabel = "NAME", description = "its name") String name,
             @Mixin ConnectionOptions connection,
@@ -272,8 +265,8 @@ final class VipCommand extends PrintingCommand {
         // It is gone once its holder has taken it off, or can hold it no more.
         if (!Answers.await(() -> !client.has(path(name)), client.timeout(), ASK_AGAIN)) {
             throw new CommandFailedException("virtual IP " + name
-                    + " is being deleted, and its holder has not let go"
-                    + " of it within " + client.timeout().toMillis() + " ms; 'quorumvip vip list' shows it until"
+                    + " is being deleted, and its holder has not released it within "
+                    + client.timeout().toMillis() + " ms; 'quorumvip vip list' shows it until"
                     + " then");
         }
         print("virtual IP " + name + " is deleted");
@@ -297,8 +290,7 @@ final class VipCommand extends PrintingCommand {
                 paramLabel = "table|json|yaml",
                 defaultValue = "table",
                 description =
-                        "table for people; json exactly as the agent sent it; yaml: what is wanted, as 'quorumvip apply -f' takes"
-                                + " it; default: ${DEFAULT-VALUE}")
+                        "table for people; json exactly as the agent sent it; yaml: the definition, for 'quorumvip apply -f'; default: ${DEFAULT-VALUE}")
         private Form form = Form.TABLE;
 
         Form form() {

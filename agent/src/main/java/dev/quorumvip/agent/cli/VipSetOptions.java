@@ -60,7 +60,7 @@ final class VipSetOptions {
     @Option(
             names = "--if-none-healthy",
             paramLabel = "release|stay",
-            description = "what to do when the checks pass on no node: take it off, or leave it where it is; default: "
+            description = "what to do when the checks pass on no node: release it, or leave it where it is; default: "
                     + "release")
     private @Nullable String ifNoneHealthy;
 
@@ -99,9 +99,9 @@ final class VipSetOptions {
     @Option(
             names = "--on-quorum-loss",
             paramLabel = "release|keep",
-            description = "when the holder reaches no majority of the voters. release: take it off, so that it is "
-                    + "never on two nodes. keep: go on with it, although the others may give it to another node. "
-                    + "Then two nodes answer, and both may be written to; default: release")
+            description =
+                    "when the holder reaches no majority of the voters. release: remove it, so that it is never on two nodes. keep: keep serving it, although the others may give it to another node. "
+                            + "Then two nodes answer, and both may be written to; default: release")
     private @Nullable String onQuorumLoss;
 
     @Option(names = "--paused", description = "leave it where it is, and give it to no other node")
@@ -124,8 +124,7 @@ final class VipSetOptions {
     @Option(
             names = "--port",
             paramLabel = "PORT[/PROTOCOL]",
-            description = "a port that other machines reach, such as 443 (TCP) or 53/UDP, and none but those that are "
-                    + "named; may be repeated; default: all")
+            description = "allow only this port, such as 443 (TCP) or 53/UDP; may be repeated; default: all")
     private @Nullable List<String> ports;
 
     @Option(

@@ -65,7 +65,7 @@ final class VipText {
                         conflict.node(),
                         Ago.text(conflict.since(), now));
                 if (conflict.remedy() != null) {
-                    remedies.row("To take it off, on " + conflict.member() + ":", conflict.remedy());
+                    remedies.row("To remove it, on " + conflict.member() + ":", conflict.remedy());
                 }
             }
         }

@@ -40,7 +40,7 @@ final class ElectionLog {
 
     void lost(String why) {
         if (stopping) {
-            LOG.atInfo().addKeyValue("key", config.key()).log("this node is no longer the leader: it was told to stop");
+            LOG.atInfo().addKeyValue("key", config.key()).log("this node is no longer the leader: it was stopped");
             return;
         }
         LOG.atWarn()
@@ -108,7 +108,7 @@ final class ElectionLog {
 
     void stopping() {
         stopping = true;
-        LOG.info("told to stop: releasing the lock");
+        LOG.info("stopping: releasing the lock");
     }
 
     private static String nameOf(ConsulException why) {

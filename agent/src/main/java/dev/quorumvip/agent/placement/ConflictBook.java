@@ -36,7 +36,7 @@ public final class ConflictBook {
     /** Nodes repeat their reports every ten seconds, and some datagrams may be lost. */
     public static final Duration FORGOTTEN = Duration.ofSeconds(35);
 
-    /** A machine that changes its hardware address all the time must not fill the log. */
+    /** A machine that changes its MAC address all the time must not fill the log. */
     public static final Duration CHANGE_INTERVAL = Duration.ofMinutes(1);
 
     private final Map<String, SortedMap<NodeId, Told>> told = new HashMap<>();

@@ -158,7 +158,7 @@ final class LogStateMachine extends BaseStateMachine {
     }
 
     private IOException cannotWriteSnapshot(IOException e) {
-        return failed("cannot write a snapshot of the Raft log: " + e + ": see to the disk, then restart the agent", e);
+        return failed("cannot write a snapshot of the Raft log: " + e + ": check the disk, then restart the agent", e);
     }
 
     @Override
@@ -288,7 +288,7 @@ final class LogStateMachine extends BaseStateMachine {
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
         events.failed(new ConsensusFailure(
-                "cannot write the Raft log: " + cause + ": see to the disk, then restart the agent", cause));
+                "cannot write the Raft log: " + cause + ": check the disk, then restart the agent", cause));
     }
 
     @Override

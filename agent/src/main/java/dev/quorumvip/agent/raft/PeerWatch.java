@@ -151,7 +151,7 @@ final class PeerWatch implements AutoCloseable {
         boolean waits = raftLog.getNextIndex() - 1 > flushed || writes.isReplacing();
         if (stuck.givesUp(flushed, waits, now)) {
             events.failed(new ConsensusFailure("nothing could be written to the Raft log for "
-                    + StuckLog.WRITE_MAX.toSeconds() + " s: see to the disk, then restart the agent"));
+                    + StuckLog.WRITE_MAX.toSeconds() + " s: check the disk, then restart the agent"));
         }
     }
 

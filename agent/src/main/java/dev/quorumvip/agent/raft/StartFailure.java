@@ -44,13 +44,13 @@ final class StartFailure {
         Throwable root = Causes.root(thrown);
         return new ConsensusFailure(
                 "the Raft peer did not start from " + storage + ": " + root
-                        + ": if its log is damaged and the other voters are" + " well, " + RaftDirectory.WIPE,
+                        + ": if its log is damaged and the other voters are healthy, " + RaftDirectory.WIPE,
                 thrown);
     }
 
     private static ConsensusFailure damaged(Path storage, String said, Exception thrown) {
         return new ConsensusFailure(
-                "the Raft log in " + storage + " cannot be read: " + said + ": if the other voters are well, "
+                "the Raft log in " + storage + " cannot be read: " + said + ": if the other voters are healthy, "
                         + RaftDirectory.WIPE,
                 thrown);
     }

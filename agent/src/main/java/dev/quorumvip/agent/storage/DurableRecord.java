@@ -109,8 +109,7 @@ public final class DurableRecord<T> {
                 path,
                 What.CORRUPT,
                 "is corrupt, " + found
-                        + ". Do not delete or restore only this file: a node that forgets what it promised can"
-                        + " put an address on two machines. Remove this node from the cluster (quorumvip members remove), then"
+                        + ". Do not delete or restore only this file: a node that loses its promises can put an address on two machines. Remove this node from the cluster (quorumvip members remove), then"
                         + " start it with an empty data directory, so that it comes back as a new member",
                 cause);
     }

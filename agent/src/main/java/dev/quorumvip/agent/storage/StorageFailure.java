@@ -15,11 +15,11 @@ final class StorageFailure {
         What what = classify(path, cause);
         String detail = switch (what) {
             case READ_ONLY -> "is on a read-only file system: mount it writable";
-            case FULL -> "cannot be written, the file system is full: make room, then start again";
+            case FULL -> "cannot be written, the file system is full: free some space, then start again";
             case NO_PERMISSION ->
                 "may not be used by user " + System.getProperty("user.name")
                         + ": make that user the owner of the data directory and all in it";
-            case NOT_A_DIRECTORY -> "cannot be a directory, something else is in the way";
+            case NOT_A_DIRECTORY -> "cannot be a directory, a file of that name exists";
             default -> "failed: " + cause;
         };
         return new StorageException(path, what, detail, cause);

@@ -79,7 +79,7 @@ class AgentCommandsTest {
         server.plane.releasing.put("web", Integer.MAX_VALUE);
         failed(
                 on("vip", "delete", "web", "--timeout", "3s"),
-                "error: virtual IP web is being deleted, and its holder has not let go of it within 3000 ms");
+                "error: virtual IP web is being deleted, and its holder has not released it within 3000 ms");
     }
 
     @Test
@@ -160,7 +160,8 @@ class AgentCommandsTest {
                 .satisfiesExactly(
                         head -> assertThat(head).isEqualTo("error: 4 problems"),
                         name -> assertThat(name).startsWith("  name: the name must be"),
-                        address -> assertThat(address).startsWith("  address: '10.0.0.0/24': it is the network's own"),
+                        address ->
+                                assertThat(address).startsWith("  address: '10.0.0.0/24': it is the network address"),
                         delay -> assertThat(delay).startsWith("  preemption.delay: 'soon' is not a duration"),
                         lock -> assertThat(lock).isEqualTo("  lockDelay: 'lockDelay' is 2h, and must be 0s to 1h"));
         assertThat(server.plane.specs).isEmpty();
@@ -240,7 +241,7 @@ class AgentCommandsTest {
         }
         failed(on("vip", "set", "web", "--file", "/none.yaml"), "error: /none.yaml is not a file");
         Path broken = Files.writeString(temp.resolve("broken.yaml"), "a: [1\nb: 2\n");
-        failed(on("vip", "set", "web", "--file", broken.toString()), "broken.yaml line 2: is not YAML");
+        failed(on("vip", "set", "web", "--file", broken.toString()), "broken.yaml line 2: is not valid YAML");
     }
 
     @Test
@@ -298,9 +299,7 @@ class AgentCommandsTest {
 
     @Test
     void saysWhyTheAgentRefused() {
-        failed(
-                on("vip", "set", "web", "10.0.0.0/24"),
-                "error: address: '10.0.0.0/24': it is the network's own address");
+        failed(on("vip", "set", "web", "10.0.0.0/24"), "error: address: '10.0.0.0/24': it is the network address");
         failed(on("vip", "set", "Web", "10.0.0.5/24"), "error: name: the name must be");
         failed(on("vip", "delete", "a/b c"), "error: there is no virtual IP named 'a/b c'");
         failed(on("members", "remove", "11"), "error: id: the last live voter cannot go");
@@ -328,7 +327,7 @@ class AgentCommandsTest {
                         State    MEMBER, voter
                         Quorum   CONFIRMED (last confirmed 12 ms ago)
                         Leader   node-2 (term 4)
-                        Lease    session 5 OPEN, 420 ms left of 500 ms, renewed each 100 ms (balanced)
+                        Lease    session 5 OPEN, 420 ms left of 500 ms, renewed every 100 ms (balanced)
                         Fence    timer armed; nftables NOT armed: no nf_tables in this kernel
                         Balance  always, at most 2 at once
                         Level    1, kept from 2 by node-3 (does not answer)
@@ -338,7 +337,7 @@ class AgentCommandsTest {
 
                         ADDRESSCONFLICT  ADDRESS    ALSO AT                             OCCASION         NOTICED BY  SINCE
                         web              192.0.2.5  node-3 on eth0 (02:00:00:00:00:03)  SEEN_BY_WITNESS  node-3      2026-01-01T10:00:00Z (3m 12s ago)
-                        To take it off, on node-3:  ip address del 192.0.2.5/24 dev eth0
+                        To remove it, on node-3:  ip address del 192.0.2.5/24 dev eth0
 
                         SEEN FROM HERE  ADDRESS    ANSWERED BY                           WHO      SINCE
                         web             192.0.2.5  02:00:00:00:00:0c, 02:00:00:00:00:99  SEVERAL  2026-01-01T10:00:00Z (3m 12s ago)
@@ -485,13 +484,13 @@ class AgentCommandsTest {
     void recognisesWhatIsNoAgent() throws Exception {
         failed(
                 answeredWith("HTTP/1.1 404 Not Found\r\nContent-Length: 2\r\n\r\nno", "60s"),
-                "said HTTP 404: no quorum-vip agent?");
+                "returned HTTP 404: is it a quorum-vip agent?");
         failed(
                 answeredWith("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nno", "60s"),
-                "is no quorum-vip agent, or one of another version");
+                "is not a quorum-vip agent, or runs another version");
         failed(
                 answeredWith("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}", "60s"),
-                "is no quorum-vip agent, or one of another version");
+                "is not a quorum-vip agent, or runs another version");
     }
 
     private VipDefinition spec(String vip) {

@@ -129,7 +129,7 @@ class EventsCommandTest {
             assertThat(following.get(60, TimeUnit.SECONDS)).isZero();
             assertThat(out.toString().lines().map(line -> line.substring(line.indexOf("event"))))
                     .containsExactly("event 3", "event 4", "event 5", "event 6");
-            assertThat(err.toString()).contains("events: going on at " + next.hostPort() + " after 5-1");
+            assertThat(err.toString()).contains("events: continuing with " + next.hostPort() + " after 5-1");
         }
     }
 
@@ -162,7 +162,7 @@ class EventsCommandTest {
             CommandLine impatient = commandLine(new EventsCommand(() -> false, Duration.ofSeconds(1)));
             assertThat(start(impatient, "-f", "--http", address).get(60, TimeUnit.SECONDS))
                     .isZero();
-            assertThat(err.toString()).contains("events: the agent at " + address + " has said nothing for 1 s");
+            assertThat(err.toString()).contains("events: the agent at " + address + " has been silent for 1 s");
             silent.join();
         }
     }

@@ -163,7 +163,7 @@ class ManifestCommandTest {
         assertThat(refused.code()).isEqualTo(2);
         assertThat(refused.out()).isEmpty();
         assertThat(refused.err())
-                .contains("--vip: is of no use with --join", "--health-check-port: is of no use with --join");
+                .contains("--vip: has no effect with --join", "--health-check-port: has no effect with --join");
         assertThat(of("static-pod", options, "--peers", "192.0.2.14").err())
                 .contains("--join: cannot be given together with --peers");
     }
@@ -233,7 +233,7 @@ class ManifestCommandTest {
         Files.writeString(pod, "mine");
         Execution run = of("static-pod", all(), "--node-ip=192.0.2.11", "--output-dir=" + directory);
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains(pod + " is there with other content");
+        assertThat(run.err()).contains(pod + " exists with different content");
         assertThat(pod).hasContent("mine");
         assertThat(directory.resolve("etc/quorumvip")).doesNotExist();
     }
@@ -289,8 +289,8 @@ class ManifestCommandTest {
                 "--vip=192.0.2.12/24 --vip: 192.0.2.12/24 is a machine's own address",
                 "--vip=192.0.2.5/24,--health-check-port=0 --health-check-port: ",
                 "--vip=192.0.2.5/24,--health-check-port=65536 --health-check-port: ",
-                "--vip=192.0.2.5/24,--health-check-path=/livez --health-check-path: is of no use without",
-                "--vip=192.0.2.5/24,--health-check-ca=/nope --health-check-ca: is of no use without",
+                "--vip=192.0.2.5/24,--health-check-path=/livez --health-check-path: has no effect without",
+                "--vip=192.0.2.5/24,--health-check-ca=/nope --health-check-ca: has no effect without",
                 "--vip=192.0.2.5/24,--data-dir=/etc/quorumvip/data --data-dir: /etc/quorumvip/data and the configuration",
                 "--vip=192.0.2.5/24,--vip=192.0.2.5/24 --vip: ",
                 "--vip=web/24 --vip: ",

@@ -53,7 +53,7 @@ class ReasonsTest {
                 member("a", false, false), member("b", true, false), member("c", true, true), member("d", false, true));
         assertThat(Reasons.whyNowhere(List.of(web), members))
                 .containsExactly("web is on no machine: a, d: does not answer; c: drained;"
-                        + " b: it could not be put on the interface, see the log there");
+                        + " b: it could not be added to the interface, see the log there");
         assertThat(Reasons.whyNowhere(List.of(web), List.of(member("e", true, false)))
                         .getFirst())
                 .contains("e: its own interface may be down");

@@ -75,7 +75,7 @@ class TlsOptionsTest {
         Execution inClear = Execution.of("status", "--http", server.hostPort());
 
         assertThat(inClear.code()).isEqualTo(1);
-        assertThat(inClear.err()).contains("no answer in HTTP; does it speak HTTPS only?");
+        assertThat(inClear.err()).contains("no HTTP response; does it require HTTPS?");
     }
 
     @Test

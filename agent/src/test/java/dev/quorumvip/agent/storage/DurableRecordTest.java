@@ -138,8 +138,7 @@ class DurableRecordTest {
         assertThat(e.path()).isEqualTo(directory.resolve("count"));
         assertThat(e)
                 .hasMessage(directory.resolve("count")
-                        + ": is corrupt, the file ends within its first line. Do not delete or"
-                        + " restore only this file: a node that forgets what it promised can put an address on two machines."
+                        + ": is corrupt, the file ends within its first line. Do not delete or restore only this file: a node that loses its promises can put an address on two machines."
                         + " Remove this node from the cluster (quorumvip members remove), then start it with an empty data"
                         + " directory, so that it comes back as a new member");
     }

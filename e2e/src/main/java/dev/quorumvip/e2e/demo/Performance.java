@@ -44,7 +44,7 @@ final class Performance {
             strike(
                     Fault.CUT_OFF,
                     "cut %s off from its peers; its link stays up, the client reaches it",
-                    "mend the network of %s");
+                    "restore the network of %s");
             strike(Fault.TERMINATE, "stop the agent on %s by SIGTERM", "start the agent on %s again");
             showStatus();
         }

@@ -27,7 +27,7 @@ record ArpProtocol(String dotted, int vip) implements Protocol {
 
     @Override
     public byte[] question(MacAddress destination, MacAddress sender, long round) {
-        // The target hardware address means nothing in a request (RFC 826), and the probe's own tap reads the round
+        // The target MAC address means nothing in a request (RFC 826), and the probe's own tap reads the round
         // from it.
         int senderIp = FIRST_SENDER + Protocol.slotOfRound(round);
         return new Arp(destination, Arp.REQUEST, sender, senderIp, new MacAddress(round), vip).encode();

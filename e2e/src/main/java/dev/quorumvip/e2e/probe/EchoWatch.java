@@ -30,7 +30,7 @@ public final class EchoWatch {
         for (int i = 1; i < arguments.length; i++) {
             streams.put(arguments[i], EchoStream.start(namespace, arguments[i], INTERVAL));
         }
-        // The first requests wait for classes to be loaded, and for the neighbour's hardware address.
+        // The first requests wait for classes to be loaded, and for the neighbour's MAC address.
         Thread.sleep(WARM_UP);
         Instant begun = Instant.now();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> report(streams, begun, Instant.now()), "report"));

@@ -19,10 +19,10 @@ public record AddressRange(Address first, Address last) {
     /** @throws IllegalArgumentException with a sentence for people, if it would go backwards or from family to family */
     public AddressRange {
         if (first.family() != last.family()) {
-            throw new IllegalArgumentException("'" + first + "-" + last + "' is of two families");
+            throw new IllegalArgumentException("'" + first + "-" + last + "' mixes address families");
         }
         if (first.compareTo(last) > 0) {
-            throw new IllegalArgumentException("'" + first + "-" + last + "' begins behind its end");
+            throw new IllegalArgumentException("'" + first + "-" + last + "' begins after its end");
         }
     }
 
@@ -39,7 +39,7 @@ public record AddressRange(Address first, Address last) {
                 ? hosts(text)
                 : new AddressRange(Address.parse(text.substring(0, dash)), Address.parse(text.substring(dash + 1)));
         if (UNSERVABLE.stream().anyMatch(range::overlaps)) {
-            throw new IllegalArgumentException("'" + text + "' has addresses that no host can have on a segment");
+            throw new IllegalArgumentException("'" + text + "' contains invalid host addresses");
         }
         return range;
     }
@@ -52,7 +52,7 @@ public record AddressRange(Address first, Address last) {
     public static AddressRange network(String cidr) {
         int slash = cidr.indexOf('/');
         if (slash < 0 || !cidr.substring(slash + 1).matches("\\d{1,3}")) {
-            throw new IllegalArgumentException("'" + cidr + "' is no network such as 10.244.0.0/16");
+            throw new IllegalArgumentException("'" + cidr + "' is not a network such as 10.244.0.0/16");
         }
         String network = cidr.substring(0, slash);
         int prefix = Integer.parseInt(cidr.substring(slash + 1));

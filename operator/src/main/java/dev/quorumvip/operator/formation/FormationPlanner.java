@@ -96,7 +96,7 @@ public record FormationPlanner(int foundersWanted) {
                             : "none of cluster " + cluster
                                     + "'s agents can be reached. If they are gone for good, with their disks,"
                                     + " delete the ConfigMap " + FoundingStore.NAME
-                                    + " to have a new cluster founded"));
+                                    + " to found a new cluster"));
             return steps;
         }
         unformed.forEach(each -> steps.add(new FormationStep.Join(each.agent(), contacts)));
@@ -127,7 +127,7 @@ public record FormationPlanner(int foundersWanted) {
                     .toList();
             return steps.isEmpty()
                     ? List.of(new FormationStep.Wait(
-                            "the founders " + founders + " have been told, or cannot be reached"))
+                            "the founders " + founders + " have been instructed, or cannot be reached"))
                     : steps;
         }
         if (agents.isEmpty()) {

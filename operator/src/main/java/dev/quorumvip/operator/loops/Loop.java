@@ -119,7 +119,7 @@ public final class Loop implements AutoCloseable {
         } catch (InterruptedException e) {
             // Closed.
         } catch (RuntimeException | Error e) {
-            LOG.atError().setCause(e).addKeyValue("thread", thread.getName()).log("this should not have happened");
+            LOG.atError().setCause(e).addKeyValue("thread", thread.getName()).log("uncaught exception");
         }
     }
 }

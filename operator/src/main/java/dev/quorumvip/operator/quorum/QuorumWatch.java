@@ -219,7 +219,10 @@ public final class QuorumWatch extends Loop.Worker {
         if (best.equals(present)) {
             return;
         }
-        leaveSource(best.isPresent() ? "another speaks for the cluster" : "nobody speaks for the cluster");
+        leaveSource(
+                best.isPresent()
+                        ? "another agent is the source of the cluster's state"
+                        : "no agent provides the cluster's state");
         if (best.isPresent()) {
             LOG.atInfo().addKeyValue("node", best.get().node()).log("reading the cluster's state from this agent");
             source = new SourceSession(++sessions, best.get(), agents.to(best.get()), signals::add, now);
@@ -325,7 +328,7 @@ public final class QuorumWatch extends Loop.Worker {
                         .addKeyValue("reach", after.reach())
                         .addKeyValue("before", before.reach())
                         .addKeyValue("reason", after.detail())
-                        .log("what can be seen of the agents' cluster changed");
+                        .log("the observed state of the agents' cluster changed");
             }
             listener.changed(before, after);
         }

@@ -89,7 +89,7 @@ public final class SecretKeeper extends Loop.Worker {
             String why = Reason.of(e);
             if (!why.equals(trouble)) {
                 trouble = why;
-                LOG.atWarn().addKeyValue("reason", why).log("the agents' Secrets cannot be looked at; trying again");
+                LOG.atWarn().addKeyValue("reason", why).log("the agents' Secrets cannot be read; trying again");
             }
         }
         Thread.sleep(PAUSE);

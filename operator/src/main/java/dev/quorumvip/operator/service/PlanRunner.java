@@ -198,7 +198,7 @@ final class PlanRunner implements AutoCloseable {
                     .addKeyValue("of", whose)
                     .addKeyValue("wanted", step)
                     .addKeyValue("reason", why)
-                    .log("the API server did not carry out a request; trying again");
+                    .log("a request to the API server failed; trying again");
         }
         return attempts.failed(whose, what, version);
     }

@@ -21,7 +21,7 @@ record ServiceWrites(KubernetesClient client, ServicePolicy policy) {
     private static final PatchContext JSON_PATCH = PatchContext.of(PatchType.JSON);
 
     /**
-     * Puts our finalizer on, or takes it off. The list is written as a whole, so it is refused with 409 if somebody else has
+     * Puts our finalizer on, or removes it. The list is written as a whole, so it is refused with 409 if somebody else has
      * changed the Service since it was read.
      */
     void hold(Service service, boolean held) {

@@ -109,7 +109,7 @@ final class Definitions {
         }
         TimingStatus run = timings.getFirst();
         return Optional.of("spec.failover asks for " + text(wanted) + ", but the agents run " + run.profile()
-                + " (lease " + run.leaseMillis() + " ms, renewed each " + run.renewMillis()
+                + " (lease " + run.leaseMillis() + " ms, renewed every " + run.renewMillis()
                 + " ms): install them with that timing, or leave spec.failover out");
     }
 
@@ -124,7 +124,7 @@ final class Definitions {
     private static String text(Failover wanted) {
         return wanted.profile() != null
                 ? word(wanted.profile())
-                : "a lease of " + wanted.leaseDuration() + ", renewed each " + wanted.renewInterval();
+                : "a lease of " + wanted.leaseDuration() + ", renewed every " + wanted.renewInterval();
     }
 
     /** A profile by name; a timing given in numbers was compared by the operator, and agents need not be told. */

@@ -59,7 +59,7 @@ final class Eligibility {
     }
 
     /**
-     * The hardware address that this member sees behind the VIP. Only the agent that answered the operator reports it.
+     * The MAC address that this member sees behind the VIP. Only the agent that answered the operator reports it.
      */
     private static @Nullable String seen(VipStatus vip, MemberStatus member) {
         return !member.self()

@@ -159,7 +159,7 @@ final class Statuses {
     private static Word accepted(Acceptance acceptance) {
         return switch (acceptance) {
             case Acceptance.Accepted accepted -> Word.yes("Accepted", "");
-            case Acceptance.Told told -> Word.unknown("Pending", "the agents have been told");
+            case Acceptance.Told told -> Word.unknown("Pending", "the agents have accepted it");
             case Acceptance.Refused(String reason, String message) -> Word.no(reason, message);
             case Acceptance.Open(String message) -> Word.unknown("Pending", message == null ? "" : message);
         };
@@ -203,7 +203,7 @@ final class Statuses {
         return switch (status.state()) {
             case HELD -> Word.yes("Held", "");
             case ASSIGNED -> Word.no("Binding", holder(status) + " is about to bind it");
-            case RELEASING -> Word.no("Moving", holder(status) + " takes it off");
+            case RELEASING -> Word.no("Moving", holder(status) + " is releasing it");
             case UNKNOWN -> Word.unknown("QuorumLost", "nothing confirms where it is");
             case UNASSIGNED -> nowhere(status, nodes);
         };
@@ -266,7 +266,7 @@ final class Statuses {
     }
 
     private static String text(AddressConflictStatus conflict) {
-        String remedy = conflict.remedy() == null ? "" : "; to take it off there: " + conflict.remedy();
+        String remedy = conflict.remedy() == null ? "" : "; to remove it there: " + conflict.remedy();
         return conflict.claimant() + " claims " + conflict.address() + ", noticed by " + conflict.node() + remedy;
     }
 

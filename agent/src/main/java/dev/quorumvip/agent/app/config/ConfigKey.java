@@ -16,8 +16,7 @@ public enum ConfigKey {
                     + "Required. A node that loses it comes back as a new member."),
     BIND_CLUSTER(
             "HOST[:PORT]",
-            "This agent's address for the other agents, TCP and UDP; the default port is 8800. A concrete address, not 0.0.0.0, "
-                    + "since the others are told to connect to it. Default: the address in --initial-peers or "
+            "This agent's address for the other agents, TCP and UDP; the default port is 8800. Not 0.0.0.0, because the other agents connect to it. Default: the address in --initial-peers or "
                     + "--join that belongs to this machine. Required if there is none."),
     BIND_HTTP(
             "HOST:PORT",
@@ -38,7 +37,7 @@ public enum ConfigKey {
                     + "has joined."),
     INITIAL_PEERS(
             "HOST[:PORT][,...]",
-            "All founders of a new cluster, this agent included; 1 to 7, best an odd number. The "
+            "All founders of a new cluster, this agent included; 1 to 7, preferably an odd number. The "
                     + "cluster is founded once a majority of them see each other with empty data directories. "
                     + "Cannot be combined with --join."),
     AWAIT_FOUNDING(
@@ -53,13 +52,13 @@ public enum ConfigKey {
             "Labels of this machine, for the nodeSelector of VIPs, in Kubernetes' syntax: " + "zone=a,disk=ssd"),
     ZONE_LABEL(
             "KEY",
-            "Spread voters over the values of this label. Give all agents the same. Default: "
+            "Spread voters over the values of this label. Use the same value on all agents. Default: "
                     + "topology.kubernetes.io/zone"),
-    MAX_VOTERS("N", "How many members vote at most: 1, 3, 5 or 7. Give all agents the same. Default: 5"),
+    MAX_VOTERS("N", "How many members vote at most: 1, 3, 5 or 7. Use the same value on all agents. Default: 5"),
     DOWNGRADE_WINDOW(
             "TIME",
             "How long after the last restart of a member you can still go back to the former release. "
-                    + "New features work only afterwards. Give all agents the same. Default: 5m"),
+                    + "New features work only afterwards. Use the same value on all agents. Default: 5m"),
     ALLOW_EXEC_CHECKS(
             "true|false",
             "Let health checks run any program as the agent's user, so that anyone who may set a VIP can. Prefer listing "
@@ -88,8 +87,7 @@ public enum ConfigKey {
             "TIME", "How often leases are renewed, 10ms to a fifth of the lease duration. Default: the profile's"),
     KERNEL_FENCE(
             "MODE",
-            "auto: the kernel ends a lease to the millisecond with nftables; where it cannot, failover "
-                    + "takes longer. required: refuse to start without it. off: do without it. Default: auto"),
+            "auto: enforce the end of a lease in the kernel, with nftables; without nftables, failover takes longer. required: refuse to start without nftables. off: do not use nftables. Default: auto"),
     RT_PRIORITY(
             "N",
             "1 to 99: run the threads that keep leases with real-time priority (SCHED_RR), so that a "

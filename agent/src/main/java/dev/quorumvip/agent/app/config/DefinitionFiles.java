@@ -90,7 +90,7 @@ public final class DefinitionFiles {
         List<Entry> all = entries(file);
         if (all.size() != 1) {
             throw new IOException(shown(file) + " has " + all.size()
-                    + " definitions, and one is wanted; 'quorumvip apply -f' takes all");
+                    + " definitions, but only one is expected; 'quorumvip apply -f' accepts several");
         }
         return all.getFirst().definition();
     }

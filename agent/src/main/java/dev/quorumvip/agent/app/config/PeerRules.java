@@ -72,7 +72,7 @@ final class PeerRules {
                     (own.isEmpty()
                                     ? "names no address of this machine"
                                     : "names several addresses of this machine, " + own)
-                            + ": say with bind-cluster which one this agent has");
+                            + ": choose one with bind-cluster");
         }
         return Optional.empty();
     }
@@ -99,7 +99,7 @@ final class PeerRules {
         bindHttp.filter(http -> http.port() == cluster.port() && overlaps(cluster, http.host()))
                 .ifPresent(http -> reader.problem(
                         ConfigKey.BIND_HTTP,
-                        http + " and bind-cluster " + cluster + " want the same TCP port: give them two"));
+                        http + " and bind-cluster " + cluster + " use the same TCP port: change one of them"));
     }
 
     /** The members to join, without this agent itself. */
@@ -145,7 +145,7 @@ final class PeerRules {
         } else if (peers.size() % 2 == 0) {
             reader.warn(
                     key,
-                    "names " + peers.size() + " peers, which bear the loss of no more nodes than " + (peers.size() - 1)
+                    "names " + peers.size() + " peers, which tolerate no more failures than " + (peers.size() - 1)
                             + " do: an odd number is better");
         }
         bindCluster
@@ -165,7 +165,7 @@ final class PeerRules {
                             key,
                             "cannot be given together with " + other.yaml() + " ("
                                     + reader.source(other).describe()
-                                    + "): a node is told how it gets into a cluster, or has it in its configuration");
+                                    + "): a node either waits for founding instructions or has them in its configuration");
                 }
             }
         }
@@ -193,7 +193,7 @@ final class PeerRules {
                 .forEach(peer -> reader.problem(
                         key,
                         peer + " is an " + family(peer) + " address, but bind-cluster " + own + " is an " + family(own)
-                                + " address: agents of one cluster speak one of the two")));
+                                + " address: all agents of a cluster must use the same address family")));
         return peers;
     }
 

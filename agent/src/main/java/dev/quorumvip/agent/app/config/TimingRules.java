@@ -38,7 +38,7 @@ final class TimingRules {
                                 ConfigKey.FAILOVER_PROFILE,
                                 YamlSettings.VIPS + "." + name + ".failoverProfile is "
                                         + needed.name().toLowerCase(Locale.ROOT) + ", and this agent's lease is "
-                                        + timing.leaseDuration().toMillis() + " ms, renewed each "
+                                        + timing.leaseDuration().toMillis() + " ms, renewed every "
                                         + timing.renewInterval().toMillis() + " ms")));
     }
 

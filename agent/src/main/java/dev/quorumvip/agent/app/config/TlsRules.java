@@ -53,8 +53,7 @@ final class TlsRules {
         if (!identity.expires().isAfter(Instant.now())) {
             reader.warn(
                     ConfigKey.TLS_CERT_FILE,
-                    files.certificate() + " expired at " + identity.expires()
-                            + ": agents with a valid one do not speak to this agent; put a new one there");
+                    files.certificate() + " expired at " + identity.expires() + ": other agents reject it; replace it");
         }
         reader.checkSecrecy(ConfigKey.TLS_KEY_FILE, files.key().toString());
     }

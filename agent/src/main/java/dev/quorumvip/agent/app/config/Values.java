@@ -166,8 +166,7 @@ final class Values {
                 reader.warn(
                         key,
                         text
-                                + " is saved as UTF-16 or with a byte-order mark, which is part of the secret then: agents whose"
-                                + " file is plain text do not hear this one. Save it as plain text on every node");
+                                + " is saved as UTF-16 or with a byte-order mark, which is part of the secret then: agents whose file is plain text ignore this one. Save it as plain text on every node");
             }
             return secret;
         });

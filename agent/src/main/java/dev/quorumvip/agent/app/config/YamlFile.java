@@ -45,7 +45,7 @@ public final class YamlFile {
     /**
      * The one document in the file; empty if it says nothing.
      *
-     * @throws UnreadableTextException if it is not YAML, with the line and the cause
+     * @throws UnreadableTextException if it is not valid YAML, with the line and the cause
      */
     public static Optional<YamlValue> read(Path file) throws IOException {
         return parse(SavedText.read(file));
@@ -64,7 +64,7 @@ public final class YamlFile {
     /**
      * The documents in a text, without empty ones, such as the one after a trailing {@code ---}.
      *
-     * @throws UnreadableTextException if it is not YAML, with the line and the cause
+     * @throws UnreadableTextException if it is not valid YAML, with the line and the cause
      */
     static List<YamlValue> documents(String text) throws UnreadableTextException {
         String readable = text;
@@ -93,7 +93,7 @@ public final class YamlFile {
 
     private YamlValue value(Node node, int line) throws UnreadableTextException {
         if (node.isTwoStepsConstruction()) {
-            throw notYaml(line, "an alias refers to what contains it");
+            throw notYaml(line, "an alias is recursive");
         }
         if (++values > MOST_VALUES) {
             throw notYaml(line, "there are more than " + MOST_VALUES + " values, those of aliases included");
@@ -104,7 +104,7 @@ public final class YamlFile {
                 Map<String, YamlValue> fields = new LinkedHashMap<>();
                 for (NodeTuple field : mapping.getValue()) {
                     if (!(field.getKeyNode() instanceof ScalarNode key)) {
-                        throw notYaml(lineOf(field.getKeyNode()), "a key must be a text");
+                        throw notYaml(lineOf(field.getKeyNode()), "a key must be a string");
                     }
                     fields.put(key.getValue(), value(field.getValueNode(), lineOf(key)));
                 }
@@ -148,7 +148,7 @@ public final class YamlFile {
     }
 
     private static UnreadableTextException notYaml(int line, String why) {
-        return new UnreadableTextException(line, "is not YAML that can be read: " + why);
+        return new UnreadableTextException(line, "is not valid YAML: " + why);
     }
 
     private static UnreadableTextException unreadable(String text, MarkedYAMLException why) {
@@ -156,7 +156,7 @@ public final class YamlFile {
         if (copied.find()) {
             return new UnreadableTextException(
                     SavedText.lineAt(text, copied.end()),
-                    "has a no-break space, as text from a web page has: type a space in its place");
+                    "contains a no-break space, perhaps copied from a web page: replace it with a space");
         }
         @Nullable Mark mark = why.getProblemMark();
         String context = why.getContext() == null ? "" : why.getContext() + ", ";

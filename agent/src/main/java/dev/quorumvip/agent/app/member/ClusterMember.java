@@ -458,8 +458,7 @@ public final class ClusterMember implements SessionClient.Events {
     @Override
     public void outlived() {
         owner.notThisNode(
-                "this node has opened newer sessions than its data directory knows of: that was put back to an"
-                        + " earlier state, and has forgotten what the node promised since");
+                "this node's data directory was restored to an earlier state: it lacks the node's later sessions and promises");
     }
 
     @Override

@@ -76,7 +76,7 @@ final class DefinitionsFeed {
 
     /**
      * @param votersIndex the highest log index that a voter has reported to this node
-     * @param others is given the other members' hardware addresses if this node has no replica
+     * @param others is given the other members' MAC addresses if this node has no replica
      */
     DefinitionsFeed(
             NodeId self,
@@ -199,7 +199,7 @@ final class DefinitionsFeed {
         return new Definitions(known, all, upTo);
     }
 
-    /** @param macs the other members' hardware addresses */
+    /** @param macs the other members' MAC addresses */
     private record Answer(long logIndex, Definitions definitions, Set<MacAddress> macs) {}
 
     /** See {@link Learner#learn}. */

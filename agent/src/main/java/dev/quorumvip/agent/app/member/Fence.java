@@ -116,10 +116,10 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
                 new FenceLayer(
                         "address-lifetime",
                         true,
-                        "the kernel takes the address off " + plan.lifetime().toMillis() + " to "
+                        "the kernel removes the address " + plan.lifetime().toMillis() + " to "
                                 + FencePlan.offWithin(plan.lifetime()).toMillis()
                                 + " ms after the last renewal, with the agent dead or stopped"),
-                new FenceLayer("start", true, "the agent removes what is left when it starts again"));
+                new FenceLayer("start", true, "the agent removes leftover addresses at startup"));
     }
 
     /** Removes the packet filter's rules, unless they still fence a VIP. */

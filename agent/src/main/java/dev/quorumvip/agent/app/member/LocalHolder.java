@@ -238,7 +238,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
     public void bringInLine() {
         List<AssignedVip> revoked = session.book().revoked();
         if (!revoked.isEmpty()) {
-            keeper.letGo(revoked.stream().map(AssignedVip::grant).toList(), "the cluster asks for it back");
+            keeper.letGo(revoked.stream().map(AssignedVip::grant).toList(), "revoked");
             revoked.forEach(vip -> giveBack(vip, TransitionReason.VIP_CHANGED));
         }
         if (givesBackAll) {
@@ -337,7 +337,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
 
     @Override
     public void unbindFailed(HeldVip held, Exception cause) {
-        owner.fault("cannot take " + held.addresses() + " off " + held.link().name(), cause);
+        owner.fault("cannot remove " + held.addresses() + " from " + held.link().name(), cause);
     }
 
     @Override
@@ -431,7 +431,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
             if (valid) {
                 LOG.atInfo()
                         .addKeyValue("epoch", session.epoch())
-                        .log("the lease is good: a majority of voters answers");
+                        .log("the lease is valid: a majority of voters answers");
             } else if (!stopping) {
                 parts.metrics().leaseExpired();
                 LOG.atWarn()

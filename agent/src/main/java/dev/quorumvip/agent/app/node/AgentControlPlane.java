@@ -126,10 +126,10 @@ abstract class AgentControlPlane implements ControlPlane {
             throw new InvalidRequestException(
                     prefix + "failoverProfile",
                     ProblemReason.INVALID_VALUE,
-                    "this agent runs with a lease of "
-                            + timing.leaseDuration().toMillis() + " ms, renewed each "
+                    "this agent's lease is "
+                            + timing.leaseDuration().toMillis() + " ms, renewed every "
                             + timing.renewInterval().toMillis()
-                            + " ms, which is that of all virtual IPs on it; the agents' --failover-profile says which");
+                            + " ms, for all virtual IPs; change it with the agents' --failover-profile");
         }
     }
 
@@ -171,7 +171,7 @@ abstract class AgentControlPlane implements ControlPlane {
                 yield new ConflictException(
                         "address",
                         ProblemReason.ADDRESS_IN_USE,
-                        "another virtual IP has " + addresses + ", or has not let go of it yet"
+                        "another virtual IP has " + addresses + ", or has not released it yet"
                                 + (definition.addresses().stream()
                                                 .anyMatch(
                                                         address -> address.ip().isLinkLocalAddress())

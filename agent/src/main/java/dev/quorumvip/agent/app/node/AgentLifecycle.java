@@ -56,7 +56,7 @@ public final class AgentLifecycle {
         } catch (IOException e) {
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())
-                    .log("the service manager cannot be told that the agent is ready");
+                    .log("cannot notify the service manager that the agent is ready");
         }
     }
 
@@ -65,12 +65,12 @@ public final class AgentLifecycle {
         try {
             Runtime.getRuntime().removeShutdownHook(stopper);
         } catch (IllegalStateException e) {
-            LOG.debug("told to stop while the start failed");
+            LOG.debug("stop requested during a failed start");
         }
     }
 
     private static void stop(Agent agent, IntConsumer halt) {
-        LOG.info("told to stop: giving back what this node holds");
+        LOG.info("stopping: releasing this node's VIPs");
         agent.close();
         // Without this the JVM would end with status 143, as if the signal had killed it.
         halt.accept(0);

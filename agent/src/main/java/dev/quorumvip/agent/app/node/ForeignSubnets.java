@@ -48,7 +48,7 @@ final class ForeignSubnets {
         return strange.entrySet().stream()
                 .map(subnet -> "no node is known to have an address in " + subnet.getKey() + ", the subnet of "
                         + String.join(", ", subnet.getValue())
-                        + ": if that is right, clients elsewhere need a router that leads to it")
+                        + ": if that is right, clients in other subnets need a route to it")
                 .toList();
     }
 

@@ -72,7 +72,7 @@ final class LoopControlPlane extends AgentControlPlane {
 
     private <T> T answer(Supplier<T> question) {
         return Views.waitFor(loop.ask(question), () -> {
-            throw new IllegalStateException("the agent's loop does not answer");
+            throw new IllegalStateException("the agent's event loop is not responding");
         });
     }
 
@@ -120,7 +120,7 @@ final class LoopControlPlane extends AgentControlPlane {
     }
 
     private static NoQuorumException cannotTell() {
-        return new NoQuorumException("this node cannot tell: its copy of the cluster's log is"
+        return new NoQuorumException("the state is unknown: this node's copy of the cluster's log is"
                 + " not up to date, and the leader does not answer");
     }
 
@@ -130,7 +130,7 @@ final class LoopControlPlane extends AgentControlPlane {
             return events;
         }
         throw new NoQuorumException(
-                "this node has no copy of the cluster's log that is up to date, which only voters have: ask one of them");
+                "only voters have an up-to-date copy of the cluster's log: send the request to a voter");
     }
 
     @Override
@@ -154,7 +154,7 @@ final class LoopControlPlane extends AgentControlPlane {
     @Override
     public Readiness ready() {
         return Views.waitFor(
-                loop.ask(report::readiness), () -> Readiness.no(List.of("the agent's loop does not answer")));
+                loop.ask(report::readiness), () -> Readiness.no(List.of("the agent's event loop is not responding")));
     }
 
     /** Does not need the loop, because health checks have their own threads. */

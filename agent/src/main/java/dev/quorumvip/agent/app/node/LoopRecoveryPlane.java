@@ -124,7 +124,7 @@ final class LoopRecoveryPlane implements RecoveryPlane {
             throw new ConflictException(
                     "clusterId",
                     ProblemReason.CONFLICT,
-                    "this node has heard of no recovery. Run 'quorumvip recover' on a survivor first, and check that"
+                    "this node knows of no recovery. Run 'quorumvip recover' on a survivor first, and check that"
                             + " UDP from that machine reaches this one's cluster port");
         }
         RecoveryRecord record = written();

@@ -112,7 +112,8 @@ final class NodeDirectory {
         if (hasMoved(config, data)) {
             throw AgentStartException.notThisNode(
                     "the data directory is that of node " + data.identity().id() + " at "
-                            + data.lastAddress().or(data::birthplace).orElseThrow() + ", and this agent is to run at "
+                            + data.lastAddress().or(data::birthplace).orElseThrow()
+                            + ", but this agent is configured for "
                             + config.bindCluster()
                             + ": the directory was copied, or this machine has another address now",
                     data.path());

@@ -510,7 +510,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
             return;
         }
         Membership next = withNewRaftPeer(known);
-        LOG.atInfo().addKeyValue("incarnation", next.raftIncarnation()).log("this node's Raft peer starts anew");
+        LOG.atInfo().addKeyValue("incarnation", next.raftIncarnation()).log("restarting this node's Raft peer");
         recovery.newest().save(known.clusterId(), parts.consensus().applied());
         membership = next;
         parts.journal().membership(next, () -> startRaft(next));
@@ -545,7 +545,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
         }
         removed = true;
         LOG.error(
-                "this node was removed from the cluster: it holds nothing any more. Stop it, and 'quorumvip reset' makes it a new node that can join");
+                "this node was removed from the cluster: it holds no VIPs. To join again, stop it and run 'quorumvip reset'");
         parts.journal()
                 .membership(
                         new Membership(known.clusterId(), known.contacts(), known.raftIncarnation(), true), raft::stop);

@@ -188,7 +188,7 @@ final class NodeStatusReport {
             if (!residence.raftRuns()) {
                 reasons.add("this node's Raft peer is being started");
             } else if (cluster.get().session().catchesUp()) {
-                reasons.add("this node votes, and still reads the log");
+                reasons.add("this node is a voter, and is still catching up with the log");
             }
             if (misses(cluster.get())) {
                 reasons.add("interface " + config.iface() + " is missing, down or without carrier");

@@ -154,7 +154,7 @@ final class RaftPeerSupervisor {
             events.earlier(after, earlier);
         } catch (IOException e) {
             if (consensus.inUse()) {
-                LOG.atInfo().addKeyValue("reason", e.getMessage()).log("the events before this start cannot be told");
+                LOG.atInfo().addKeyValue("reason", e.getMessage()).log("events before this start are not available");
             }
         }
     }
@@ -242,7 +242,7 @@ final class RaftPeerSupervisor {
 
         @Override
         public void failed(ConsensusFailure failure) {
-            faults.fault("the Raft peer cannot go on", failure);
+            faults.fault("the Raft peer has failed", failure);
         }
 
         @Override

@@ -36,7 +36,8 @@ final class SecretWatch implements AutoCloseable {
                 if (!now.equals(known)) {
                     known = now;
                     changed.accept(now);
-                    LOG.info("the cluster secret's file has changed: both secrets count until this agent is restarted");
+                    LOG.info(
+                            "the cluster secret's file has changed: both secrets are accepted until this agent is restarted");
                 }
             }
         } catch (InterruptedException e) {

@@ -13,8 +13,7 @@ import picocli.CommandLine.Spec;
 /** {@code quorumvip completion}. */
 @Command(
         name = "completion",
-        description = "Print completion for a shell: 'source <(quorumvip completion bash)'. Packages have it in "
-                + "place already.")
+        description = "Print completion for a shell: 'source <(quorumvip completion bash)'. The packages install it.")
 public final class CompletionCommand implements Callable<Integer> {
     private static final String PROGRAM = "quorumvip";
 

@@ -81,6 +81,6 @@ record AnswerRouteCheck(AddressTable addresses, LinkTable links, RouteTable rout
     }
 
     private static Finding cannotTell(IOException e) {
-        return Finding.warn(WHAT, "the kernel does not say where they leave: " + e.getMessage(), "");
+        return Finding.warn(WHAT, "cannot look up their route: " + e.getMessage(), "");
     }
 }

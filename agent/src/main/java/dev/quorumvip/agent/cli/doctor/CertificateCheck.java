@@ -28,13 +28,13 @@ record CertificateCheck(TlsFiles files, InstantSource wallClock) implements Chec
                 return Finding.fail(WHAT, span, "set this machine's clock, or wait");
             }
             if (!now.isBefore(expires)) {
-                return Finding.fail(WHAT, span, "put a new one there, with its key: the agent needs no restart");
+                return Finding.fail(WHAT, span, "replace it and its key: the agent needs no restart");
             }
             boolean soon = Duration.between(now, expires)
                             .compareTo(Duration.between(begins, expires).dividedBy(LAST_PART))
                     < 0;
             return soon
-                    ? Finding.warn(WHAT, span, "put a new one there, with its key: the agent needs no restart")
+                    ? Finding.warn(WHAT, span, "replace it and its key: the agent needs no restart")
                     : Finding.ok(WHAT, span);
         } catch (TlsFilesException e) {
             return Finding.fail(WHAT, String.valueOf(e.getMessage()), "have the CA issue one for an agent");

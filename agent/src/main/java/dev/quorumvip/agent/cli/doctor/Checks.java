@@ -68,7 +68,8 @@ public final class Checks {
 
     private static void addConfiguration(ConfigInspection config, List<Check> checks) {
         for (ConfigProblem problem : config.problems()) {
-            checks.add(() -> Finding.fail("configuration", problem.toString(), "correct it: start refuses it"));
+            checks.add(() ->
+                    Finding.fail("configuration", problem.toString(), "correct it: the agent does not start with it"));
         }
         for (ConfigProblem warning : config.warnings()) {
             checks.add(() -> Finding.warn("configuration", warning.toString(), ""));

@@ -40,7 +40,7 @@ record DataDirectoryCheck(Path dataDir, LongSupplier nanos) implements Check {
             if (FORGETFUL.contains(Files.getFileStore(directory).type())) {
                 return Finding.warn(
                         WHAT,
-                        directory + " is in memory: after a reboot this node is another one",
+                        directory + " is in memory: after a reboot this node loses its identity",
                         "name a --data-dir on a disk");
             }
             if (worstMillis > SLOW_MILLIS) {

@@ -38,10 +38,10 @@ record HookCheck(String vip, Path program, Optional<Path> dataDir) implements Ch
                 return Finding.fail(
                         what,
                         program + " cannot be run by the agent's user, " + agent.owner() + ": " + path
-                                + " keeps it out",
+                                + " denies access",
                         path.equals(program)
                                 ? "chmod a+rx " + program
-                                : "move it to where everybody may go, such as /usr/local/sbin");
+                                : "move it to a directory that all users can read, such as /usr/local/sbin");
             }
         }
         return fine(what);

@@ -37,11 +37,11 @@ record InterfaceChecks(HostFiles host, String iface) {
                 .filter("0"::equals)
                 .isPresent()) {
             return Finding.fail(
-                    what, "has no carrier, so it holds no VIP", "plug in the cable, or mend the switch port");
+                    what, "has no carrier, so it holds no VIP", "plug in the cable, or check the switch port");
         }
         if ((flags.get() & (IFF_LOOPBACK | IFF_NOARP)) != 0) {
             return Finding.warn(
-                    what, "speaks no ARP: other machines will not find the VIP", "name an Ethernet interface");
+                    what, "does not use ARP: other machines will not find the VIP", "name an Ethernet interface");
         }
         return Finding.ok(what, "is up with carrier");
     }

@@ -35,7 +35,7 @@ record KernelChecks(HostFiles host) {
                 .map(matcher -> matcher.group(1))
                 .findFirst();
         if (effective.isEmpty()) {
-            return Finding.warn(capability.name(), "cannot be told from /proc/self/status", "mount /proc");
+            return Finding.warn(capability.name(), "cannot be read from /proc/self/status", "mount /proc");
         }
         if (new BigInteger(effective.get(), 16).testBit(capability.bit)) {
             return Finding.ok(capability.name(), "in effect");
@@ -91,12 +91,12 @@ record KernelChecks(HostFiles host) {
     Finding clocksource() {
         Optional<String> name = host.read("/sys/devices/system/clocksource/clocksource0/current_clocksource");
         if (name.isEmpty()) {
-            return Finding.warn("clocksource", "cannot be told from /sys", "mount /sys");
+            return Finding.warn("clocksource", "cannot be read from /sys", "mount /sys");
         }
         return FALLBACK_CLOCKS.contains(name.get())
                 ? Finding.warn(
                         "clocksource",
-                        name.get() + " is a fallback: the processor's counter is missing or was found unsteady",
+                        name.get() + " is a fallback: the CPU's counter is missing or unstable",
                         "look for 'clocksource' in dmesg; in a virtual machine, choose the hypervisor's clock")
                 : Finding.ok("clocksource", name.get());
     }

@@ -32,7 +32,7 @@ record PeerCheck(ClusterAddress peer, Duration patience) implements Check {
             return Finding.fail(
                     what,
                     "cannot be reached: " + e.getMessage(),
-                    "mend the route to " + peer.ip().getHostAddress());
+                    "check the route to " + peer.ip().getHostAddress());
         }
     }
 }

@@ -14,8 +14,7 @@ final class Counterparts {
                     + "|(?:vrrp_)?garp_lower_prio_(?:delay|repeat)"
                     + "|notification_email(?:_from)?|smtp_(?:server|helo_name|connect_timeout)");
 
-    static final String ROUTES =
-            "not taken over: set it with 'ip' in a 'master' hook, and remove it in a 'backup' hook";
+    static final String ROUTES = "not imported: set it with 'ip' in a 'master' hook, and remove it in a 'backup' hook";
     static final String USER = "programs run as the agent's user, quorumvip";
 
     private Counterparts() {}
@@ -31,8 +30,8 @@ final class Counterparts {
             case "virtual_routes", "virtual_rules" -> ROUTES;
             case "static_ipaddress", "static_routes", "static_rules" ->
                 "belongs in the machine's network configuration";
-            case "script", "track_file", "track_process" -> "no health check was made of it";
-            case "track_bfd", "bfd_instance" -> "not taken over: a health check can run a program that tests the same";
+            case "script", "track_file", "track_process" -> "not converted to a health check";
+            case "track_bfd", "bfd_instance" -> "not imported: a health check can run a program that tests the same";
             case "notify_fifo", "notify_fifo_script" ->
                 "there are no pipes: use 'hooks', or 'quorumvip events -f -o json'";
             case "smtp_alert" -> "no mail is sent: send it from a hook, or use an alert";

@@ -76,7 +76,7 @@ final class InstanceReader {
         for (String keyword : List.of("notify_master", "notify_backup", "notify_fault", "notify_stop", "notify")) {
             List<Directive> lines = owner.all(keyword);
             lines.stream().findFirst().ifPresent(line -> vip.hooks.put(keyword.replaceFirst("^notify_", ""), line));
-            lines.stream().skip(1).forEach(line -> line.explain("is given twice, and the first counts"));
+            lines.stream().skip(1).forEach(line -> line.explain("is given twice, and the first is used"));
         }
     }
 
@@ -205,7 +205,7 @@ final class InstanceReader {
         Optional<Directive> line = instance.last("strict_mode").or(() -> globals.last("vrrp_strict"));
         line.ifPresent(
                 strict -> strict.explain(
-                        "is heeded for preemption only: the holder accepts traffic for the addresses, which strict mode may drop"));
+                        "is used for preemption only: the holder accepts traffic for the addresses, which strict mode may drop"));
         return line.map(strict -> ScalarText.truth(strict.word(1)).orElse(true)).orElse(false);
     }
 

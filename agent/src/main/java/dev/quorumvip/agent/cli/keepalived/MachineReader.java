@@ -47,7 +47,7 @@ final class MachineReader {
                                 .ifPresent(vip ->
                                         instances.put(directive.word(1), new Tracking(vip, trackers.of(directive))));
                     } else {
-                        directive.explain("is defined twice, and the first counts");
+                        directive.explain("is defined twice, and the first is used");
                     }
                 }
                 default -> {} // Notes names it.

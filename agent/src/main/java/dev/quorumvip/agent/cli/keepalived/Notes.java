@@ -54,7 +54,7 @@ final class Notes {
         } else if (!words.isEmpty()) {
             String why = !reasons.isEmpty()
                     ? String.join("; ", reasons)
-                    : touched ? "has more words than are understood here" : Counterparts.reason(directive.keyword());
+                    : touched ? "has extra words that are not imported" : Counterparts.reason(directive.keyword());
             Note note = new Note(
                     directive.place() + ": " + directive.keyword() + ": " + why, wrapped("#     left out:", words));
             notes.computeIfAbsent(note, first -> new LinkedHashSet<>()).add(machine);

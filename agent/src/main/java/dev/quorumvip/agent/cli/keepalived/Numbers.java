@@ -19,7 +19,7 @@ record Numbers(Notes notes) {
     Optional<Integer> count(Directive line, int most) {
         Optional<Integer> count = integer(line.word(1), 1, Integer.MAX_VALUE);
         if (count.isEmpty()) {
-            line.explain("is not a whole number above 0, so the default counts");
+            line.explain("is not a whole number above 0, so the default applies");
             return count;
         }
         line.translated(0, 2);
@@ -32,7 +32,7 @@ record Numbers(Notes notes) {
     /** The value of a line such as {@code interval 0.5}, within these bounds; empty for 0, which asks for the default. */
     Optional<Duration> seconds(Directive line, Duration least, Duration most) {
         if (!line.word(1).matches("[0-9]{1,9}(\\.[0-9]{0,9})?|\\.[0-9]{1,9}")) {
-            line.explain("is not a number of seconds, so the default counts");
+            line.explain("is not a number of seconds, so the default applies");
             return Optional.empty();
         }
         Duration given =

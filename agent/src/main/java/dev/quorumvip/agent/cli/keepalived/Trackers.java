@@ -43,7 +43,7 @@ final class Trackers {
     void define(Directive definition) {
         String keyword = definition.keyword().replace("vrrp_track_file", "track_file");
         if (definitions.putIfAbsent(List.of(keyword, definition.word(1)), definition) != null) {
-            definition.explain("is defined twice, and the first counts");
+            definition.explain("is defined twice, and the first is used");
         }
     }
 
@@ -72,7 +72,7 @@ final class Trackers {
             }
             entry(kind, line, from, to).ifPresent(tracker -> {
                 if (trackers.stream().anyMatch(tracker::tracksTheSameAs)) {
-                    line.explain("is tracked twice, and the first counts");
+                    line.explain("is tracked twice, and the first is used");
                 } else {
                     trackers.add(tracker);
                 }
@@ -104,7 +104,7 @@ final class Trackers {
     private Optional<Integer> weight(Directive line, int index) {
         Optional<Integer> weight = Numbers.integer(line.word(index), -HEAVIEST - 1, HEAVIEST + 1);
         if (weight.isEmpty()) {
-            notes.add(line, "the weight '" + line.word(index) + "' is not from -253 to 253, so the default counts");
+            notes.add(line, "the weight '" + line.word(index) + "' is not from -253 to 253, so the default applies");
         }
         return weight.map(value -> Math.clamp(value, -HEAVIEST, HEAVIEST));
     }
@@ -182,7 +182,7 @@ final class Trackers {
         Optional<Directive> file =
                 tracker.definition().last("file").filter(line -> !line.word(1).isEmpty());
         if (file.isEmpty() || tracker.weight() != 0) {
-            tracker.line().explain("not taken over: a health check cannot change the priority by the number in a file");
+            tracker.line().explain("not imported: a health check cannot change the priority by the number in a file");
             return Optional.empty();
         }
         List<String> command = List.of("/bin/grep", "-qsE", NOT_ZERO, file.get().takeValue());
@@ -198,7 +198,7 @@ final class Trackers {
         if (process.isEmpty()
                 || quorum.filter(line -> !line.word(1).equals("1")).isPresent()
                 || !definition.all("quorum_max", "full_command", "param_match").isEmpty()) {
-            tracker.line().explain("not taken over, since it tests more than a name: write a health check with pgrep");
+            tracker.line().explain("not imported, since it tests more than a name: write a health check with pgrep");
             return Optional.empty();
         }
         quorum.ifPresent(line -> line.translated(0, 2));

@@ -42,8 +42,8 @@ final class FirstVip {
      */
     Map<String, Object> read(boolean joins, Set<String> machines) {
         if (joins) {
-            refuseGiven("--vip", "is of no use with --join: the cluster has its virtual IPs already");
-            refuseGiven("--health-check-", "is of no use with --join: the cluster has its virtual IPs already");
+            refuseGiven("--vip", "has no effect with --join: the cluster already has its virtual IPs");
+            refuseGiven("--health-check-", "has no effect with --join: the cluster already has its virtual IPs");
             return Map.of();
         }
         String name = options.vipName == null ? NAME : options.vipName;
@@ -73,7 +73,7 @@ final class FirstVip {
 
     private Optional<Map<String, Object>> check() {
         if (options.healthCheckPort == null) {
-            refuseGiven("--health-check-", "is of no use without --health-check-port");
+            refuseGiven("--health-check-", "has no effect without --health-check-port");
             return Optional.empty();
         }
         Map<String, Object> http = new LinkedHashMap<>();

@@ -101,8 +101,7 @@ public final class ManifestCommand implements Runnable {
             if (options.peers != null && options.peers.size() > 1) {
                 problems.warn(
                         "--peers",
-                        "the virtual IP is there once a majority of these run their agents, which kubelets that wait for"
-                                + " 'kubeadm join' do not; see docs/CONTROL-PLANE.md");
+                        "the virtual IP comes up once a majority of these run their agents, and a kubelet starts none before 'kubeadm join'; see docs/CONTROL-PLANE.md");
             }
             warnWithoutTls(problems);
             return reader.ofMachine(machine).with("image", reader.image(image));

@@ -22,7 +22,7 @@ public record ManifestFile(String path, String about, String text) {
      * Writes files below a directory, or prints them if there is none.
      *
      * @param separator what stands between files that are printed
-     * @throws IOException if a file is there with other content, before anything is written, or if one cannot be written
+     * @throws IOException if a file exists with different content, before anything is written, or if one cannot be written
      */
     public static void put(List<ManifestFile> files, @Nullable Path directory, String separator, PrintWriter out)
             throws IOException {
@@ -50,7 +50,7 @@ public record ManifestFile(String path, String about, String text) {
         }
         if (!others.isEmpty()) {
             throw new IOException("not replaced, and nothing written: " + String.join(", ", others)
-                    + " is there with other content; remove it first");
+                    + " exists with different content; remove it first");
         }
         for (ManifestFile file : files) {
             Path target = file.below(directory);

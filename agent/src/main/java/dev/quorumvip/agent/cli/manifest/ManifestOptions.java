@@ -29,8 +29,8 @@ final class ManifestOptions {
             names = "--peers",
             split = ",",
             paramLabel = "IP[,...]",
-            description = "The addresses of all machines that found the cluster, this one included. Give all of them "
-                    + "the same list.")
+            description =
+                    "The addresses of all machines that found the cluster, this one included. Use the same list on all of them.")
     @Nullable
     List<String> peers;
 

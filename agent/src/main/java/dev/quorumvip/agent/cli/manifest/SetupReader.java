@@ -55,8 +55,7 @@ final class SetupReader {
         if (machine.join != null && options.peers != null) {
             problems.add("--join", "cannot be given together with --peers: a machine founds a cluster or joins one");
         } else if (machine.join == null && options.peers == null) {
-            problems.add(
-                    "--peers", "is required: the addresses of all founders; or --join for a cluster that is there");
+            problems.add("--peers", "is required: the addresses of all founders; or --join for an existing cluster");
         }
         String configDir = directory("--config-dir", machine.configDir, CONFIG_DIR);
         return read(own, machine.join, configDir, configDir + "/cluster.secret").with("one", "");
@@ -191,8 +190,8 @@ final class SetupReader {
         }
         problems.add(
                 option,
-                "'" + given + "' is not an absolute path of letters, digits, '.', '_' and '-' without '.' at the"
-                        + " begin of a name and '/' at the end");
+                "'" + given
+                        + "' is not an absolute path of letters, digits, '.', '_' and '-' without '.' at the start of a name and '/' at the end");
         return otherwise;
     }
 

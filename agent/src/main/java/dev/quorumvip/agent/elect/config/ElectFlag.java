@@ -10,8 +10,7 @@ public enum ElectFlag {
                     + " with --bind ip, netmask and interface. Required."),
     ENV_FILE(
             "FILE",
-            "File with Consul's variables, one NAME=VALUE a line, such as the systemd unit's. Those of the"
-                    + " environment itself win over it."),
+            "File with Consul's variables, one NAME=VALUE a line, such as the systemd unit's. Variables that are already set override it."),
     CHECK_ID("ID", "A check of the Consul agent that must pass: this machine does not lead while it fails."),
     CHECK_URL(
             "URL",
@@ -22,7 +21,7 @@ public enum ElectFlag {
     LOCK_DELAY(
             "DURATION",
             "How long Consul gives the lock to nobody else after a session ended without a clean stop, "
-                    + "0s to 60s; with --bind at least 1s. Give every machine the same. Default: 1s"),
+                    + "0s to 60s; with --bind at least 1s. Use the same value on all machines. Default: 1s"),
     LIVENESS_TTL(
             "DURATION",
             "If this process is silent for that long, the Consul agent ends its session. With 0 there "
@@ -30,8 +29,7 @@ public enum ElectFlag {
                     + "service:write on \"quorumvip-elect\". Default: the TTL"),
     ADDR(
             "URL",
-            "Consul's address, such as https://127.0.0.1:8501, instead of dcs-endpoints. Best the "
-                    + "Consul agent of this machine."),
+            "Consul's address, such as https://127.0.0.1:8501, instead of dcs-endpoints. Prefer the Consul agent of this machine."),
     TOKEN("TOKEN", "The ACL token. Other users of this machine can see it here, so --token-file is better."),
     TOKEN_FILE("FILE", "A file with the ACL token. It is read for each request."),
     HOSTNAME(
@@ -42,7 +40,7 @@ public enum ElectFlag {
     KERNEL_FENCE(
             "auto|required|off",
             "With --bind: whether the kernel ends the lease with nftables if this process cannot. Default: auto"),
-    BIND_HTTP("HOST:PORT", "Serve /livez, /readyz and /metrics here. Default: nowhere"),
+    BIND_HTTP("HOST:PORT", "Serve /livez, /readyz and /metrics here. Default: off"),
     LOG_FORMAT("text|json", "Default: text"),
     LOG_LEVEL("LEVEL", "error, warn, info, debug or trace. Default: info");
 

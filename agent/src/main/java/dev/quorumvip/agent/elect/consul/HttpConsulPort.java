@@ -174,7 +174,7 @@ public final class HttpConsulPort implements ConsulPort, AutoCloseable {
     /** For a refused connection the JDK only says that the channel is closed. */
     private static String notConnected(ConnectException e) {
         return switch (e.getCause()) {
-            case ClosedChannelException refused -> "nobody listens at that address. Does Consul run there?";
+            case ClosedChannelException refused -> "connection refused at that address. Does Consul run there?";
             case UnresolvedAddressException unknown -> "the name cannot be resolved";
             case null, default -> deepest(e);
         };

@@ -94,10 +94,10 @@ final class KnownLock {
     String trouble() {
         Optional<KeyState.Entry> entry = state == null ? Optional.empty() : state.entry();
         if (entry.isEmpty()) {
-            return "the key is gone: a check failed, the session ended, or somebody deleted it";
+            return "the key is gone: a check failed, the session ended, or another client deleted it";
         }
         if (isOurs()) {
-            return "somebody wrote another value to the key";
+            return "another client wrote a different value to the key";
         }
         return entry.get().session().isEmpty()
                 ? "another program released the lock"

@@ -11,7 +11,7 @@ import java.util.Optional;
  * in each. They see what this machine receives and sends on all of its interfaces, whatever those are called.
  */
 enum PacketFamily {
-    /** RFC 826, with hardware addresses of six octets: an answer has the address as the sender's. */
+    /** RFC 826, with MAC addresses of six octets: an answer has the address as the sender's. */
     ARP(3, Nft.ETH_P_ARP, 4, 7, List.of(new Gate("out", Nft.NF_ARP_OUT, Gate.FIRST, 14, 0))),
 
     /** RFC 791 §3.1. */

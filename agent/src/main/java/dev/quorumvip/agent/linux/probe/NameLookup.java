@@ -62,7 +62,7 @@ final class NameLookup implements AutoCloseable {
             return task.get(Math.max(0, deadline.nanosLeft()), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             task.cancel(false);
-            throw (IOException) new SocketTimeoutException("no answer of the name service").initCause(e);
+            throw (IOException) new SocketTimeoutException("no answer from the resolver").initCause(e);
         } catch (RejectedExecutionException e) {
             throw new IOException("too many names are being looked up", e);
         } catch (ExecutionException e) {

@@ -4,7 +4,7 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * An EUI-48 hardware address.
+ * An EUI-48 MAC address.
  *
  * @param bits the address as a number, its first octet the most significant; 0 to 2⁴⁸-1
  */

@@ -33,9 +33,8 @@ public final class PeerAddress {
                 ? AddressSyntax.address(IpText.of(resolver.apply(parts.host())))
                 : AddressSyntax.address(parts.host());
         if (ip.isAnyLocalAddress()) {
-            throw new IllegalArgumentException(
-                    parts.host() + " means every address of this machine, but peers must reach this agent at one:"
-                            + " give a concrete IP address");
+            throw new IllegalArgumentException(parts.host()
+                    + " is the wildcard address, which peers cannot connect to: give a specific IP address");
         }
         if (ip.isMulticastAddress()) {
             throw new IllegalArgumentException(

@@ -214,7 +214,7 @@ public final class DefinitionReader {
                 .forEach(name -> fields.problem(
                         "priorities." + ObjectFields.shown(name),
                         ProblemReason.INVALID_NAME,
-                        "'" + ObjectFields.shown(name) + "' is no node's name: " + NodeName.RULE));
+                        "'" + ObjectFields.shown(name) + "' is not a node name: " + NodeName.RULE));
         return byName;
     }
 

@@ -23,7 +23,7 @@ public record Gateways(List<InetAddress> ips) {
     public Gateways {
         ips = List.copyOf(ips);
         if (ips.stream().map(InetAddress::getClass).distinct().count() < ips.size()) {
-            throw new IllegalArgumentException("one gateway for each family is all that there can be");
+            throw new IllegalArgumentException("only one gateway per address family is allowed");
         }
     }
 
@@ -46,7 +46,7 @@ public record Gateways(List<InetAddress> ips) {
         } catch (VipAddressException e) {
             throw new IllegalArgumentException(
                     "'" + ObjectFields.shown(text)
-                            + "' is no router's address; give one such as 192.0.2.1, or an IPv4 and an IPv6 one: 192.0.2.1,fe80::1");
+                            + "' is not a router address; give one such as 192.0.2.1, or an IPv4 and an IPv6 one: 192.0.2.1,fe80::1");
         }
         return InetAddress.ofLiteral(text);
     }

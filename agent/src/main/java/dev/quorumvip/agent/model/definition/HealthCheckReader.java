@@ -195,13 +195,13 @@ final class HealthCheckReader {
                         !text.isEmpty() && text.length() <= LONGEST_BODY,
                         "body",
                         "is " + text.length() + " characters long, but must be 1 to " + LONGEST_BODY)
-                .check(method != HttpMethod.HEAD, "body", "cannot be expected of HEAD, whose answer has none"));
+                .check(method != HttpMethod.HEAD, "body", "cannot be used with HEAD, whose response has no body"));
         TlsSettings tls =
                 http.object("tls", TLS).map(HealthCheckReader::readTls).orElse(TlsSettings.SYSTEM);
         http.check(
                 scheme == HttpScheme.HTTPS || tls.equals(TlsSettings.SYSTEM),
                 "tls",
-                "is of no use with scheme http: give scheme https");
+                "has no effect with scheme http: give scheme https");
         return new HttpCheck(
                 name,
                 scheme,
@@ -264,7 +264,7 @@ final class HealthCheckReader {
                     .check(HEADER_VALUE.matcher(value).matches(), field, "has characters that a header cannot have")
                     .check(!lower.equals("host"), field, "is given as hostHeader")
                     .check(!OUR_HEADERS.contains(lower), field, "cannot be set: it belongs to the connection")
-                    .check(seen.add(lower), field, "is given twice, in capital and in small letters");
+                    .check(seen.add(lower), field, "is given twice, in upper and lower case");
         });
         return headers;
     }
@@ -291,7 +291,7 @@ final class HealthCheckReader {
     private static TlsSettings readTls(ObjectFields tls) {
         boolean skip = tls.flag("skipVerify").orElse(false);
         Optional<String> ca = tls.text("ca");
-        tls.check(!skip || ca.isEmpty(), "ca", "is of no use with skipVerify");
+        tls.check(!skip || ca.isEmpty(), "ca", "has no effect with skipVerify");
         ca.ifPresent(pem -> tls.check(
                 pem.length() <= LONGEST_CA && isPem(pem),
                 "ca",

@@ -16,14 +16,14 @@ public final class NodeLabels {
         int slash = key.indexOf('/');
         String name = key.substring(slash + 1);
         if (!NAME.matcher(name).matches() || (slash >= 0 && !PREFIX.matcher(key).matches())) {
-            return Optional.of("'" + ObjectFields.shown(key)
-                    + "' is no label's key: 1 to 63 letters, digits, '-', '_' and '.', begun and ended by a letter or"
-                    + " digit, with or without a DNS name and '/' before it");
+            return Optional.of(
+                    "'" + ObjectFields.shown(key)
+                            + "' is not a label key: 1 to 63 letters, digits, '-', '_' and '.', beginning and ending with a letter or digit, with or without a DNS name and '/' before it");
         }
         if (!value.isEmpty() && !NAME.matcher(value).matches()) {
-            return Optional.of("'" + ObjectFields.shown(value)
-                    + "' is no label's value: up to 63 letters, digits, '-', '_' and '.', begun and ended by a letter"
-                    + " or digit");
+            return Optional.of(
+                    "'" + ObjectFields.shown(value)
+                            + "' is not a label value: up to 63 letters, digits, '-', '_' and '.', beginning and ending with a letter or digit");
         }
         return Optional.empty();
     }

@@ -269,7 +269,7 @@ public final class ObjectFields {
                 problem(
                         name + "[" + i + "]",
                         ProblemReason.INVALID_NAME,
-                        "'" + shown(text) + "' is no node's name: " + NodeName.RULE);
+                        "'" + shown(text) + "' is not a node name: " + NodeName.RULE);
             }
         });
         return names.values().stream().distinct().sorted().toList();
@@ -338,7 +338,10 @@ public final class ObjectFields {
 
     private boolean tooMany(String name, int count, int most) {
         if (count > most) {
-            problem(name, ProblemReason.OUT_OF_RANGE, "'" + name + "' has " + count + " entries; there may be " + most);
+            problem(
+                    name,
+                    ProblemReason.OUT_OF_RANGE,
+                    "'" + name + "' has " + count + " entries; the maximum is " + most);
         }
         return count > most;
     }

@@ -250,13 +250,13 @@ public record VipDefinition(
         List<String> warnings = new ArrayList<>();
         if (onQuorumLoss == QuorumLossPolicy.KEEP) {
             warnings.add(
-                    "with onQuorumLoss: keep a holder that reaches no majority goes on with the addresses while the"
+                    "with onQuorumLoss: keep, a holder that reaches no majority keeps the addresses while the"
                             + " others give them to another node: two machines may answer for them, and both may be written to");
         }
         if (gateways.looksForeignTo(addresses)) {
             warnings.add(
-                    "gateway " + gateways + " is not in the subnet of the addresses: clients beyond that get answers"
-                            + " only if it is on the same segment all the same");
+                    "gateway " + gateways
+                            + " is not in the subnet of the addresses: clients outside that subnet get answers only if the gateway is on the same segment");
         }
         return warnings;
     }
@@ -379,7 +379,7 @@ public record VipDefinition(
         KEEP
     }
 
-    /** What to do when a machine that is no member has the address of a VIP. */
+    /** What to do when a non-member has the address of a VIP. */
     public enum ConflictPolicy {
         /** Do not claim it while the other answers. */
         REFUSE,

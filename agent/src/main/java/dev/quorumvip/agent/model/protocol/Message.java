@@ -73,7 +73,7 @@ public sealed interface Message {
      * One address on the sender's interface.
      *
      * @param grant the assignment under which it is there
-     * @param mac hardware address of the interface, the low 48 bits
+     * @param mac MAC address of the interface, the low 48 bits
      * @param sinceMillis when it was bound, by the holder's wall clock, for display only
      */
     record Holding(GrantNumber grant, long mac, String interfaceName, long sinceMillis) {
@@ -347,7 +347,7 @@ public sealed interface Message {
     /**
      * A machine that wrongly has an address of a VIP.
      *
-     * @param mac its hardware address, the low 48 bits
+     * @param mac its MAC address, the low 48 bits
      */
     record Claimant(InetAddress address, long mac, ConflictKind kind) {}
 

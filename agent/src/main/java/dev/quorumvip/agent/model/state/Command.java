@@ -55,7 +55,7 @@ public sealed interface Command {
      * A member's description of itself.
      *
      * @param labels its labels, by which VIPs select nodes. They count until a {@link LabelMember} sets others
-     * @param macs the hardware addresses of its interfaces
+     * @param macs the MAC addresses of its interfaces
      */
     record DescribeMember(NodeId node, SortedMap<String, String> labels, List<MacAddress> macs) implements Command {
         public DescribeMember {

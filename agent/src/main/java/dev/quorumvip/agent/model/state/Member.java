@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param labels its labels, by which VIPs select nodes
  * @param labelled whether the labels were set by REST or the operator, so that those in its own configuration do not
  *     count
- * @param macs the hardware addresses of its interfaces, by which others recognise it on the network
+ * @param macs the MAC addresses of its interfaces, by which others recognise it on the network
  * @param leaving its removal has begun
  * @param drained whether it gives its VIPs away and gets no new ones
  * @param lastEpoch the epoch of its newest session; 0 if it never had one

@@ -7,7 +7,7 @@ import java.net.InetAddress;
 /**
  * Another machine has an address of a VIP. This is for display only.
  *
- * @param mac the hardware address that claims it
+ * @param mac the MAC address that claims it
  * @param reporter the node that saw it
  * @param sinceEpochMillis when the leader recorded it, by its wall clock
  */

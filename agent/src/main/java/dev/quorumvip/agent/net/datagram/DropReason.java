@@ -17,7 +17,7 @@ public enum DropReason {
     /** The sender has restarted since it sent this. */
     OLD_BOOT("an old datagram came late, or the sender's data directory was restored from a backup"),
     /** It was received before, or is too old to tell. */
-    REPLAYED("the network duplicated or delayed a datagram, or somebody recorded it and sent it again"),
+    REPLAYED("the network duplicated or delayed a datagram, or it was replayed"),
     /** It comes from another address than the one at which the cluster knows and hears this member. */
     COPIED_NODE("the sender has a copy of another node's data directory: 'quorumvip reset' there makes it a new node"),
     /** It is authentic, but this release does not know the message. */

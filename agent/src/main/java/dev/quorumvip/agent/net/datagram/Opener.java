@@ -128,7 +128,7 @@ public final class Opener {
         Sender sender = senders.get(id);
         Optional<InetAddress> home = homes.apply(id);
         if (home.isEmpty() && sender != null) {
-            // While this node's Raft peer starts anew, its log has no members. They are still where they were.
+            // While this node's Raft peer restarts, its log has no members. They are still where they were.
             home = sender.home();
         }
         if (home.isPresent() && !home.get().equals(from)) {

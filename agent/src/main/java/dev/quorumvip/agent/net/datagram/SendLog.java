@@ -44,7 +44,7 @@ final class SendLog {
             log.atWarn()
                     .addKeyValue("node", to)
                     .addKeyValue("reason", reason)
-                    .log("datagrams cannot be sent; look at routes and filters on this machine");
+                    .log("datagrams cannot be sent; check routes and firewall rules on this machine");
         }
         if (refused.size() > MAX_DESTINATIONS) {
             refused.pollFirstEntry();

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  *   <li>With --initial-peers, it takes part in the founding until a founder is chosen or there is a cluster.
  *   <li>With --join, or once a founder or a cluster is known, it asks to be accepted until it gets an answer.
  *   <li>With --await-founding, it waits for an instruction to do one of these.
- *   <li>With none of these, it first listens whether a cluster knows this address, because this node is then a member
+ *   <li>With none of these, it first checks whether a cluster already knows this address, because this node is then a member
  *       that has lost its disk. If there is none, it founds one alone.
  * </ul>
  */
@@ -108,10 +108,10 @@ public final class ClusterBootstrap {
             return "waits for an instruction, by POST /v1/cluster, to found a cluster or to join one";
         }
         if (state == MembershipState.FORMING) {
-            return "waits until a majority of the initial peers is there";
+            return "waits for a majority of the initial peers";
         }
         return contacts.isEmpty()
-                ? "listens whether a cluster knows this address"
+                ? "checks whether a cluster already knows this address"
                 : "asks " + contacts + " to accept it" + (lastAnswer.isEmpty() ? "" : "; last answer: " + lastAnswer);
     }
 

@@ -47,7 +47,7 @@ public sealed interface Instruction {
                 .findFirst();
         if (otherFamily.isPresent()) {
             return Optional.of(otherFamily.get() + " and this node's own address " + own
-                    + " are of different families: agents of one cluster speak IPv4 or IPv6");
+                    + " are of different families: all agents of a cluster must use the same address family");
         }
         return switch (this) {
             case Found(List<ClusterAddress> peers)

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  *
  * <pre>
  * After a renewal round was sent at s, and a majority of the voters of the round's voter set acknowledged it:
- *     the lease is good until s + L.
+ *     the lease is valid until s + L.
  * After a newer voter set is learned: further rounds are counted under it; rounds under way keep theirs.
  * After the deadline: nothing may be held, until a later round succeeds.
  * After a probe, which asks for no promise: the deadline stays, whoever acknowledges it.
@@ -119,7 +119,7 @@ public final class SessionLease {
      * Whether some voter has closed the session, and all the others have not been a majority for long. That may never
      * change: the others keep acknowledging the session, so it cannot be expired, and a missing voter may never return.
      *
-     * @return never while the lease is good, nor within L of its end
+     * @return never while the lease is valid, nor within L of its end
      */
     public boolean stuckAt(long now) {
         boolean closed = !Collections.disjoint(voters.members().keySet(), closedBy);

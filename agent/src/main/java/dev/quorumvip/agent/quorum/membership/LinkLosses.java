@@ -71,7 +71,7 @@ public final class LinkLosses {
     private void judge(NodeId node, Link link) {
         if (link.blamed && link.gaps() <= CLEAN) {
             link.blamed = false;
-            LOG.atInfo().addKeyValue("node", node).log("a node's link loses no more datagrams");
+            LOG.atInfo().addKeyValue("node", node).log("a node's link has stopped losing datagrams");
         } else if (!link.blamed && link.gaps() >= LOSSY && live().stream().anyMatch(link::isWorseThan)) {
             link.blamed = true;
             LOG.atWarn()

@@ -87,7 +87,7 @@ public final class SessionClient {
         /** The node's state, for the renewal of this round. */
         NodeReport report(long round);
 
-        /** The node's labels and hardware addresses, which are proposed to the log with each new session. */
+        /** The node's labels and MAC addresses, which are proposed to the log with each new session. */
         Command.DescribeMember description();
 
         /** A renewal is about to be sent to the voters, which may include this node. */

@@ -78,7 +78,7 @@ public final class AgentMetrics {
                 "quorumvip.renewal.round.trip",
                 "Time from sending a renewal to its acknowledgement by a majority",
                 ROUND_TRIP);
-        leaseMargin = meters.timer("quorumvip.lease.margin", "What was left of the lease when it was extended", MARGIN);
+        leaseMargin = meters.timer("quorumvip.lease.margin", "Remaining lease time at each renewal", MARGIN);
         fsync = meters.timer("quorumvip.disk.fsync", "Time to write a promise to disk", FSYNC);
         // Counters to alert on begin at 0, because Prometheus sees no increase in the first sample of a series.
         eventsDropped = meters.counter("quorumvip.events.dropped", "Events dropped because the queue was full");

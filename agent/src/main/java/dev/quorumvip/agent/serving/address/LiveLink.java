@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.serving.address;
 
 /**
- * An interface with its newest state. Keep this object for longer use instead of a {@link Link}, whose hardware address
+ * An interface with its newest state. Keep this object for longer use instead of a {@link Link}, whose MAC address
  * and name may be outdated.
  */
 public final class LiveLink {

@@ -375,7 +375,7 @@ record Binder(
                 listener.unbindFailed(holding.what(), stays);
             }
         }
-        log(off, "VIP taken off", why);
+        log(off, "VIP removed", why);
         if (!off.isEmpty()) {
             removeGates(Binding.ips(off), off);
         }

@@ -55,7 +55,7 @@ public final class HookRunner implements AutoCloseable {
             LOG.atInfo()
                     .addKeyValue("vip", call.vip())
                     .addKeyValue("state", turn.next.state())
-                    .log("no hook is run for a state that is over: the one before still runs");
+                    .log("skipped a hook for an outdated state: the previous hook is still running");
         }
         turn.next = call;
         if (turn.running == null) {
@@ -73,7 +73,7 @@ public final class HookRunner implements AutoCloseable {
                 turn.told = Optional.of(call.state());
             }
         } catch (InterruptedException e) {
-            LOG.atWarn().log("a hook was killed, because the agent ends");
+            LOG.atWarn().log("a hook was killed, because the agent is stopping");
             end(turn);
         }
     }

@@ -80,7 +80,7 @@ class AgentConfigLoaderTest {
             net.ipNear("address add 192.0.2.1/32 dev lo");
             assertThat(net.inNear(AgentConfigLoaderTest::problemsWithAuto))
                     .singleElement(as(STRING))
-                    .contains("the address of 'bind-cluster' is on lo: name the interface that is to carry");
+                    .contains("the address of 'bind-cluster' is on lo: name the interface for");
             net.ipNear("address del 192.0.2.1/32 dev lo");
             net.ipNear("address add 192.0.2.1/32 dev " + VethPair.INTERFACE);
             assertThat(net.inNear(() -> withAuto().load().iface().name())).isEqualTo(VethPair.INTERFACE);
@@ -108,8 +108,7 @@ class AgentConfigLoaderTest {
         assertThat(founders.load().bindCluster()).hasToString("127.0.0.1:8801");
         assertThat(founders.flag(ConfigKey.INITIAL_PEERS, "192.0.2.1:8800").problems())
                 .containsExactly(
-                        "initial-peers (--initial-peers): names no address of this machine: say with bind-cluster which"
-                                + " one this agent has");
+                        "initial-peers (--initial-peers): names no address of this machine: choose one with bind-cluster");
         assertThat(founders.flag(ConfigKey.INITIAL_PEERS, "127.0.0.1:1,127.0.0.1:2,192.0.2.1:3")
                         .problems())
                 .singleElement(as(STRING))
@@ -207,7 +206,7 @@ class AgentConfigLoaderTest {
         }
         assertThat(ConfigFixture.complete().flag(ConfigKey.ZONE_LABEL, "a b").problems())
                 .singleElement(as(STRING))
-                .startsWith("zone-label (--zone-label): 'a b' is no label's key");
+                .startsWith("zone-label (--zone-label): 'a b' is not a label key");
     }
 
     @Test
@@ -219,8 +218,8 @@ class AgentConfigLoaderTest {
                 .satisfiesExactly(
                         zone -> assertThat(zone).isEqualTo("labels (--labels): 'zone' is not KEY=VALUE"),
                         empty -> assertThat(empty).isEqualTo("labels (--labels): '=a' is not KEY=VALUE"),
-                        key -> assertThat(key).startsWith("labels (--labels): '-x' is no label's key"),
-                        value -> assertThat(value).startsWith("labels (--labels): 'b c' is no label's value"),
+                        key -> assertThat(key).startsWith("labels (--labels): '-x' is not a label key"),
+                        value -> assertThat(value).startsWith("labels (--labels): 'b c' is not a label value"),
                         two -> assertThat(two).isEqualTo("labels (--labels): gives k two values"),
                         exec -> assertThat(exec)
                                 .isEqualTo(
@@ -265,7 +264,7 @@ class AgentConfigLoaderTest {
         assertThat(ConfigFixture.complete().config(file.toString()).problems())
                 .singleElement()
                 .asString()
-                .contains("vips.api.failoverProfile is fast, and this agent's lease is 500 ms, renewed each 100 ms");
+                .contains("vips.api.failoverProfile is fast, and this agent's lease is 500 ms, renewed every 100 ms");
     }
 
     private static VipDefinition founding(AgentConfig config, String vip) {
@@ -387,8 +386,7 @@ class AgentConfigLoaderTest {
                         "log-levle (" + file + " line 2): is not a known key: did you mean log-level?",
                         "data-dir (default): is required: give --data-dir, QUORUMVIP_DATA_DIR or 'data-dir:' in the"
                                 + " YAML file",
-                        "bind-cluster (--bind-cluster): 0.0.0.0 means every address of this machine, but peers must"
-                                + " reach this agent at one: give a concrete IP address",
+                        "bind-cluster (--bind-cluster): 0.0.0.0 is the wildcard address, which peers cannot connect to: give a specific IP address",
                         "iface (" + file + " line 1): 'a/b' is not an interface name: at most 15 bytes, without '/',"
                                 + " ':' and spaces",
                         "failover-profile (--failover-profile): 'slow' is none of fast, balanced, conservative",

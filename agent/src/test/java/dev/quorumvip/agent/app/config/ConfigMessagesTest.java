@@ -60,8 +60,7 @@ class ConfigMessagesTest {
                 arguments(
                         ConfigKey.BIND_CLUSTER,
                         "[::]:8800",
-                        ":: means every address of this machine, but peers must reach this agent at one: give a"
-                                + " concrete IP address"),
+                        ":: is the wildcard address, which peers cannot connect to: give a specific IP address"),
                 arguments(
                         ConfigKey.BIND_CLUSTER,
                         "224.0.0.1:8800",
@@ -79,11 +78,11 @@ class ConfigMessagesTest {
                 arguments(
                         ConfigKey.BIND_HTTP,
                         "0.0.0.0:8800",
-                        "0.0.0.0:8800 and bind-cluster 192.0.2.1:8800 want the same TCP port: give them two"),
+                        "0.0.0.0:8800 and bind-cluster 192.0.2.1:8800 use the same TCP port: change one of them"),
                 arguments(
                         ConfigKey.BIND_HTTP,
                         "192.0.2.1:8800",
-                        "192.0.2.1:8800 and bind-cluster 192.0.2.1:8800 want the same TCP port: give them two"),
+                        "192.0.2.1:8800 and bind-cluster 192.0.2.1:8800 use the same TCP port: change one of them"),
                 arguments(
                         ConfigKey.IFACE,
                         "sixteencharacter",
@@ -104,7 +103,7 @@ class ConfigMessagesTest {
                         ConfigKey.JOIN,
                         "[2001:db8::2]:8800",
                         "[2001:db8:0:0:0:0:0:2]:8800 is an IPv6 address, but bind-cluster 192.0.2.1:8800 is an IPv4 address:"
-                                + " agents of one cluster speak one of the two"),
+                                + " all agents of a cluster must use the same address family"),
                 arguments(
                         ConfigKey.INITIAL_PEERS,
                         "192.0.2.2:8800,192.0.2.3:8800,192.0.2.4:8800",
@@ -179,8 +178,8 @@ class ConfigMessagesTest {
         assertThat(ConfigFixture.complete()
                         .flag(ConfigKey.BIND_CLUSTER, "127.0.0.1:9900")
                         .problems())
-                .containsExactly("bind-http (default): 127.0.0.1:9900 and bind-cluster 127.0.0.1:9900 want the same"
-                        + " TCP port: give them two");
+                .containsExactly(
+                        "bind-http (default): 127.0.0.1:9900 and bind-cluster 127.0.0.1:9900 use the same TCP port: change one of them");
     }
 
     @Test
@@ -196,7 +195,7 @@ class ConfigMessagesTest {
         assertThat(ConfigFixture.complete()
                         .flag(ConfigKey.INITIAL_PEERS, "192.0.2.1:8800,192.0.2.2:8800")
                         .warnings())
-                .contains("initial-peers (--initial-peers): names 2 peers, which bear the loss of no more nodes than 1"
+                .contains("initial-peers (--initial-peers): names 2 peers, which tolerate no more failures than 1"
                         + " do: an odd number is better");
     }
 

@@ -42,10 +42,10 @@ class YamlFileTest {
                 "a: 1\\nb:\\2402\\nc: 3| 2| no-break space",
                 "a: 1\\na: 2| 2| duplicate key a",
                 "a: *b| 1| undefined alias b",
-                "a: &a [*a]| 1| refers to what contains it",
+                "a: &a [*a]| 1| is recursive",
                 "a: 1\\n<<: 2| 2| merging",
                 "```yaml\\na: 1\\n```| 1| '`'",
-                "? [a]\\n: 1| 1| key must be a text",
+                "? [a]\\n: 1| 1| key must be a string",
             })
     void namesTheLineAndTheCause(String escaped, int line, String cause) {
         String text = escaped.translateEscapes();

@@ -196,7 +196,7 @@ class YamlSettingsTest {
 
         assertThat(problems())
                 .containsExactly("config (" + file
-                        + " line 2): is not YAML that can be read: while constructing a mapping, found"
+                        + " line 2): is not valid YAML: while constructing a mapping, found"
                         + " duplicate key node-name");
     }
 
@@ -208,7 +208,7 @@ class YamlSettingsTest {
                 .singleElement()
                 .asString()
                 .startsWith("config (" + file + " line ")
-                .contains("is not YAML that can be read: ");
+                .contains("is not valid YAML: ");
     }
 
     @Test

@@ -17,7 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** By which hardware addresses the cluster knows a node. */
+/** By which MAC addresses the cluster knows a node. */
 class OwnHardwareAddressesTest {
     private static final MacAddress OF_ETH0 =
             SimulatedLinkTable.up(ETH0, "eth0").mac();

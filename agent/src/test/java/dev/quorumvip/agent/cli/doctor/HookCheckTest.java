@@ -52,7 +52,7 @@ class HookCheckTest {
         mode(scripts, "rwx------");
         Finding kept = check(Optional.of(dataDir));
         assertThat(kept.level()).isEqualTo(Level.FAIL);
-        assertThat(kept.detail()).endsWith("cannot be run by the agent's user, nobody: " + scripts + " keeps it out");
+        assertThat(kept.detail()).endsWith("cannot be run by the agent's user, nobody: " + scripts + " denies access");
     }
 
     private Finding check(Optional<Path> agents) {

@@ -124,8 +124,8 @@ class HostChecksTest {
     void interfaceWithoutArpIsAWarning() {
         host.interfaces("lo", "tun0").flags("lo", "0x9").flags("tun0", "0x10d1");
 
-        assertThat(iface("lo").detail()).startsWith("speaks no ARP");
-        assertThat(iface("tun0").detail()).startsWith("speaks no ARP");
+        assertThat(iface("lo").detail()).startsWith("does not use ARP");
+        assertThat(iface("tun0").detail()).startsWith("does not use ARP");
     }
 
     @Test

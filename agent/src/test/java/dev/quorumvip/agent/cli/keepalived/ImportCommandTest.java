@@ -201,7 +201,7 @@ class ImportCommandTest {
                 .anySatisfy(line -> assertThat(line).startsWith("# k line 4: nopreempt: keepalived ignores it"))
                 .anySatisfy(line -> assertThat(line).startsWith("# k line 7: priorty: unknown"))
                 .anySatisfy(line -> assertThat(line).startsWith("# k line 10: chk: there is no vrrp_script 'chk'"))
-                .anySatisfy(line -> assertThat(line).startsWith("# k line 11: 10.0.0.0/8: not taken over"))
+                .anySatisfy(line -> assertThat(line).startsWith("# k line 11: 10.0.0.0/8: not imported"))
                 .anySatisfy(
                         line -> assertThat(line).startsWith("# k line 13: virtual_server: quorum-vip balances no load"))
                 .contains(
@@ -329,7 +329,7 @@ class ImportCommandTest {
         assertThat(run("a=" + instance("a.conf", "", "virtual_ipaddress {;~SEQ(N, 11, 74) 192.0.2.$N;}")))
                 .isEqualTo(1);
         assertThat(err.toString())
-                .contains("error: vips.yaml: vips.web.addresses: 'addresses' has 65 entries; there may be 64");
+                .contains("error: vips.yaml: vips.web.addresses: 'addresses' has 65 entries; the maximum is 64");
     }
 
     private Path instance(String name, String script, String instance) throws IOException {

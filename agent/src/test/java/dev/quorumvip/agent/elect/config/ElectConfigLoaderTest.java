@@ -282,7 +282,7 @@ class ElectConfigLoaderTest {
     @Test
     void reportsInvalidYaml() {
         assertThat(problems("dcs-type: consul\n  trigger-key: [\n"))
-                .anyMatch(text -> text.contains("is not YAML that can be read"));
+                .anyMatch(text -> text.contains("is not valid YAML"));
         assertThat(problems("- a\n")).anyMatch(text -> text.contains("must be a mapping"));
     }
 

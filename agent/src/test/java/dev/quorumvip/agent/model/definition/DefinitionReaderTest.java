@@ -286,11 +286,11 @@ class DefinitionReaderTest {
                 "{\"address\":\"10.0.0\"} | address | NOT_CIDR | expected ADDRESS/PREFIX",
                 "{\"address\":\"10.0.0.05/24\"} | address | LEADING_ZERO | without leading zeros",
                 "{\"address\":\"10.0.0.5/33\"} | address | PREFIX_OUT_OF_RANGE | the prefix must be 1 to 32",
-                "{\"address\":\"0.0.0.0/24\"} | address | UNSPECIFIED_ADDRESS | stands for no address",
+                "{\"address\":\"0.0.0.0/24\"} | address | UNSPECIFIED_ADDRESS | is the unspecified address",
                 "{\"address\":\"127.0.0.5/24\"} | address | LOOPBACK_ADDRESS | never leaves a machine",
-                "{\"address\":\"169.254.0.5/24\"} | address | LINK_LOCAL_ADDRESS | what hosts give themselves",
+                "{\"address\":\"169.254.0.5/24\"} | address | LINK_LOCAL_ADDRESS | link-local",
                 "{\"address\":\"224.0.0.5/24\"} | address | MULTICAST_ADDRESS | is multicast",
-                "{\"address\":\"10.0.0.0/24\"} | address | NETWORK_ADDRESS | the network's own address",
+                "{\"address\":\"10.0.0.0/24\"} | address | NETWORK_ADDRESS | the network address",
                 "{\"address\":\"10.0.0.255/24\"} | address | BROADCAST_ADDRESS | broadcast address",
                 "{\"addresses\":[]} | addresses | MISSING_FIELD | 'addresses' is empty",
                 "{\"addresses\":\"10.0.0.5/24\"} | addresses | WRONG_TYPE | must be a list of strings",
@@ -313,17 +313,17 @@ class DefinitionReaderTest {
                 "{\"address\":\"10.0.0.5/24\",\"nodeSelector\":[]} | nodeSelector | WRONG_TYPE | must be an object",
                 "{\"address\":\"10.0.0.5/24\",\"nodeSelector\":{\"zone\":[]}} | nodeSelector.zone | NOT_A_STRING | a string",
                 "{\"address\":\"10.0.0.5/24\",\"nodeSelector\":{\"-zone\":\"a\"}} | nodeSelector.-zone | INVALID_VALUE"
-                        + " | no label's key",
+                        + " | not a label key",
                 "{\"address\":\"10.0.0.5/24\",\"nodeSelector\":{\"zone\":\"a b\"}} | nodeSelector.zone | INVALID_VALUE"
-                        + " | no label's value",
+                        + " | not a label value",
                 "{\"address\":\"10.0.0.5/24\",\"priorities\":5} | priorities | WRONG_TYPE | must be an object",
                 "{\"address\":\"10.0.0.5/24\",\"priorities\":{\"n1\":\"five\"}} | priorities.n1 | WRONG_TYPE | whole number",
                 "{\"address\":\"10.0.0.5/24\",\"priorities\":{\"n1\":1.5}} | priorities.n1 | WRONG_TYPE | whole number",
                 "{\"address\":\"10.0.0.5/24\",\"priorities\":{\"n1\":-1}} | priorities.n1 | OUT_OF_RANGE | 0 to 1000",
                 "{\"address\":\"10.0.0.5/24\",\"priorities\":{\"n1\":1001}} | priorities.n1 | OUT_OF_RANGE | 0 to 1000",
                 "{\"address\":\"10.0.0.5/24\",\"priorities\":{\"n1\":99999999999}} | priorities.n1 | OUT_OF_RANGE | 0 to",
-                "{\"address\":\"10.0.0.5/24\",\"priorities\":{\"N_1\":1}} | priorities.N_1 | INVALID_NAME | no node's name",
-                "{\"address\":\"10.0.0.5/24\",\"priorities\":{\"n1.\":1}} | priorities.n1. | INVALID_NAME | no node's name",
+                "{\"address\":\"10.0.0.5/24\",\"priorities\":{\"N_1\":1}} | priorities.N_1 | INVALID_NAME | not a node name",
+                "{\"address\":\"10.0.0.5/24\",\"priorities\":{\"n1.\":1}} | priorities.n1. | INVALID_NAME | not a node name",
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":\"always\"} | preemption | WRONG_TYPE | with mode, delay",
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":{}} | preemption.mode | MISSING_FIELD | never, always, delayed",
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":{\"mode\":\"often\"}} | preemption.mode | INVALID_VALUE"
@@ -358,15 +358,15 @@ class DefinitionReaderTest {
                 "{\"address\":\"10.0.0.5/24\",\"onQuorumLoss\":true} | onQuorumLoss | NOT_A_STRING | must be a string",
                 "{\"address\":\"10.0.0.5/24\",\"paused\":\"maybe\"} | paused | WRONG_TYPE | true or false",
                 "{\"address\":\"10.0.0.5/24\",\"ports\":\"443\"} | ports | WRONG_TYPE | must be a list of strings",
-                "{\"address\":\"10.0.0.5/24\",\"ports\":[\"https\"]} | ports[0] | INVALID_VALUE | 'https' is no port; give one such as 443/TCP",
+                "{\"address\":\"10.0.0.5/24\",\"ports\":[\"https\"]} | ports[0] | INVALID_VALUE | 'https' is not a port; give one such as 443/TCP",
                 "{\"address\":\"10.0.0.5/24\",\"ports\":[\"70000/TCP\"]} | ports[0] | INVALID_VALUE | 70000 is not between 1 and 65535",
                 "{\"address\":\"10.0.0.5/24\",\"egress\":{\"except\":[]}} | egress.from | MISSING_FIELD | 'from' is missing",
                 "{\"address\":\"10.0.0.5/24\",\"egress\":{\"from\":[]}} | egress.from | INVALID_VALUE | 'from' is empty",
                 "{\"address\":\"10.0.0.5/24\",\"egress\":{\"from\":[\"web\"]}} | egress.from[0] | INVALID_VALUE | 'web' is neither an address nor a network",
                 "{\"address\":\"10.0.0.5/24\",\"egress\":{\"from\":[\"10.1.2.3/8\"]}} | egress.from[0] | INVALID_VALUE | write 10.0.0.0/8",
-                "{\"address\":\"10.0.0.5/24\",\"gateway\":\"router\"} | gateway | INVALID_VALUE | is no router's address",
-                "{\"address\":\"10.0.0.5/24\",\"gateway\":\"10.0.0.1,\"} | gateway | INVALID_VALUE | is no router's address",
-                "{\"address\":\"10.0.0.5/24\",\"gateway\":\"10.0.0.1,10.0.0.2\"} | gateway | INVALID_VALUE | one gateway for each",
+                "{\"address\":\"10.0.0.5/24\",\"gateway\":\"router\"} | gateway | INVALID_VALUE | is not a router address",
+                "{\"address\":\"10.0.0.5/24\",\"gateway\":\"10.0.0.1,\"} | gateway | INVALID_VALUE | is not a router address",
+                "{\"address\":\"10.0.0.5/24\",\"gateway\":\"10.0.0.1,10.0.0.2\"} | gateway | INVALID_VALUE | one gateway per",
                 "{\"address\":\"10.0.0.5/24\",\"lockDelay\":\"10\"} | lockDelay | INVALID_VALUE | has no unit",
                 "{\"address\":\"10.0.0.5/24\",\"lockDelay\":\"soon\"} | lockDelay | INVALID_VALUE | is not a duration",
                 "{\"address\":\"10.0.0.5/24\",\"lockDelay\":\"61m\"} | lockDelay | OUT_OF_RANGE | 0s to 1h",
@@ -403,7 +403,7 @@ class DefinitionReaderTest {
                 .collect(Collectors.joining(","));
         assertThat(wrong("{\"addresses\":[" + addresses + "]}"))
                 .extracting(FieldProblem::message)
-                .contains("'addresses' has 65 entries; there may be 64");
+                .contains("'addresses' has 65 entries; the maximum is 64");
         String labels = IntStream.rangeClosed(0, DefinitionReader.MOST_LABELS)
                 .mapToObj(i -> "\"l" + i + "\":\"x\"")
                 .collect(Collectors.joining(","));

@@ -193,7 +193,7 @@ class HealthCheckJsonTest {
                         ".http.headers.Connection: cannot be set: it belongs to the connection"),
                 arguments(
                         "{'name':'x','http':{'port':1,'headers':{'X-A':'1','x-a':'2'}}}",
-                        ".http.headers.x-a: is given twice, in capital and in small letters"),
+                        ".http.headers.x-a: is given twice, in upper and lower case"),
                 arguments(
                         "{'name':'x','http':{'port':1,'hostHeader':'a b'}}",
                         ".http.hostHeader: 'a b' is not a host, with or without a port"),
@@ -220,10 +220,10 @@ class HealthCheckJsonTest {
                         ".http.body: is 0 characters long, but must be 1 to 1024"),
                 arguments(
                         "{'name':'x','http':{'port':1,'body':'ok','method':'HEAD'}}",
-                        ".http.body: cannot be expected of HEAD, whose answer has none"),
+                        ".http.body: cannot be used with HEAD, whose response has no body"),
                 arguments(
                         "{'name':'x','http':{'port':1,'tls':{'skipVerify':true}}}",
-                        ".http.tls: is of no use with scheme http: give scheme https"),
+                        ".http.tls: has no effect with scheme http: give scheme https"),
                 arguments(
                         "{'name':'x','http':{'port':1,'scheme':'https','tls':{'skipVerify':'maybe'}}}",
                         ".http.tls.skipVerify: 'skipVerify' must be true or false"),
@@ -233,7 +233,7 @@ class HealthCheckJsonTest {
                 arguments(
                         "{'name':'x','http':{'port':1,'scheme':'https','tls':{'skipVerify':true,'ca':'"
                                 + PEM.replace("\n", "\\n") + "'}}}",
-                        ".http.tls.ca: is of no use with skipVerify"),
+                        ".http.tls.ca: has no effect with skipVerify"),
                 arguments(
                         "{'name':'x','http':{'port':1,'scheme':'https','tls':{'serverName':'10.0.0.1'}}}",
                         ".http.tls.serverName: '10.0.0.1' is not a host name"),

@@ -165,7 +165,7 @@ public final class FakeControlPlane implements ControlPlane {
                 quorum ? new SessionStatus(5, SessionState.OPEN, 420) : null,
                 new TimingStatus("balanced", 500, 100, 505),
                 List.of(
-                        new FenceLayer("timer", true, "the agent takes the address off"),
+                        new FenceLayer("timer", true, "the agent removes the address"),
                         new FenceLayer("nftables", false, "no nf_tables in this kernel")),
                 new RebalanceStatus(0, 2),
                 vips(),

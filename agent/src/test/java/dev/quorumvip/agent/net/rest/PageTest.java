@@ -294,7 +294,7 @@ class PageTest {
                 3,
                 new SessionStatus(5, SessionState.OPEN, 420),
                 new TimingStatus("balanced", 500, 100, 505),
-                List.of(new FenceLayer("timer", true, "the agent takes the address off")),
+                List.of(new FenceLayer("timer", true, "the agent removes the address")),
                 new RebalanceStatus(0, 0),
                 vips,
                 List.of(member(1, "node-1"), member(2, "node-2"), member(3, "node-3")),

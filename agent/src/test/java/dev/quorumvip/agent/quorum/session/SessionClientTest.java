@@ -235,7 +235,7 @@ class SessionClientTest {
         bench.refuse(B, RefusalReason.SESSION_CLOSED, bench.known(5, 1));
         bench.refuse(C, RefusalReason.SESSION_CLOSED, bench.known(5, 1));
         bench.tick();
-        assertThat(bench.told).as("the lease is good until its deadline").doesNotContain("session changed");
+        assertThat(bench.told).as("the lease is valid until its deadline").doesNotContain("session changed");
         bench.loop.clock.advance(SessionBench.LEASE);
         bench.tick();
         assertThat(bench.told).contains("session changed");

@@ -158,7 +158,7 @@ class AddressKeeperTest {
         bench.addresses.takeDone();
         keep(bench, WEB);
         assertThat(bench.addresses.takeDone()).isEmpty();
-        assertThat(bench.keeper.held()).as("the lease is good all the same").hasSize(1);
+        assertThat(bench.keeper.held()).as("the lease is valid all the same").hasSize(1);
     }
 
     @Test

@@ -15,8 +15,7 @@ import picocli.CommandLine.Option;
 /** The program behind {@code bin/bench footprint}. */
 @Command(
         name = "bench footprint",
-        description =
-                "Memory, idle processor time, time to start, and the JVM's stops, of an agent in a cluster of three.",
+        description = "Memory, idle CPU time, time to start, and the JVM's stops, of an agent in a cluster of three.",
         mixinStandardHelpOptions = true)
 public final class FootprintBench extends BenchProgram {
     @Option(
@@ -33,7 +32,7 @@ public final class FootprintBench extends BenchProgram {
                     + " ${DEFAULT-VALUE}")
     private int warm = 120;
 
-    @Option(names = "--seconds", description = "idle, for the processor time; default: ${DEFAULT-VALUE}")
+    @Option(names = "--seconds", description = "idle, for the CPU time; default: ${DEFAULT-VALUE}")
     private int seconds = 60;
 
     @Option(names = "--starts", description = "default: ${DEFAULT-VALUE}")

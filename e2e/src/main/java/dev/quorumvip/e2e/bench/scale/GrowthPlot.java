@@ -48,7 +48,7 @@ final class GrowthPlot {
                             .filter(kill -> kill.held() > 0)
                             .map(kill -> seconds(kill.lastBack()))
                             .toList()),
-            new Panel("idle processor time of an agent, %", Measurement::cpuPercent),
+            new Panel("idle CPU time of an agent, %", Measurement::cpuPercent),
             new Panel("resident memory of an agent, MB", Measurement::residentMegabytes));
 
     /** @param measured one at least */

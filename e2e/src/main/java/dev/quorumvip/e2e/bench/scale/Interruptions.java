@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 /** Counts the VIPs that agents took off unasked, as after an expired lease. It reads their logs. */
 final class Interruptions {
     /** An agent writes one line for many VIPs, with their number. */
-    private static final Pattern TAKEN_OFF = Pattern.compile("VIP taken off(?: vips=\"(\\d+)\")?.* reason=\"(.*)\"");
+    private static final Pattern TAKEN_OFF = Pattern.compile("VIP removed(?: vips=\"(\\d+)\")?.* reason=\"(.*)\"");
 
-    private static final String ASKED = "the cluster asks for it back";
+    private static final String ASKED = "revoked";
 
     private Interruptions() {}
 

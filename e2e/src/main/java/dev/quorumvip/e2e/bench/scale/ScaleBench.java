@@ -46,10 +46,7 @@ public final class ScaleBench extends BenchProgram {
             description = "fast, balanced or conservative; default: ${DEFAULT-VALUE}")
     private String profile = "balanced";
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "N",
-            description = "idle, for the processor time; default: ${DEFAULT-VALUE}")
+    @Option(names = "--seconds", paramLabel = "N", description = "idle, for the CPU time; default: ${DEFAULT-VALUE}")
     private int seconds = 20;
 
     @Option(

@@ -50,9 +50,9 @@ class ScaleReportTest {
     void countsTheVipsThatWereTakenOffUnasked() {
         assertThat(Interruptions.in("""
                 INFO  Binder VIP bound vips="11" vip="a b"
-                INFO  Binder VIP taken off vip="a" grant="20" reason="the cluster asks for it back"
-                INFO  Binder VIP taken off vips="291" vip="b c" reason="the lease has expired"
-                INFO  Binder VIP taken off vip="d" grant="21" reason="the kernel fence had closed"
+                INFO  Binder VIP removed vip="a" grant="20" reason="revoked"
+                INFO  Binder VIP removed vips="291" vip="b c" reason="the lease has expired"
+                INFO  Binder VIP removed vip="d" grant="21" reason="the kernel fence had closed"
                 """)).isEqualTo(292);
     }
 

@@ -13,7 +13,7 @@ import java.nio.ByteOrder;
  *
  * @param destination the machine that the frame is for, or {@link MacAddress#BROADCAST}
  * @param source the machine that the frame says it is from
- * @param senderMac ar$sha: the hardware address of {@code senderIp}
+ * @param senderMac ar$sha: the MAC address of {@code senderIp}
  * @param senderIp ar$spa; 0.0.0.0 in a probe
  * @param targetMac ar$tha; has no meaning in a request
  * @param targetIp ar$tpa: in a request the address that is asked for, in a reply that of the machine that asked
@@ -83,16 +83,16 @@ public record ArpPacket(
         in.expect(2, ETHERTYPE_ARP, "EtherType");
         in.expect(2, HARDWARE_ETHERNET, "hardware type");
         in.expect(2, PROTOCOL_IPV4, "protocol type");
-        in.expect(1, MacAddress.LENGTH, "hardware address length");
+        in.expect(1, MacAddress.LENGTH, "MAC address length");
         in.expect(1, IPV4_LENGTH, "protocol address length");
         Operation operation = operation(in);
         return new ArpPacket(
                 destination,
                 source,
                 operation,
-                mac(in, "sender hardware address"),
+                mac(in, "sender MAC address"),
                 ip(in, "sender protocol address"),
-                mac(in, "target hardware address"),
+                mac(in, "target MAC address"),
                 ip(in, "target protocol address"));
     }
 

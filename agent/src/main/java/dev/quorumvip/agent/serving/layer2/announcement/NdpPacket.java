@@ -23,7 +23,7 @@ import java.util.Optional;
  *     machine that asked, or {@code ff02::1} for all
  * @param flags {@link #ROUTER}, {@link #SOLICITED} and {@link #OVERRIDE}; a solicitation has none
  * @param target the address that it is about
- * @param linkLayer the hardware address of {@code sender} in a solicitation, of {@code target} in an advertisement; empty in
+ * @param linkLayer the MAC address of {@code sender} in a solicitation, of {@code target} in an advertisement; empty in
  *     a probe
  */
 public record NdpPacket(
@@ -66,7 +66,7 @@ public record NdpPacket(
     private static final int HOP_LIMIT = 255; // RFC 4861 §7.1: a forwarded packet has less
     private static final int ALL_ONES = 0xffff;
 
-    /** The two messages, and the option with a hardware address that belongs to each. */
+    /** The two messages, and the option with a MAC address that belongs to each. */
     public enum Kind {
         /** Has the source link-layer address. */
         SOLICITATION(135, 1),
@@ -191,7 +191,7 @@ public record NdpPacket(
         return (flags & flag) != 0;
     }
 
-    /** The hardware address in the option that belongs to this message. Other options are ignored. */
+    /** The MAC address in the option that belongs to this message. Other options are ignored. */
     private static Optional<MacAddress> linkLayer(PacketReader message, Kind kind) throws PacketFormatException {
         Optional<MacAddress> found = Optional.empty();
         while (message.remaining() > 0) {

@@ -9,7 +9,7 @@ import java.net.InetAddress;
 public sealed interface NeighbourMessage {
     InetAddress address();
 
-    /** The hardware address of the other machine. */
+    /** The MAC address of the other machine. */
     MacAddress mac();
 
     /**
@@ -57,7 +57,7 @@ public sealed interface NeighbourMessage {
      * Another machine asks who has {@code address}, and gives no address of its own. It wants to know whether the address is
      * free, usually in order to take it (RFC 5227 §1.1, RFC 4862 §5.4.3).
      *
-     * @param mac the hardware address of the machine that asks
+     * @param mac the MAC address of the machine that asks
      */
     record NeighbourProbe(InetAddress address, MacAddress mac) implements NeighbourMessage {}
 
@@ -81,7 +81,7 @@ public sealed interface NeighbourMessage {
         }
     }
 
-    /** Another machine says that it has {@code address}, and that its hardware address is {@code mac}. */
+    /** Another machine says that it has {@code address}, and that its MAC address is {@code mac}. */
     record NeighbourClaim(InetAddress address, MacAddress mac, Kind kind) implements NeighbourMessage {
         /** Why the machine said so. */
         public enum Kind {

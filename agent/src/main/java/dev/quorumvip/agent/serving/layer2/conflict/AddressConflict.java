@@ -6,7 +6,7 @@ import java.net.InetAddress;
 /**
  * A machine outside the cluster claims an address that this node holds.
  *
- * @param mac the hardware address of the latest claim
+ * @param mac the MAC address of the latest claim
  * @param firstSeenNanos when the first claim was heard, as a clock reading
  * @param lastSeenNanos when the latest claim was heard
  * @param count the number of claims

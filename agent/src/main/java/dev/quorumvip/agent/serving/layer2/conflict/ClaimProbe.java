@@ -55,7 +55,7 @@ public final class ClaimProbe {
         /**
          * Another machine has one of the addresses or is about to take it, or this machine has it already.
          *
-         * @param mac the hardware address of the machine that has it
+         * @param mac the MAC address of the machine that has it
          */
         record Conflict(InetAddress address, MacAddress mac) implements Result {}
     }

@@ -137,7 +137,7 @@ final class ConflictDetector {
     }
 
     /**
-     * Sets the hardware addresses of this node and of the other members. Before this is called, no machine counts as a
+     * Sets the MAC addresses of this node and of the other members. Before this is called, no machine counts as a
      * stranger.
      */
     void knows(KnownMacs now) {
@@ -416,7 +416,7 @@ final class ConflictDetector {
                         switch (whose) {
                             case OWN -> "this node has the VIP's address already, and not by assignment";
                             case MEMBER -> "another member has the VIP's address already, and not by assignment";
-                            case STRANGER -> "a machine that is no member has the VIP's address already";
+                            case STRANGER -> "a non-member has the VIP's address already";
                         });
     }
 
@@ -427,21 +427,15 @@ final class ConflictDetector {
                 case HoldEffect.Defend(InetAddress ip) -> surroundings.defend(ip);
                 case HoldEffect.ConflictBegan(AddressConflict conflict) -> {
                     surroundings.noticed(ConflictKind.WHILE_HELD);
-                    log(
-                            LOG.atWarn(),
-                            conflict,
-                            "a machine that is no member claims an address that this node holds: defending it");
+                    log(LOG.atWarn(), conflict, "a non-member claims an address that this node holds: defending it");
                     tell(zone, conflict);
                     tellAgain.within(SegmentMonitor.TELL_AGAIN);
                     tickForWatches();
                 }
                 case HoldEffect.ConflictGoesOn(AddressConflict conflict) ->
-                    log(
-                            LOG.atWarn(),
-                            conflict,
-                            "a machine that is no member still claims an address that this node holds");
+                    log(LOG.atWarn(), conflict, "a non-member still claims an address that this node holds");
                 case HoldEffect.ConflictOver(AddressConflict conflict) -> {
-                    log(LOG.atInfo(), conflict, "address conflict is over");
+                    log(LOG.atInfo(), conflict, "address conflict resolved");
                     tell(zone, conflict, Optional.empty());
                 }
             }

@@ -117,7 +117,7 @@ public final class HoldWatch {
 
     /** An action that {@link HoldWatch} asks for. Actions have to be taken in the given order. */
     public sealed interface HoldEffect {
-        /** Send a burst of announcements now: a former holder has told the neighbours an outdated hardware address. */
+        /** Send a burst of announcements now: a former holder has told the neighbours an outdated MAC address. */
         record AnnounceAnew(InetAddress address) implements HoldEffect {}
 
         /** Send a single announcement now: the defence against another machine that RFC 5227 §2.4 (c) allows. */

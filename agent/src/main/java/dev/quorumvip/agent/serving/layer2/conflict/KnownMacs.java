@@ -4,13 +4,13 @@ import dev.quorumvip.agent.model.cluster.MacAddress;
 import java.util.Set;
 
 /**
- * The hardware addresses of the cluster's nodes.
+ * The MAC addresses of the cluster's nodes.
  *
  * @param own the addresses of this node's interfaces
  * @param members the addresses of the other members' interfaces, as far as they have reported them
  */
 public record KnownMacs(Set<MacAddress> own, Set<MacAddress> members) {
-    /** The owner of a hardware address. */
+    /** The owner of a MAC address. */
     public enum Whose {
         /** This node. The frame was its own and came back, or another of its interfaces sent it. */
         OWN,

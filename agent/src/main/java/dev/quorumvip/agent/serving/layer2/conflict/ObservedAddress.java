@@ -8,7 +8,7 @@ import java.util.Set;
  * An address that another node holds.
  *
  * @param vip the VIP's name
- * @param holder the holder's hardware addresses: a reply from any of them is right. Empty while they are unknown
+ * @param holder the holder's MAC addresses: a reply from any of them is right. Empty while they are unknown
  */
 public record ObservedAddress(String vip, InetAddress address, Set<MacAddress> holder) {
     public ObservedAddress {

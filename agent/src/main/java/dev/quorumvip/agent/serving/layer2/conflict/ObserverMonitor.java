@@ -58,7 +58,7 @@ final class ObserverMonitor {
         this.review = new Alarm(loop, this::review);
     }
 
-    /** Sets the hardware addresses of the cluster's nodes. */
+    /** Sets the MAC addresses of the cluster's nodes. */
     void knows(KnownMacs now) {
         known = now;
     }

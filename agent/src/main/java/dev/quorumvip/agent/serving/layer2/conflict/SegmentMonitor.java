@@ -79,13 +79,13 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
     private static final int MOST_MACS = 256;
 
     /**
-     * How long to wait for more changes before new hardware addresses are reported, because a machine that starts a
+     * How long to wait for more changes before new MAC addresses are reported, because a machine that starts a
      * container creates several interfaces.
      */
     private static final Duration TELL_WITHIN = Duration.ofMillis(50);
 
     /**
-     * How long hardware addresses are still reported after they have gone, because others may judge a frame some
+     * How long MAC addresses are still reported after they have gone, because others may judge a frame some
      * seconds after they got it.
      */
     private static final Duration TAKE_BACK_WITHIN = Duration.ofMinutes(1);
@@ -100,7 +100,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         /** Announcements are due. */
         void announce();
 
-        /** The hardware addresses that this node reports to the others have changed. */
+        /** The MAC addresses that this node reports to the others have changed. */
         void describe();
 
         boolean mayHold();
@@ -184,7 +184,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         announcer.listenFor(filter);
     }
 
-    /** The hardware addresses that this node reports to the others. */
+    /** The MAC addresses that this node reports to the others. */
     public List<MacAddress> ownMacs() {
         return List.copyOf(told);
     }
@@ -254,7 +254,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         }
     }
 
-    /** Sets the hardware addresses of the other members. */
+    /** Sets the MAC addresses of the other members. */
     public void membersAre(Set<MacAddress> macs) {
         members = macs;
         know();
@@ -364,7 +364,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         announcer.ask(link, NeighbourPacket.question(link.mac(), from, ip));
     }
 
-    /** The hardware addresses of the VIP's holder, as they are in the log now. */
+    /** The MAC addresses of the VIP's holder, as they are in the log now. */
     Set<MacAddress> holderOf(String vip) {
         return state.vip(vip)
                 .flatMap(Vip::holder)
@@ -479,7 +479,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         }
     }
 
-    /** Passes on the known hardware addresses. Before the members are known, no machine counts as a stranger. */
+    /** Passes on the known MAC addresses. Before the members are known, no machine counts as a stranger. */
     private void know() {
         if (members != null) {
             known = new KnownMacs(macs(links), members);
@@ -488,7 +488,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         }
     }
 
-    /** Reports new hardware addresses at once, and missing ones later. */
+    /** Reports new MAC addresses at once, and missing ones later. */
     private void tellOthers() {
         Set<MacAddress> now = chooseMacs();
         if (!told.containsAll(now)) {

@@ -8,8 +8,8 @@ import java.util.Set;
  * The machines that have answered for an address, as seen from this node.
  *
  * @param vip the name of the VIP with this address
- * @param macs the hardware addresses of all that answered one request
- * @param holder the holder's hardware addresses, as far as they were known. One of them should have answered
+ * @param macs the MAC addresses of all that answered one request
+ * @param holder the holder's MAC addresses, as far as they were known. One of them should have answered
  * @param sinceNanos since when the same machines have answered all requests, as a clock reading
  * @param askedNanos the time of the last request, which is the age of this information
  */
@@ -38,7 +38,7 @@ public record Sighting(
         holder = Set.copyOf(holder);
     }
 
-    /** The same sighting with other hardware addresses for the holder. */
+    /** The same sighting with other MAC addresses for the holder. */
     public Sighting with(Set<MacAddress> nowHolder) {
         return new Sighting(vip, address, macs, nowHolder, sinceNanos, askedNanos);
     }

@@ -3,29 +3,29 @@
 const OF_MOVE = {
     FIRST_ASSIGNMENT: 'nobody had it',
     SESSION_EXPIRED: 'its machine was dead, cut off or paused',
-    NODE_RESTARTED: 'its agent was started again',
-    NODE_STOPPING: 'its agent was told to stop',
+    NODE_RESTARTED: 'its agent was restarted',
+    NODE_STOPPING: 'its agent was stopped',
     INTERFACE_LOST: 'its link was down, cut off or lost many packets',
-    BIND_FAILED: 'it could not be put on the interface',
+    BIND_FAILED: 'it could not be added to the interface',
     VIP_CHANGED: 'its definition was changed',
     VIP_DELETED: 'it was deleted',
     MEMBER_LEAVING: 'its machine was removed from the cluster',
-    MOVED: 'somebody asked for it',
+    MOVED: 'a user requested it',
     DRAINED: 'its machine was drained',
     NOT_SELECTED: 'its nodes or nodeSelector exclude its machine',
     PREEMPTED: 'a machine with a higher priority could have it',
     REBALANCED: 'its machine had more than others',
     UNHEALTHY: 'its health checks failed there',
-    ADDRESS_CONFLICT: 'a machine that is no member had the address',
+    ADDRESS_CONFLICT: 'a non-member had the address',
 };
 
 const OF_INABILITY = {
-    UNCHECKED: 'its health checks have not said yet',
+    UNCHECKED: 'no health check result yet',
     UNHEALTHY: 'a health check fails',
-    OTHER_TIMING: 'it runs with another failover profile',
+    OTHER_TIMING: 'it runs with a different failover profile',
     CUT_OFF: 'no other machine on the segment answers it',
-    NO_INTERFACE: 'the interface is not there, down or without carrier',
-    BIND_FAILED: 'it could not be put on the interface, see the log there',
+    NO_INTERFACE: 'the interface is missing, down or without carrier',
+    BIND_FAILED: 'it could not be added to the interface, see the log there',
 };
 
 /** A newer agent may have words that this page does not know. */

@@ -29,12 +29,12 @@ class ArpPacketTest {
             "0806", // EtherType ARP
             "0001", // hardware type Ethernet
             "0800", // protocol type IPv4
-            "06", // hardware address length
+            "06", // MAC address length
             "04", // protocol address length
             "0002", // operation reply
-            "02005e100001", // sender hardware address
+            "02005e100001", // sender MAC address
             "c000020a", // sender protocol address 192.0.2.10
-            "02005e100002", // target hardware address
+            "02005e100002", // target MAC address
             "c0000201"); // target protocol address 192.0.2.1
 
     @Test
@@ -54,9 +54,9 @@ class ArpPacketTest {
                         "02005e100001", // source
                         "0806 0001 0800 06 04", // ARP for IPv4 over Ethernet
                         "0001", // operation request
-                        "02005e100001", // sender hardware address
+                        "02005e100001", // sender MAC address
                         "c000020a", // sender protocol address
-                        "000000000000", // target hardware address: unknown in a request
+                        "000000000000", // target MAC address: unknown in a request
                         "c000020a")); // target protocol address: the sender's
         assertThat(ArpPacket.gratuitousRequest(MAC, VIP).isGratuitous()).isTrue();
     }
@@ -69,9 +69,9 @@ class ArpPacketTest {
                         "02005e100001", // source
                         "0806 0001 0800 06 04", // ARP for IPv4 over Ethernet
                         "0002", // operation reply
-                        "02005e100001", // sender hardware address
+                        "02005e100001", // sender MAC address
                         "c000020a", // sender protocol address
-                        "02005e100001", // target hardware address: the sender's
+                        "02005e100001", // target MAC address: the sender's
                         "c000020a")); // target protocol address: the sender's
         assertThat(ArpPacket.gratuitousReply(MAC, VIP).isGratuitous()).isTrue();
     }
@@ -85,9 +85,9 @@ class ArpPacketTest {
                         "02005e100001", // source
                         "0806 0001 0800 06 04", // ARP for IPv4 over Ethernet
                         "0001", // operation request
-                        "02005e100001", // sender hardware address
+                        "02005e100001", // sender MAC address
                         "00000000", // sender protocol address: none, RFC 5227 §2.1.1
-                        "000000000000", // target hardware address: zero, RFC 5227 §2.1.1
+                        "000000000000", // target MAC address: zero, RFC 5227 §2.1.1
                         "c000020a")); // target protocol address: the one probed
         assertThat(probe.isProbe()).isTrue();
         assertThat(probe.isGratuitous()).isFalse();
@@ -103,7 +103,7 @@ class ArpPacketTest {
         "12, 0x81, EtherType", // a VLAN tag
         "14, 0x06, hardware type", // IEEE 802
         "16, 0x86, protocol type", // IPv6
-        "18, 0x08, hardware address length",
+        "18, 0x08, MAC address length",
         "19, 0x10, protocol address length",
         "21, 0x03, operation", // RARP's
         "21, 0x00, operation",

@@ -47,7 +47,7 @@ class NeighbourDiscoveryTest {
             "20010db8000000000000000000000010", // target 2001:db8::10
             "02", // option target link-layer address
             "01", // of eight octets
-            "02005e100001"); // hardware address of the target
+            "02005e100001"); // MAC address of the target
 
     private static final byte[] ANSWER = Hex.bytes(
             "02005e100002 02005e100001 86dd", // Ethernet, to the asker
@@ -84,7 +84,7 @@ class NeighbourDiscoveryTest {
             "20010db8000000000000000000000010", // target 2001:db8::10
             "01", // option source link-layer address
             "01", // of eight octets
-            "02005e100001"); // hardware address of the sender
+            "02005e100001"); // MAC address of the sender
 
     @Test
     void announcesFromTheAddressItselfToAllMachines() throws PacketFormatException {
