@@ -59,7 +59,7 @@ class OperatorTest {
                 .hasMessageContaining("--http-port is 70000: no port")
                 .hasMessageContaining("--agent-http-port is 0: no port")
                 .hasMessageContaining("--egress-except: '10.1.2.3/8' is an address and not a network")
-                .hasMessageContaining("--egress-except: 'web' is no network")
+                .hasMessageContaining("--egress-except: 'web' is not a network")
                 .hasMessageContaining("belong together: give all three, or none");
     }
 
