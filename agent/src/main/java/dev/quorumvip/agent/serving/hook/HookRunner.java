@@ -23,7 +23,7 @@ public final class HookRunner implements AutoCloseable {
     /** How long to wait for killed programs to end. */
     private static final Duration KILLED = Duration.ofSeconds(1);
 
-    private final Map<String, Hook> hooks;
+    private volatile Map<String, Hook> hooks;
     private final MonotonicClock clock;
     private final Duration patience;
     private final ProgramRunner programs;
@@ -46,6 +46,11 @@ public final class HookRunner implements AutoCloseable {
         this.clock = clock;
         this.patience = patience;
         this.programs = programs;
+    }
+
+    /** Replaces the hooks. Programs that are running continue. */
+    public void use(Map<String, Hook> reloaded) {
+        hooks = Map.copyOf(reloaded);
     }
 
     /** Runs the virtual IP's programs as soon as earlier ones have ended. */

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
  */
 public final class HookWatch {
     private final String nodeName;
-    private final Set<String> vips;
+    private Set<String> vips;
     private final Consumer<HookCall> told;
     private final Map<String, HookCall> last = new HashMap<>();
     private final Map<String, HookState> found = new HashMap<>();
@@ -49,6 +49,18 @@ public final class HookWatch {
     /** The agent has started and holds no virtual IP yet. */
     public void start() {
         vips.forEach(vip -> tell(new HookCall(vip, HookState.BACKUP, VipDefinition.DEFAULT_PRIORITY, List.of())));
+    }
+
+    /** The virtual IPs that have a hook. */
+    public Set<String> vips() {
+        return vips;
+    }
+
+    /** Replaces the virtual IPs that have a hook. {@link #look} then reports the current state of the added ones. */
+    public void use(Set<String> reloaded) {
+        vips = Set.copyOf(reloaded);
+        last.keySet().retainAll(vips);
+        found.keySet().retainAll(vips);
     }
 
     /** This machine has the virtual IP on an interface now. */

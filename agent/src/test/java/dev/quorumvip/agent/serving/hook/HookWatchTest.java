@@ -47,6 +47,21 @@ class HookWatchTest {
     }
 
     @Test
+    void aReloadReportsTheStateOnlyToAddedHooks() {
+        held.add("web");
+        look();
+        hooks.use(Set.of("web"));
+        look();
+        hooks.use(Set.of());
+        look();
+        assertThat(told).containsExactly("notify.sh INSTANCE web MASTER 150");
+
+        hooks.use(Set.of("web"));
+        look();
+        assertThat(told).hasSize(2).containsOnly("notify.sh INSTANCE web MASTER 150");
+    }
+
+    @Test
     void saysNothingAfterTheStop() {
         hooks.start();
         hooks.stop();
