@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorumvip vip}. */
-@Command(name = "vip", description = "List, show, set, change, move and delete virtual IPs.")
+@Command(name = "vip", description = "List, create, change, move, pause and delete virtual IPs.")
 final class VipCommand extends PrintingCommand {
     /** Of all virtual IPs in the REST interface. */
     static final String PATH = "/v1/vips";
@@ -36,6 +37,7 @@ final class VipCommand extends PrintingCommand {
     private static final String UNCONFIRMED =
             "UNCONFIRMED: this node has no quorum. These are the newest definitions that it has; other members may have newer ones.";
     private static final String TAKE_OVER = "?takeOver=true";
+    private static final String OWNED = "change it even if it has an owner, such as a VirtualIP in Kubernetes";
     private static final Duration ASK_AGAIN = Duration.ofMillis(20);
 
     private final Editor editor;
@@ -50,7 +52,7 @@ final class VipCommand extends PrintingCommand {
 
     @Override
     void run() {
-        throw wrongUsage("which command: list, show, set, patch, edit, move or delete?");
+        throw wrongUsage("missing command: list, show, set, patch, edit, move, pause, resume or delete");
     }
 
     @Command(name = "list", description = "List the virtual IPs and who holds them.")
@@ -80,8 +82,8 @@ final class VipCommand extends PrintingCommand {
 
     @Command(
             name = "set",
-            description =
-                    "Create or replace a virtual IP. Omitted fields get their defaults; 'vip patch' and 'vip edit' change single fields.")
+            description = "Create or replace a virtual IP. Omitted settings return to their defaults; 'vip patch' and"
+                    + " 'vip edit' change single settings.")
     void set(
             @Parameters(paramLabel = "NAME", description = "its name, a DNS label") String name,
             @Parameters(
@@ -94,7 +96,8 @@ final class VipCommand extends PrintingCommand {
                             names = {"-f", "--file"},
                             paramLabel = "FILE",
                             description =
-                                    "the whole definition as YAML or JSON, in place of addresses and options; the output of 'vip show -o yaml' or '-o json' is accepted")
+                                    "the whole definition as YAML or JSON, instead of addresses and options; accepts the"
+                                            + " output of 'vip show -o yaml' and '-o json'")
                     @Nullable
                     Path file,
             @Option(
@@ -146,14 +149,15 @@ final class VipCommand extends PrintingCommand {
         lost.removeAll(Json.fields(request).keySet());
         lost.remove("addresses");
         if (!lost.isEmpty()) {
-            print("WARNING: what it had of " + String.join(", ", lost) + " is the default now; 'quorumvip vip patch "
-                    + name + "' changes only the given fields");
+            print("WARNING: reset to the default: " + String.join(", ", lost) + "; 'quorumvip vip patch " + name
+                    + "' keeps omitted settings");
         }
     }
 
     @Command(
             name = "patch",
-            description = "Change some fields of a virtual IP. --select and --priority add to the existing values.")
+            description = "Change some settings of a virtual IP, and keep the rest. --select and --priority add to the"
+                    + " existing values.")
     void patch(
             @Parameters(paramLabel = "NAME", description = "its name") String name,
             @Parameters(
@@ -166,10 +170,11 @@ final class VipCommand extends PrintingCommand {
                             names = {"-f", "--file"},
                             paramLabel = "FILE",
                             description =
-                                    "the changed fields as YAML or JSON, in place of addresses and options; null resets a field to its default")
+                                    "the changed fields as YAML or JSON, instead of addresses and options; null resets a"
+                                            + " field to its default")
                     @Nullable
                     Path file,
-            @Option(names = "--take-over", description = "change it even if it has an owner") boolean takeOver,
+            @Option(names = "--take-over", description = OWNED) boolean takeOver,
             @Mixin VipSetOptions options,
             @Mixin ConnectionOptions connection)
             throws AgentCallException, IOException {
@@ -193,7 +198,7 @@ final class VipCommand extends PrintingCommand {
     @Command(name = "edit", description = "Edit the definition of a virtual IP in your editor (VISUAL, EDITOR, or vi).")
     void edit(
             @Parameters(paramLabel = "NAME", description = "its name") String name,
-            @Option(names = "--take-over", description = "change it even if it has an owner") boolean takeOver,
+            @Option(names = "--take-over", description = OWNED) boolean takeOver,
             @Mixin ConnectionOptions connection)
             throws AgentCallException, IOException {
         AgentClient client = connection.client();
@@ -251,7 +256,46 @@ final class VipCommand extends PrintingCommand {
         print("virtual IP " + name + " moves to " + to + "; 'quorumvip status' shows when it is there");
     }
 
-    @Command(name = "delete", description = "Delete a virtual IP, and wait until no node has it any more.")
+    @Command(
+            name = "pause",
+            description = "Keep a virtual IP on its holder, even if health checks fail. There is no failover until "
+                    + "'vip resume'.")
+    void pause(
+            @Parameters(paramLabel = "NAME", description = "its name") String name,
+            @Option(names = "--take-over", description = OWNED) boolean takeOver,
+            @Mixin ConnectionOptions connection)
+            throws AgentCallException {
+        setPaused(connection.client(), name, true, takeOver);
+    }
+
+    @Command(name = "resume", description = "Let a paused virtual IP move and fail over again.")
+    void resume(
+            @Parameters(paramLabel = "NAME", description = "its name") String name,
+            @Option(names = "--take-over", description = OWNED) boolean takeOver,
+            @Mixin ConnectionOptions connection)
+            throws AgentCallException {
+        setPaused(connection.client(), name, false, takeOver);
+    }
+
+    private void setPaused(AgentClient client, String name, boolean paused, boolean takeOver)
+            throws AgentCallException {
+        VipSpec now = client.get(path(name), VipStatus.class).spec();
+        if (Boolean.TRUE.equals(now.paused()) == paused) {
+            print("virtual IP " + name + (paused ? " is already paused" : " is not paused"));
+            return;
+        }
+        String done = paused
+                ? " is paused: it will not move or fail over until 'quorumvip vip resume " + name + "'"
+                : " is resumed";
+        put(
+                client,
+                name,
+                DefinitionFiles.patched(now, Map.of("paused", paused)),
+                takeOver,
+                "virtual IP " + name + done);
+    }
+
+    @Command(name = "delete", description = "Delete a virtual IP, and wait until its holder has released it.")
     void delete(
             @Parameters(paramLabel = "NAME", description = "its name") String name,
             @Option(
@@ -289,8 +333,8 @@ final class VipCommand extends PrintingCommand {
                 names = {"-o", "--output"},
                 paramLabel = "table|json|yaml",
                 defaultValue = "table",
-                description =
-                        "table for people; json exactly as the agent sent it; yaml: the definition, for 'quorumvip apply -f'; default: ${DEFAULT-VALUE}")
+                description = "table; json as the agent sent it; or yaml, the definitions for 'quorumvip apply -f';"
+                        + " default: ${DEFAULT-VALUE}")
         private Form form = Form.TABLE;
 
         Form form() {

@@ -46,8 +46,23 @@ class VipChangesTest {
 
         assertThat(on("vip", "set", "web", "10.0.0.7/24").out())
                 .contains(
-                        "WARNING: what it had of priorities is the default now; 'quorumvip vip patch web' changes only");
+                        "WARNING: reset to the default: priorities; 'quorumvip vip patch web' keeps omitted settings");
         assertThat(on("vip", "set", "web", "10.0.0.7/24").out()).doesNotContain("WARNING");
+    }
+
+    @Test
+    void pauseAndResumeChangeNothingElse() {
+        on("vip", "set", "web", "10.0.0.5/24", "--priority", "a=150");
+        VipSpec before = spec("web");
+
+        assertThat(on("vip", "pause", "web").out()).contains("web is paused", "quorumvip vip resume web");
+        assertThat(spec("web").paused()).isTrue();
+        assertThat(on("vip", "pause", "web").out()).contains("already paused");
+
+        assertThat(on("vip", "resume", "web").out()).contains("web is resumed");
+        assertThat(spec("web")).isEqualTo(before);
+        assertThat(on("vip", "resume", "web").out()).contains("is not paused");
+        assertThat(on("vip", "pause", "other").code()).isEqualTo(1);
     }
 
     @Test
