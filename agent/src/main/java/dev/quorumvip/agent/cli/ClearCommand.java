@@ -24,8 +24,8 @@ import picocli.CommandLine.Command;
 /** {@code quorumvip clear}. */
 @Command(
         name = "clear",
-        description = "Remove the addresses, routes and nftables tables that a stopped or killed agent has left. "
-                + "The machine is no longer fenced afterwards: use it only if no agent will start here again.")
+        description = "Remove addresses, routes and nftables tables left by a stopped or killed agent. "
+                + "This also removes the fence: use it only if no agent will start here again.")
 final class ClearCommand extends PrintingCommand {
     private static final int USUAL_PORT = 8800;
 

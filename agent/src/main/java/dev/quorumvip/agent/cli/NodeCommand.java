@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
 final class NodeCommand extends PrintingCommand {
     @Override
     void run() {
-        throw wrongUsage("which command: drain or undrain?");
+        throw wrongUsage("missing command: drain or undrain?");
     }
 
     @Command(

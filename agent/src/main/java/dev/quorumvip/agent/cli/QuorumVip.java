@@ -2,8 +2,6 @@ package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.app.node.AgentLifecycle;
 import dev.quorumvip.agent.cli.completion.CompletionCommand;
-import dev.quorumvip.agent.cli.keepalived.ImportCommand;
-import dev.quorumvip.agent.cli.manifest.ManifestCommand;
 import dev.quorumvip.agent.elect.ElectLifecycle;
 import dev.quorumvip.agent.linux.JnaLibrary;
 import dev.quorumvip.agent.linux.process.StopSignals;
@@ -31,28 +29,9 @@ import picocli.CommandLine.Spec;
         versionProvider = QuorumVip.VersionLine.class,
         synopsisSubcommandLabel = "COMMAND")
 public final class QuorumVip implements Runnable {
-    /** In the order of the help. */
-    private static final List<Class<?>> COMMANDS = List.of(
-            StatusCommand.class,
-            VipCommand.class,
-            MembersCommand.class,
-            HealthCommand.class,
-            NodeCommand.class,
-            RebalanceCommand.class,
-            EventsCommand.class,
-            DoctorCommand.class,
-            RecoverCommand.class,
-            ResetCommand.class,
-            ClearCommand.class,
-            ManifestCommand.class,
-            ApplyCommand.class,
-            RehearseCommand.class,
-            ImportCommand.class,
-            InitCommand.class,
-            JoinCommand.class,
-            CompletionCommand.class,
-            StartCommand.class,
-            ElectCommand.class);
+    private static final List<Class<?>> COMMANDS = CommandGroup.ALL.stream()
+            .flatMap(group -> group.commands().stream())
+            .toList();
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -76,6 +55,7 @@ public final class QuorumVip implements Runnable {
                 .toList();
         CommandLine program = new CommandLine(new QuorumVip());
         (named.isEmpty() ? COMMANDS : named).forEach(type -> program.addSubcommand(new CommandLine(command(type))));
+        CommandGroup.listIn(program);
         return configured(program);
     }
 
@@ -119,7 +99,7 @@ public final class QuorumVip implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "which command?");
+        throw new ParameterException(spec.commandLine(), "missing command");
     }
 
     /** What {@code --version} prints. */

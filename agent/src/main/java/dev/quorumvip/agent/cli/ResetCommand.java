@@ -8,9 +8,10 @@ import picocli.CommandLine.Option;
 /** {@code quorumvip reset}. */
 @Command(
         name = "reset",
-        description = "Make this agent a new node that has to join a cluster again. For a machine that was copied "
-                + "from another, has a new address, or was removed from its cluster. Stop the agent first. "
-                + "Its former data is kept in the directory's 'former'.")
+        description =
+                "Reset a stopped agent to a new node that must join a cluster again. Use it for a machine that was "
+                        + "copied, has a new address, or was removed from its cluster. The old data is kept in 'former' in "
+                        + "the data directory.")
 final class ResetCommand extends PrintingCommand {
     @Option(
             names = "--data-dir",

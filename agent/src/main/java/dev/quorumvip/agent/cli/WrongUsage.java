@@ -17,7 +17,7 @@ final class WrongUsage implements IParameterExceptionHandler {
         PrintWriter err = command.getErr();
         command.getCommandSpec().usageMessage().abbreviateSynopsis(true);
         err.print("Usage: " + new Help(command.getCommandSpec()).synopsis("Usage: ".length()));
-        err.println("'" + name + " --help' explains it.");
+        err.println("Run '" + name + " --help' for details.");
         UnmatchedArgumentException.printSuggestions(wrong, err);
         err.println("error: " + wrong.getMessage());
         err.flush();

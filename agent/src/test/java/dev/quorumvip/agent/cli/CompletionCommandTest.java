@@ -27,6 +27,33 @@ class CompletionCommandTest {
     @Test
     void theManualPageHasNoLineThatManWouldTakeForARequest() {
         assertThat(Execution.of("completion", "man").out().lines().filter(line -> line.startsWith(".")))
-                .allMatch(line -> line.matches("\\.(TH|SH|SS|TP|BR|I)( .*)?"));
+                .allMatch(line -> line.matches("\\.(TH|SH|SS|TP|BR|I|PP|RS|RE|EX|EE)( .*)?"));
+    }
+
+    @Test
+    void theManualPageDescribesSharedOptionsOnce() {
+        assertThat(manual())
+                .containsOnlyOnce("PEM file with your certificate")
+                .containsOnlyOnce("fB--initial-peers")
+                .containsOnlyOnce("fB--announcement-refresh")
+                .containsSubsequence(".SH EXAMPLES", ".SS \"quorumvip init", ".SS \"quorumvip doctor")
+                .contains("Takes the options of quorumvip start.");
+    }
+
+    @Test
+    void theExamplesOfTheManualPageAreValidCommands() {
+        String examples = manual().split("\\.SH EXAMPLES|\\.SH CLIENT", -1)[1];
+
+        assertThat(examples.lines().filter(line -> line.startsWith("quorumvip ")))
+                .hasSizeGreaterThan(8)
+                .allSatisfy(line -> {
+                    String[] words = line.substring("quorumvip ".length()).split(" ", -1);
+                    assertThat(QuorumVip.commandLine(words).parseArgs(words).hasSubcommand())
+                            .isTrue();
+                });
+    }
+
+    private static String manual() {
+        return Execution.of("completion", "man").out().replace("\\-", "-");
     }
 }

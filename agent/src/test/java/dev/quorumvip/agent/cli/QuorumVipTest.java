@@ -15,6 +15,19 @@ class QuorumVipTest {
         assertThat(help.out()).contains("Usage: quorumvip", "status", "vip", "members", "events");
     }
 
+    @Test
+    void helpGroupsTheCommandsAndBeginsWithTheFirstSteps() {
+        String help = Execution.of("--help").out();
+
+        assertThat(help)
+                .containsPattern("First steps:\n  init +Create a cluster on this machine\n  join ")
+                .containsSubsequence("First steps:", "Virtual IPs:", "Machines:", "Services:", "Tools:")
+                .doesNotContain("rehearse");
+        assertThat(Execution.of("vip", "--help").out())
+                .contains("Commands:", "pause", "resume")
+                .doesNotContain("First steps");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "status ", "vip ", "vip set ", "members ", "members remove ", "events "})
     void tellsItsVersion(String command) {

@@ -13,7 +13,8 @@ import picocli.CommandLine.Spec;
 /** {@code quorumvip completion}. */
 @Command(
         name = "completion",
-        description = "Print completion for a shell: 'source <(quorumvip completion bash)'. The packages install it.")
+        description = "Print shell completion or the manual page. Use it with 'source <(quorumvip completion bash)'. "
+                + "The packages install both.")
 public final class CompletionCommand implements Callable<Integer> {
     private static final String PROGRAM = "quorumvip";
 
@@ -25,7 +26,7 @@ public final class CompletionCommand implements Callable<Integer> {
         MAN
     }
 
-    @Parameters(paramLabel = "bash|zsh|fish|man", description = "the shell; or the manual page, for man(1)")
+    @Parameters(paramLabel = "bash|zsh|fish|man", description = "the shell, or man for the manual page")
     private Reader reader = Reader.BASH;
 
     @Spec

@@ -1,37 +1,92 @@
 package dev.quorumvip.agent.cli.completion;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** All commands with all their options as a page for man(1), in the form of man(7). */
+/** The manual page, in the format of man(7). An option that several commands share is described once. */
 final class ManualPage {
+    private static final String CLIENT_OPTIONS = "CLIENT OPTIONS";
+
+    /** Of the commands that call an agent. */
+    private static final List<String> CLIENT =
+            List.of("--http", "--timeout", "--tls-cert-file", "--tls-key-file", "--tls-ca-file");
+
+    /** These describe the options that they share with other commands. */
+    private static final List<String> PRIMARY = List.of("quorumvip start", "quorumvip vip set");
+
+    /** Paragraphs of a sentence and its commands. */
+    private static final String EXAMPLES = """
+            Create a cluster with its first virtual IP, as root:
+            quorumvip init 192.0.2.5/24
+
+            Add two more machines, each with the command that init prints:
+            quorumvip join 192.0.2.11 --token TOKEN
+
+            Check the cluster, and this machine:
+            quorumvip status
+            quorumvip doctor
+
+            Add a virtual IP that follows a web server:
+            quorumvip vip set web 192.0.2.6/24 --check http=tcp://127.0.0.1:80
+
+            Move it, and see how long that took:
+            quorumvip vip move web --to node2
+            quorumvip events --vip web
+
+            Keep it in place while the web server restarts:
+            quorumvip vip pause web
+            systemctl restart nginx
+            quorumvip vip resume web
+
+            Empty a machine for maintenance, and use it again:
+            quorumvip node drain node2
+            quorumvip node undrain node2
+
+            Apply changed hooks, labels, log level or allowed check commands:
+            systemctl reload quorumvip
+            """;
+
     private static final String FILES = """
+            .SH SIGNALS
+            .TP
+            SIGHUP
+            the agent reloads its configuration file
+            .TP
+            SIGTERM, SIGINT
+            the agent hands its virtual IPs over and stops
             .SH FILES
             .TP
             .I /etc/quorumvip/quorumvip.yaml
             the agent's configuration
             .TP
             .I /etc/quorumvip/cluster.secret
-            what all agents of the cluster share
+            the secret that all agents of the cluster share
             .TP
             .I /var/lib/quorumvip
             the agent's identity, promises and log
             .SH EXIT STATUS
             .TP
             0
-            done
+            success
             .TP
             1
-            refused, failed, or not reached
+            the command failed, or the agent refused it or was unreachable
             .TP
             2
             wrong usage or configuration
             .TP
             78
-            the agent must not use its data directory: the machine was copied, or its address has changed
+            the agent cannot start until you act: the machine is not set up, was copied, or has a new address
             .SH SEE ALSO
             .BR systemctl (1),
             .BR journalctl (1),
@@ -39,6 +94,12 @@ final class ManualPage {
             """;
 
     private final StringBuilder page = new StringBuilder();
+
+    /** The commands without subcommands, by their full names. */
+    private final Map<String, CommandSpec> commands = new LinkedHashMap<>();
+
+    /** The section or command that describes each option, by the option's text. */
+    private final Map<String, String> places = new HashMap<>();
 
     private ManualPage() {}
 
@@ -51,22 +112,86 @@ final class ManualPage {
         manual.section("NAME").text("quorumvip \\- " + escaped(Texts.first(Texts.of(program))));
         manual.section("SYNOPSIS").text("\\fBquorumvip\\fR \\fICOMMAND\\fR [\\fIOPTION\\fR...]");
         manual.section("DESCRIPTION").text(escaped(Texts.of(program)));
-        manual.section("COMMANDS").add(program, program.name());
+        manual.collect(program, program.name());
+        manual.section("EXAMPLES").examples();
+        manual.section(CLIENT_OPTIONS).clientOptions();
+        manual.section("COMMANDS").commands();
         return manual.page.append(FILES).toString();
     }
 
-    private void add(CommandSpec command, String path) {
+    private void collect(CommandSpec command, String path) {
         if (command.subcommands().isEmpty()) {
-            page.append(".SS \"")
-                    .append(escaped(path + parameters(command.positionalParameters())))
-                    .append("\"\n");
-            text(escaped(Texts.of(command)));
-            command.positionalParameters().forEach(each -> entry(each.paramLabel(), Texts.of(each)));
-            Texts.options(command).stream()
-                    .filter(option -> !option.usageHelp() && !option.versionHelp())
-                    .forEach(option -> entry(names(option), Texts.of(option)));
+            commands.put(path, command);
         }
-        Texts.commands(command).forEach((name, sub) -> add(sub, path + " " + name));
+        Texts.commands(command).forEach((name, sub) -> collect(sub, path + " " + name));
+    }
+
+    private void examples() {
+        for (String example : EXAMPLES.split("\n\n", -1)) {
+            List<String> lines = example.lines().map(ManualPage::escaped).toList();
+            text(".PP\n" + lines.getFirst() + "\n.RS\n.EX");
+            lines.stream().skip(1).forEach(this::text);
+            text(".EE\n.RE");
+        }
+    }
+
+    private void clientOptions() {
+        text("Commands that call an agent take these options.");
+        for (String name : CLIENT) {
+            OptionSpec option = command("quorumvip status").findOption(name);
+            places.put(key(option), CLIENT_OPTIONS);
+            entry(names(option), Texts.of(option));
+        }
+    }
+
+    private void commands() {
+        Stream.concat(PRIMARY.stream(), commands.keySet().stream())
+                .forEach(path -> options(command(path)).forEach(option -> places.putIfAbsent(key(option), path)));
+        commands.forEach(this::add);
+    }
+
+    private void add(String path, CommandSpec command) {
+        text(".SS \"" + escaped(path + parameters(command.positionalParameters())) + "\"");
+        text(escaped(Texts.of(command)));
+        Map<String, List<OptionSpec>> byPlace = options(command).stream()
+                .collect(Collectors.groupingBy(
+                        option -> places.getOrDefault(key(option), path), LinkedHashMap::new, Collectors.toList()));
+        List<OptionSpec> own = new ArrayList<>();
+        byPlace.forEach((place, options) -> {
+            // A single option is hardly longer than a reference to it.
+            if (place.equals(path) || options.size() == 1) {
+                own.addAll(options);
+            } else {
+                text(escaped(reference(place, options)));
+            }
+        });
+        command.positionalParameters().forEach(each -> entry(each.paramLabel(), Texts.of(each)));
+        own.forEach(option -> entry(names(option), Texts.of(option)));
+    }
+
+    private String reference(String place, List<OptionSpec> shared) {
+        if (place.equals(CLIENT_OPTIONS)) {
+            return "See " + CLIENT_OPTIONS + ".";
+        }
+        if (shared.size() == options(command(place)).size()) {
+            return "Takes the options of " + place + ".";
+        }
+        return "See " + place + " for "
+                + shared.stream().map(OptionSpec::longestName).collect(Collectors.joining(", ")) + ".";
+    }
+
+    private CommandSpec command(String path) {
+        return Objects.requireNonNull(commands.get(path), path);
+    }
+
+    private static List<OptionSpec> options(CommandSpec command) {
+        return Texts.options(command).stream()
+                .filter(option -> !option.usageHelp() && !option.versionHelp())
+                .toList();
+    }
+
+    private static String key(OptionSpec option) {
+        return names(option) + " " + Texts.of(option);
     }
 
     private static String parameters(List<PositionalParamSpec> parameters) {

@@ -1,10 +1,10 @@
 package dev.quorumvip.agent.cli.completion;
 
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -15,12 +15,12 @@ import picocli.CommandLine.Model.OptionSpec;
 final class Texts {
     private Texts() {}
 
-    /** Those that help lists, by name. */
+    /** Those that help lists, in its order. */
     static SequencedMap<String, CommandSpec> commands(CommandSpec command) {
         return command.subcommands().entrySet().stream()
                 .filter(sub -> !sub.getValue().getCommandSpec().usageMessage().hidden())
                 .collect(Collectors.toMap(
-                        Map.Entry::getKey, sub -> sub.getValue().getCommandSpec(), (a, b) -> a, TreeMap::new));
+                        Map.Entry::getKey, sub -> sub.getValue().getCommandSpec(), (a, b) -> a, LinkedHashMap::new));
     }
 
     static List<OptionSpec> options(CommandSpec command) {

@@ -1,0 +1,76 @@
+package dev.quorumvip.agent.cli;
+
+import dev.quorumvip.agent.cli.completion.CompletionCommand;
+import dev.quorumvip.agent.cli.keepalived.ImportCommand;
+import dev.quorumvip.agent.cli.manifest.ManifestCommand;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/** Commands under one heading of {@code quorumvip --help}. */
+record CommandGroup(String heading, List<Class<?>> commands) {
+    /** All commands, in the order of the help and of the manual page. */
+    static final List<CommandGroup> ALL = List.of(
+            new CommandGroup(
+                    "First steps",
+                    List.of(InitCommand.class, JoinCommand.class, StatusCommand.class, DoctorCommand.class)),
+            new CommandGroup(
+                    "Virtual IPs",
+                    List.of(
+                            VipCommand.class,
+                            ApplyCommand.class,
+                            HealthCommand.class,
+                            EventsCommand.class,
+                            RebalanceCommand.class)),
+            new CommandGroup(
+                    "Machines",
+                    List.of(
+                            MembersCommand.class,
+                            NodeCommand.class,
+                            RecoverCommand.class,
+                            ResetCommand.class,
+                            ClearCommand.class)),
+            new CommandGroup("Services", List.of(StartCommand.class, ElectCommand.class)),
+            new CommandGroup(
+                    "Tools",
+                    List.of(
+                            ImportCommand.class,
+                            ManifestCommand.class,
+                            CompletionCommand.class,
+                            RehearseCommand.class)));
+
+    private static final String MORE =
+            "%nRun 'quorumvip COMMAND --help' for a command's options, and 'man quorumvip' for%nexamples.%n";
+
+    /** Replaces the program's list of commands. Call it after they were added, or they would inherit it. */
+    static void listIn(CommandLine program) {
+        Map<String, IHelpSectionRenderer> sections = new LinkedHashMap<>(program.getHelpSectionMap());
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING, help -> "");
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::list);
+        program.getCommandSpec().usageMessage().sectionMap(sections);
+    }
+
+    private static String list(Help help) {
+        StringBuilder text = new StringBuilder();
+        for (CommandGroup group : ALL) {
+            Help.TextTable table = Help.TextTable.forColumns(
+                    help.colorScheme(),
+                    new Help.Column(14, 2, Help.Column.Overflow.SPAN),
+                    new Help.Column(help.commandSpec().usageMessage().width() - 14, 0, Help.Column.Overflow.WRAP));
+            table.indentWrappedLines = 0;
+            for (Class<?> type : group.commands) {
+                Command command = type.getAnnotation(Command.class);
+                if (!command.hidden()) {
+                    table.addRowValues(command.name(), command.description()[0].split("\\.( |$)", 2)[0]);
+                }
+            }
+            text.append(help.createHeading("%n%s:%n", group.heading)).append(table);
+        }
+        return text.append(help.createHeading(MORE)).toString();
+    }
+}
