@@ -1,12 +1,13 @@
-# The agent's configuration. 'quorumvip init' and 'quorumvip join' write it; or write it yourself, the same for all machines, and
-# 'systemctl enable --now quorumvip'. 'quorumvip start --help' lists all settings, 'quorumvip doctor' what is missing.
-# Variables in /etc/quorumvip/quorumvip.env, such as QUORUMVIP_LOG_LEVEL=debug, win over what is here.
+# The agent's configuration. 'quorumvip init' and 'quorumvip join' add what they need and keep the rest. Or complete it yourself and
+# run 'systemctl enable --now quorumvip'. 'quorumvip start --help' lists all settings.
+# 'systemctl reload quorumvip' applies hooks, labels, log-level and allowed-check-commands. Other settings need a restart, as do the
+# variables in /etc/quorumvip/quorumvip.env, which override this file.
 data-dir: /var/lib/quorumvip
 
-# The machines that found the cluster, each by its own address: an agent finds which one it is. An odd number of them.
+# Without 'init' and 'join': the addresses of an odd number of machines that create the cluster together, this one included.
 #initial-peers: [192.0.2.11:8800, 192.0.2.12:8800, 192.0.2.13:8800]
 
-# The interface that virtual IPs are bound to: 'auto' is the one with this machine's address from above.
+# The interface that virtual IPs are bound to: 'auto' is the one with this machine's cluster address.
 iface: auto
 
 # The same file on all machines: head -c 32 /dev/urandom | base64 > /etc/quorumvip/cluster.secret

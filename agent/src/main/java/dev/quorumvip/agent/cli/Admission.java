@@ -2,7 +2,6 @@ package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.app.member.PortReport;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.net.SocketConnector;
 import dev.quorumvip.api.BlockedPort;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.MemberStatus;
@@ -10,6 +9,7 @@ import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.QuorumState;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,10 +21,45 @@ import java.util.Optional;
  * @param member the one that was asked to admit it
  */
 record Admission(AgentClient agent, ClusterAddress own, ClusterAddress member) {
+    /** The agent asks four times a second, and a member answers within milliseconds. */
+    private static final Duration ANSWER = Duration.ofSeconds(6);
+
+    private static final String OTHER_SECRET = "another cluster secret";
+    private static final String LAST_ANSWER = "last answer: ";
+
+    /** Waits for the member's answer. Returns why this machine was not admitted; empty if it was. */
+    Optional<String> refusal() throws AgentCallException {
+        long begun = System.nanoTime();
+        NodeStatus status = StatusWait.until(
+                agent,
+                now -> now.clusterId() != null || hasOtherSecret(now) || System.nanoTime() - begun > ANSWER.toNanos());
+        if (status.clusterId() != null) {
+            return Optional.empty();
+        }
+        if (hasOtherSecret(status)) {
+            return Optional.of("wrong token: " + member
+                    + " has another cluster secret. 'quorumvip members add' on that machine prints the right command");
+        }
+        return status.warnings().stream()
+                .filter(warning -> warning.contains(LAST_ANSWER))
+                .map(warning -> member + " did not admit this machine: "
+                        + warning.substring(warning.indexOf(LAST_ANSWER) + LAST_ANSWER.length()))
+                .findFirst()
+                .or(() -> Optional.of(member + " answers on TCP, but not on UDP: open UDP port " + member.port()
+                        + " there, and UDP port " + own.port()
+                        + " here. Agents before 0.3.0 are also silent if the token is wrong"));
+    }
+
+    private boolean hasOtherSecret(NodeStatus status) {
+        String sender = " " + member.ip().getHostAddress() + " ";
+        return status.warnings().stream()
+                .anyMatch(warning -> warning.contains(OTHER_SECRET) && warning.contains(sender));
+    }
+
     /**
      * Returns how many failures the cluster survives now; empty if its leader does not tell.
      *
-     * @throws CommandFailedException if the agent is not admitted, or a port is blocked
+     * @throws CommandFailedException if the agent reaches no quorum, or a port is blocked
      */
     Optional<FailureTolerance> await() throws AgentCallException {
         NodeStatus status = StatusWait.until(agent, now -> !blocked(now).isEmpty() || isComplete(now));
@@ -35,9 +70,8 @@ record Admission(AgentClient agent, ClusterAddress own, ClusterAddress member) {
                             + "\nThe agent keeps running and needs no restart. 'quorumvip status' shows when all ports are open.");
         }
         if (!isMember(status)) {
-            throw new CommandFailedException("the agent runs, and " + member
-                    + " has not admitted it within a minute; it keeps trying. " + diagnosis() + " "
-                    + String.join("; ", status.warnings()));
+            throw new CommandFailedException("this machine is a member, but has reached no quorum within a minute. "
+                    + "The agent keeps trying; 'quorumvip status' shows why");
         }
         return Optional.ofNullable(status.failureTolerance());
     }
@@ -67,14 +101,5 @@ record Admission(AgentClient agent, ClusterAddress own, ClusterAddress member) {
         return Objects.requireNonNullElse(status.blockedPorts(), List.<BlockedPort>of()).stream()
                 .filter(port -> port.address().equals(own.toString()) || !others.contains(port.from()))
                 .toList();
-    }
-
-    private String diagnosis() {
-        if (!new SocketConnector(own.ip()).connects(member).join()) {
-            return "This machine cannot reach " + member + " by TCP: does the agent there run, and is port "
-                    + member.port() + " open, TCP and UDP?";
-        }
-        return "TCP to " + member + " works. Is the token right, and is UDP open to " + member + " and to " + own
-                + "? 'quorumvip status' there warns if only its answers get lost.";
     }
 }

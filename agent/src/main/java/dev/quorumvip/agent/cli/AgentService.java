@@ -1,16 +1,20 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.app.config.ConfigDraft;
-import dev.quorumvip.agent.app.config.YamlFile;
-import dev.quorumvip.agent.app.config.YamlValue;
+import dev.quorumvip.agent.app.config.ConfigEdit;
+import dev.quorumvip.agent.app.config.ConfigKey;
+import dev.quorumvip.agent.app.config.HostPort;
+import dev.quorumvip.agent.app.config.UnreadableTextException;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.storage.DataDirectory;
+import dev.quorumvip.client.Endpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.security.SecureRandom;
@@ -20,7 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** This machine's agent as a service: the files that it is told by, and the service manager that runs it. */
+/** This machine's agent as a service: its files, and the service manager that runs it. */
 final class AgentService {
     /** More than the 128 bits that a secret needs, and text without a rest. */
     private static final int SECRET_BYTES = 24;
@@ -28,8 +32,11 @@ final class AgentService {
     private static final String CONFIG = "quorumvip.yaml";
     private static final String SECRET = "cluster.secret";
 
+    /** The settings that say how an agent finds its cluster. They exclude each other. */
+    private static final List<String> BOOTSTRAP = List.of("initial-peers", "join", "await-founding");
+
     private final Path directory;
-    private final Path data;
+    private final Path defaultData;
     private final String user;
     private final Manager manager;
 
@@ -37,24 +44,33 @@ final class AgentService {
     @FunctionalInterface
     interface Manager {
         /**
-         * Has the service run from now on, with its present files, and after each boot.
+         * Starts or restarts the service, and enables it for each boot.
          *
          * @throws IOException with what it says, if the service does not start
          */
         void start() throws IOException;
 
-        /** Has the service stand still until it is started. */
         default void stop() throws IOException {}
+
+        /** Keeps the service from starting at boot. */
+        default void disable() throws IOException {}
+    }
+
+    /** Takes back a {@link #start}. */
+    @FunctionalInterface
+    interface Undo {
+        /** Stops the service and restores the files. Returns false, and leaves it running, if the agent has joined meanwhile. */
+        boolean run() throws IOException;
     }
 
     /**
      * @param directory where its files are
-     * @param data its data directory
+     * @param data its data directory, unless its configuration names another
      * @param user who runs it
      */
     AgentService(Path directory, Path data, String user, Manager manager) {
         this.directory = directory;
-        this.data = data;
+        this.defaultData = data;
         this.user = user;
         this.manager = manager;
     }
@@ -65,18 +81,64 @@ final class AgentService {
                 Path.of("/etc/quorumvip"), Path.of("/var/lib/quorumvip"), "quorumvip", new Systemd("quorumvip"));
     }
 
-    /** Refuses a machine that is in a cluster: it would be cut off from that by another secret. */
-    void requireNew() {
-        if (DataDirectory.hasMember(data)) {
-            throw new CommandFailedException(
-                    "this machine belongs to a cluster already, as 'quorumvip status' shows. To move it to another cluster: 'quorumvip members remove' it there, 'systemctl stop quorumvip', 'quorumvip"
-                            + " reset --data-dir " + data + "', and try again");
+    boolean isMember() {
+        return DataDirectory.hasMember(data());
+    }
+
+    /** A setting in the configuration file. */
+    Optional<String> setting(ConfigKey key) {
+        return config().get(key);
+    }
+
+    /** The agent's REST address: {@code usual}, unless the configuration file names another. */
+    Endpoint agent(Endpoint usual) {
+        try {
+            return setting(ConfigKey.BIND_HTTP)
+                    .map(HostPort::parse)
+                    .map(http -> http.host().matches("[0.:]+") ? new HostPort("127.0.0.1", http.port()) : http)
+                    .map(http -> Endpoint.http(http.toString()))
+                    .orElse(usual);
+        } catch (IllegalArgumentException e) {
+            throw CommandFailedException.usage(directory.resolve(CONFIG) + ": bind-http: " + e.getMessage());
         }
     }
 
-    /** What all agents of the cluster share, if this machine has it. */
+    /** Refuses a configuration file with which 'init' and 'join' could not finish. */
+    void requireUsableConfig() {
+        Path file = directory.resolve(CONFIG);
+        List<String> problems = config().problems(file);
+        if (!problems.isEmpty()) {
+            throw CommandFailedException.usage(String.join("\n  ", problems));
+        }
+        if (setting(ConfigKey.TLS_CERT_FILE).isPresent()) {
+            throw CommandFailedException.usage(
+                    file + " sets tls-cert-file, and 'init' and 'join' do not use"
+                            + " certificates: set initial-peers or join in that file, and run 'systemctl enable --now quorumvip'");
+        }
+    }
+
+    Path data() {
+        return setting(ConfigKey.DATA_DIR).map(Path::of).orElse(defaultData);
+    }
+
+    private ConfigEdit config() {
+        Path file = directory.resolve(CONFIG);
+        try {
+            return ConfigEdit.of(file);
+        } catch (UnreadableTextException e) {
+            throw CommandFailedException.usage(file + ", line " + e.line() + ": " + e.reason());
+        } catch (IOException e) {
+            throw failure(file, e);
+        }
+    }
+
+    private Path secretFile() {
+        return setting(ConfigKey.CLUSTER_SECRET_FILE).map(Path::of).orElse(directory.resolve(SECRET));
+    }
+
+    /** The cluster secret, if this machine has one. */
     Optional<String> secret() {
-        Path file = directory.resolve(SECRET);
+        Path file = secretFile();
         try {
             return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
         } catch (IOException e) {
@@ -93,79 +155,130 @@ final class AgentService {
 
     /** The cluster that this machine belongs to. */
     DataDirectory.Whereabouts cluster() {
-        return DataDirectory.whereabouts(data)
+        return DataDirectory.whereabouts(data())
                 .orElseThrow(() -> new CommandFailedException(
-                        "this machine belongs to no cluster, according to " + data + ": run 'quorumvip join'"));
+                        "this machine belongs to no cluster, according to " + data() + ": run 'quorumvip join'"));
     }
 
-    /**
-     * Has this machine's agent go on at another address, with all its other settings: as a new member in the place of the former
-     * one, let in by {@code members}.
-     */
+    /** Restarts the agent at another address, as a new member that asks {@code members} to replace the former one. */
     void startAt(ClusterAddress own, List<ClusterAddress> members) throws IOException {
-        Map<String, Object> settings = new LinkedHashMap<>();
-        Path config = directory.resolve(CONFIG);
+        Path data = data();
         try {
-            if (YamlFile.read(config).orElse(null) instanceof YamlValue.Mapping written) {
-                written.fields().forEach((name, value) -> settings.put(name, value.json()));
-            }
             manager.stop();
             DataDirectory.reset(data);
         } catch (IOException e) {
-            throw failure(config, e);
+            throw failure(data, e);
         }
-        settings.keySet().removeAll(List.of("initial-peers", "await-founding"));
+        Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("bind-cluster", own.toString());
         settings.put("join", members.stream().map(ClusterAddress::toString).toList());
         start(settings);
     }
 
-    /** Writes the files and starts the service with them. A configuration that somebody has written is kept beside it. */
-    void start(String secret, Map<String, Object> settings) throws IOException {
+    /**
+     * Writes the secret, adds the settings to the configuration file, and starts the service. The file's other settings stay.
+     *
+     * @param witness whether it gets no interface
+     */
+    Undo start(String secret, boolean witness, Map<String, Object> settings) throws IOException {
         Map<String, Object> all = new LinkedHashMap<>();
-        all.put("data-dir", data.toString());
-        all.put("http-access", "admins");
+        all.put("data-dir", data().toString());
+        all.put("http-access", setting(ConfigKey.HTTP_ACCESS).orElse("admins"));
+        Optional<String> iface = setting(ConfigKey.IFACE).filter(name -> !name.equalsIgnoreCase("none"));
+        all.put("iface", witness ? "none" : iface.orElse("auto"));
         all.putAll(settings);
-        all.put("cluster-secret-file", directory.resolve(SECRET).toString());
-        Path file = directory.resolve(SECRET);
+        boolean hasSecret = secret().equals(Optional.of(secret));
+        Path file = hasSecret ? secretFile() : directory.resolve(SECRET);
+        all.put("cluster-secret-file", file.toString());
+        Path config = directory.resolve(CONFIG);
+        boolean hadConfig = Files.exists(config);
+        boolean hadSecretFile = Files.exists(file);
         try {
             Files.createDirectories(directory);
-            write(file, secret + "\n", "rw-------", user);
+            if (file.equals(directory.resolve(SECRET))) {
+                if (hadSecretFile && !hasSecret) {
+                    keepCopy(file);
+                }
+                write(
+                        file,
+                        secret + "\n",
+                        draft -> draft.setOwner(directory
+                                .getFileSystem()
+                                .getUserPrincipalLookupService()
+                                .lookupPrincipalByName(user)));
+            }
         } catch (IOException e) {
             throw failure(file, e);
         }
         start(all);
+        return () -> {
+            manager.stop();
+            if (isMember()) {
+                manager.start();
+                return false;
+            }
+            manager.disable();
+            restore(config, hadConfig);
+            if (!hasSecret) {
+                restore(file, hadSecretFile);
+            }
+            return true;
+        };
     }
 
     private void start(Map<String, Object> settings) throws IOException {
         Path config = directory.resolve(CONFIG);
+        String text = config().with(settings, BOOTSTRAP);
         try {
             if (Files.exists(config)) {
-                Files.copy(config, directory.resolve(CONFIG + ".old"), StandardCopyOption.REPLACE_EXISTING);
+                keepCopy(config);
+                PosixFileAttributes before = Files.readAttributes(config, PosixFileAttributes.class);
+                write(config, text, draft -> {
+                    draft.setOwner(before.owner());
+                    draft.setGroup(before.group());
+                    draft.setPermissions(before.permissions());
+                });
+            } else {
+                write(
+                        config,
+                        "# 'quorumvip start --help' lists all settings.\n" + text,
+                        draft -> draft.setPermissions(PosixFilePermissions.fromString("rw-r--r--")));
             }
-            write(
-                    config,
-                    "# Written by 'quorumvip init' or 'join'. 'quorumvip start --help' lists all settings; restart the service for a"
-                            + " change.\n" + ConfigDraft.text(settings),
-                    "rw-r--r--",
-                    "");
         } catch (IOException e) {
             throw failure(config, e);
         }
         manager.start();
     }
 
+    private static Path copyOf(Path file) {
+        return file.resolveSibling(file.getFileName() + ".old");
+    }
+
+    private static void keepCopy(Path file) throws IOException {
+        Files.copy(file, copyOf(file), StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+    }
+
+    private static void restore(Path file, boolean existed) throws IOException {
+        if (existed) {
+            Files.move(copyOf(file), file, StandardCopyOption.REPLACE_EXISTING);
+        } else {
+            Files.delete(file);
+        }
+    }
+
+    /** Sets who may read a new file. */
+    @FunctionalInterface
+    private interface Access {
+        void grant(PosixFileAttributeView file) throws IOException;
+    }
+
     /** Whole or not at all, and never readable by others before it is complete. */
-    private static void write(Path file, String text, String permissions, String owner) throws IOException {
+    private static void write(Path file, String text, Access access) throws IOException {
         Path draft = file.resolveSibling(file.getFileName() + ".new");
         Files.deleteIfExists(draft);
         Files.createFile(draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.write(draft, text.getBytes(StandardCharsets.UTF_8));
-        Files.setPosixFilePermissions(draft, PosixFilePermissions.fromString(permissions));
-        if (!owner.isEmpty()) {
-            Files.setOwner(
-                    draft, file.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName(owner));
-        }
+        access.grant(Files.getFileAttributeView(draft, PosixFileAttributeView.class));
         Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
     }
 

@@ -1,20 +1,26 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.linux.host.LocalSubnets;
-import dev.quorumvip.agent.linux.host.PeerNames;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.VipAddressText;
 import dev.quorumvip.api.ClusterRequest;
 import dev.quorumvip.api.VipAddressException;
+import dev.quorumvip.api.VipState;
+import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.client.AgentCallException;
+import dev.quorumvip.client.AgentClient;
 import dev.quorumvip.client.Endpoint;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,11 +29,14 @@ import picocli.CommandLine.Parameters;
 /** {@code quorumvip init}. */
 @Command(
         name = "init",
-        description = "Create a cluster on this machine. Writes the agent's configuration and a secret, starts "
-                + "the service, sets the virtual IP, and prints the command with which other machines join.")
+        description =
+                "Create a cluster on this machine. Adds the agent's settings to its configuration file, creates a "
+                        + "secret, starts the service, sets the virtual IP, and prints the command for other machines to join.")
 final class InitCommand extends PrintingCommand {
-    /** Of the cluster, unless another is asked for. */
+    /** The default cluster port. */
     static final int PORT = 8800;
+
+    private static final Duration ASK_AGAIN = Duration.ofMillis(50);
 
     private final AgentService service;
     private final Endpoint agent;
@@ -36,21 +45,21 @@ final class InitCommand extends PrintingCommand {
             paramLabel = "ADDRESS/PREFIX",
             arity = "0..*",
             description =
-                    "the first virtual IP, such as 192.0.2.5/24; several addresses are always on the same " + "machine")
+                    "the first virtual IP, such as 192.0.2.5/24; several addresses are always on the same machine")
     private List<String> addresses = List.of();
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "default",
-            description = "its name; default: ${DEFAULT-VALUE}")
+            description = "the name of the virtual IP; default: ${DEFAULT-VALUE}")
     private String name = "default";
 
     @Option(
             names = "--bind-cluster",
             paramLabel = "IP:PORT",
             description =
-                    "this machine's address for the others; default: its address in the virtual IP's subnet, and port 8800")
+                    "this machine's cluster address; default: bind-cluster in the configuration file, or its address in the virtual IP's subnet, and port 8800")
     private @Nullable String bindCluster;
 
     InitCommand() {
@@ -64,38 +73,80 @@ final class InitCommand extends PrintingCommand {
 
     @Override
     void run() throws AgentCallException, IOException {
-        ClusterAddress own = own();
-        service.requireNew();
+        List<VipAddress> vips = vips();
+        Endpoint endpoint = service.agent(agent);
+        Optional<ExistingMember> existing =
+                service.isMember() ? Optional.of(ExistingMember.of(service, endpoint)) : Optional.empty();
+        if (existing.isPresent() && (vips.isEmpty() || !existing.get().isEmptyCluster())) {
+            throw existing.get().refusal();
+        }
+        vips.forEach(OwnAddresses::requireForeign);
+        ClusterAddress own = own(vips);
+        if (existing.isPresent() && !service.cluster().voters().equals(List.of(own))) {
+            throw existing.get().refusal();
+        }
         String secret = service.secret().orElseGet(AgentService::newSecret);
-        Map<String, Object> settings = new LinkedHashMap<>();
-        settings.put("bind-cluster", own.toString());
-        settings.put("iface", "auto");
-        // Not the founder of its configuration: a machine whose disk was lost would found a second cluster.
-        settings.put("await-founding", true);
-        service.start(secret, settings);
-        try (NewMember member = new NewMember(agent)) {
-            member.client().post("/v1/cluster", ClusterRequest.found(List.of(own.toString())));
-            if (!member.joined()) {
-                throw new CommandFailedException(
-                        "the agent runs, and has founded no cluster within a minute: " + member.waitingFor());
+        try (NewMember member = new NewMember(endpoint)) {
+            if (existing.isEmpty()) {
+                found(member, own, secret);
             }
-            if (!addresses.isEmpty()) {
-                member.client().put(VipCommand.path(name), Map.of("addresses", addresses));
-                print(
-                        member.held(name)
-                                ? "Virtual IP " + String.join(", ", addresses) + " is on this machine."
-                                : "Virtual IP " + String.join(", ", addresses)
-                                        + " is set, and not on this machine yet: 'quorumvip status' says why.");
+            if (!vips.isEmpty()) {
+                claim(member);
             }
         }
         print("");
-        print("On each further machine that has quorumvip installed:");
+        print("On each other machine, install quorumvip and run:");
         print("");
         print("    " + joining(own, secret));
         print("");
-        print("Three machines survive the loss of one. A machine that should only vote joins with " + "--witness.");
-        print("The token is the cluster's secret: whoever has it and reaches port " + own.port()
+        print("Three machines survive the loss of one. A machine that should only vote joins with --witness.");
+        print("The token is the cluster secret: anyone who has it and can reach port " + own.port()
                 + " can take the virtual IPs.");
+    }
+
+    private void found(NewMember member, ClusterAddress own, String secret) throws AgentCallException, IOException {
+        service.requireUsableConfig();
+        Map<String, Object> settings = new LinkedHashMap<>();
+        settings.put("bind-cluster", own.toString());
+        // Not the founder of its configuration: a machine whose disk was lost would found a second cluster.
+        settings.put("await-founding", true);
+        print("Starting the agent at " + own + " ...");
+        var unused = service.start(secret, false, settings);
+        print("Creating the cluster ...");
+        member.client().post("/v1/cluster", ClusterRequest.found(List.of(own.toString())));
+        if (!member.joined()) {
+            throw new CommandFailedException(
+                    "the agent is running, but has not created a cluster within a minute: " + member.waitingFor());
+        }
+    }
+
+    /** Deletes the virtual IP again if it cannot be held: a mistyped address would be claimed when its owner reboots. */
+    private void claim(NewMember member) throws AgentCallException {
+        String all = String.join(", ", addresses);
+        print("Checking that " + all + " is free ...");
+        AgentClient client = member.client();
+        String path = VipCommand.path(name);
+        client.put(path, Map.of("addresses", addresses));
+        Optional<VipStatus> vip = member.placed(name);
+        if (vip.filter(placed -> placed.state() == VipState.HELD).isPresent()) {
+            print("Virtual IP " + all + " is on this machine.");
+            return;
+        }
+        client.delete(path);
+        Answers.await(() -> !client.has(path), client.timeout(), ASK_AGAIN);
+        throw new CommandFailedException(vip.map(VipStatus::addressConflict)
+                        .map(conflict -> conflict.address() + " is already in use by " + conflict.claimant()
+                                + ": choose a free address, or remove it from that machine")
+                        .orElseGet(() -> "this machine cannot hold " + all + inabilities(vip)
+                                + ": 'quorumvip doctor' and 'journalctl -u quorumvip' show why")
+                + ".\nThe cluster is running without a virtual IP. Run 'quorumvip init ADDRESS/PREFIX' again.");
+    }
+
+    private static String inabilities(Optional<VipStatus> vip) {
+        return vip.stream()
+                .flatMap(unplaced -> unplaced.unable().stream())
+                .map(unable -> " (" + unable.reason() + ")")
+                .collect(Collectors.joining());
     }
 
     /** The command for another machine. */
@@ -106,18 +157,26 @@ final class InitCommand extends PrintingCommand {
                 + " --token " + secret;
     }
 
-    private ClusterAddress own() {
+    private List<VipAddress> vips() {
         try {
             List<VipAddress> vips = new ArrayList<>();
             for (String address : addresses) {
                 vips.add(VipAddressText.parse(address, new InterfaceChoice.NodeDefault(), new LocalSubnets()));
             }
-            if (bindCluster != null) {
-                return PeerNames.SYSTEM.parse(bindCluster);
-            }
-            return new ClusterAddress(
-                    vips.isEmpty() ? OwnAddresses.only() : OwnAddresses.beside(vips.getFirst()), PORT);
+            return vips;
         } catch (IllegalArgumentException | VipAddressException e) {
+            throw wrongUsage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private ClusterAddress own(List<VipAddress> vips) {
+        try {
+            return Optional.ofNullable(bindCluster)
+                    .or(() -> service.setting(ConfigKey.BIND_CLUSTER))
+                    .map(given -> JoinCommand.address(given, PORT))
+                    .orElseGet(() -> new ClusterAddress(
+                            vips.isEmpty() ? OwnAddresses.only() : OwnAddresses.beside(vips.getFirst()), PORT));
+        } catch (IllegalArgumentException e) {
             throw wrongUsage(String.valueOf(e.getMessage()));
         }
     }

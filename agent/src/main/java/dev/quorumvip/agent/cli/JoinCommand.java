@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.app.config.ClusterSecret;
+import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.linux.host.PeerNames;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.api.FailureTolerance;
@@ -19,11 +20,13 @@ import picocli.CommandLine.Parameters;
 /** {@code quorumvip join}. */
 @Command(
         name = "join",
-        description = "Join a cluster with this machine. Writes the agent's configuration and starts the service. "
-                + "'quorumvip init' and 'quorumvip members add' print the whole command.")
+        description =
+                "Add this machine to a cluster. Adds the agent's settings to its configuration file and starts the "
+                        + "service. 'quorumvip init' and 'quorumvip members add' print the whole command.")
 final class JoinCommand extends PrintingCommand {
     private final AgentService service;
     private final Endpoint agent;
+    private final MemberPort port;
 
     @Parameters(paramLabel = "MEMBER", description = "the address of a member, with :PORT if that is not 8800")
     private String member = "";
@@ -34,28 +37,30 @@ final class JoinCommand extends PrintingCommand {
             required = true,
             arity = "0..1",
             interactive = true,
-            description = "the cluster's secret; with --token alone you are asked for it")
+            description = "the cluster secret; --token without a value prompts for it")
     private String token = "";
 
     @Option(
             names = "--witness",
-            description = "only vote, and hold no virtual IP, as the third machine beside two that serve; it needs no "
+            description = "vote, but hold no virtual IP, as a third machine beside two servers; it needs no "
                     + "interface in their network")
     private boolean witness;
 
     @Option(
             names = "--bind-cluster",
             paramLabel = "IP:PORT",
-            description = "this machine's address for the others; default: the one that leads to MEMBER, and its port")
+            description =
+                    "this machine's cluster address; default: bind-cluster in the configuration file, or the source address of the route to MEMBER, and MEMBER's port")
     private @Nullable String bindCluster;
 
     JoinCommand() {
-        this(AgentService.ofThisMachine(), NewMember.AGENT);
+        this(AgentService.ofThisMachine(), NewMember.AGENT, MemberPort::connect);
     }
 
-    JoinCommand(AgentService service, Endpoint agent) {
+    JoinCommand(AgentService service, Endpoint agent, MemberPort port) {
         this.service = service;
         this.agent = agent;
+        this.port = port;
     }
 
     @Override
@@ -65,14 +70,28 @@ final class JoinCommand extends PrintingCommand {
         if (token.strip().length() < ClusterSecret.MIN_BYTES) {
             throw wrongUsage("--token: a token has at least " + ClusterSecret.MIN_BYTES + " characters");
         }
-        service.requireNew();
+        Endpoint endpoint = service.agent(agent);
+        if (service.isMember()) {
+            throw ExistingMember.of(service, endpoint).refusal();
+        }
+        service.requireUsableConfig();
+        print("Connecting to " + other + " ...");
+        port.requireOpen(own, other);
         Map<String, Object> settings = new LinkedHashMap<>();
         settings.put("bind-cluster", own.toString());
-        settings.put("iface", witness ? "none" : "auto");
         settings.put("join", List.of(other.toString()));
-        service.start(token.strip(), settings);
-        try (NewMember newcomer = new NewMember(agent)) {
-            Optional<FailureTolerance> tolerance = new Admission(newcomer.client(), own, other).await();
+        print("Starting the agent at " + own + " ...");
+        AgentService.Undo undo = service.start(token.strip(), witness, settings);
+        try (NewMember newcomer = new NewMember(endpoint)) {
+            Admission admission = new Admission(newcomer.client(), own, other);
+            print("Asking to join ...");
+            Optional<String> refusal = admission.refusal();
+            if (refusal.isPresent() && undo.run()) {
+                throw new CommandFailedException(
+                        refusal.get() + ".\nThe agent was stopped and its files restored. Run 'quorumvip join' again.");
+            }
+            print("Testing the cluster port in both directions ...");
+            Optional<FailureTolerance> tolerance = admission.await();
             print("This machine is in the cluster:\n");
             print(Answers.members(newcomer.client()));
             tolerance.ifPresent(now -> print("\nNow " + StatusText.tolerance(now) + "."));
@@ -94,9 +113,10 @@ final class JoinCommand extends PrintingCommand {
 
     private ClusterAddress own(ClusterAddress other) {
         try {
-            return bindCluster == null
-                    ? new ClusterAddress(OwnAddresses.towards(other), other.port())
-                    : PeerNames.SYSTEM.parse(bindCluster, other.port(), Optional.of(other.ip()));
+            return Optional.ofNullable(bindCluster)
+                    .or(() -> service.setting(ConfigKey.BIND_CLUSTER))
+                    .map(given -> PeerNames.SYSTEM.parse(given, other.port(), Optional.of(other.ip())))
+                    .orElseGet(() -> new ClusterAddress(OwnAddresses.towards(other), other.port()));
         } catch (IllegalArgumentException e) {
             throw wrongUsage("--bind-cluster: " + e.getMessage());
         }

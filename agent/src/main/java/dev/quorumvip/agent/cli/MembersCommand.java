@@ -30,7 +30,7 @@ final class MembersCommand extends PrintingCommand {
 
     @Override
     void run() {
-        throw wrongUsage("which command: list, add, remove or readdress?");
+        throw wrongUsage("missing command: list, add, remove or readdress?");
     }
 
     @Command(name = "list", description = "List the members.")
@@ -41,15 +41,15 @@ final class MembersCommand extends PrintingCommand {
 
     @Command(
             name = "add",
-            description = "Print the command with which another machine joins. It contains the cluster's secret. Run "
-                    + "this as root on a machine that was set up by 'quorumvip init' or 'join'.")
+            description = "Print the command for another machine to join. It contains the cluster secret. Run it as "
+                    + "root on a member.")
     void add(@Mixin ConnectionOptions connection) throws AgentCallException {
         String secret = AgentService.ofThisMachine()
                 .secret()
                 .filter(text -> text.matches("[!-~]+"))
-                .orElseThrow(() ->
-                        new CommandFailedException("this machine has no secret of the cluster in /etc/quorumvip, or one"
-                                + " that is no text: copy it and the configuration to the other machine by hand"));
+                .orElseThrow(() -> new CommandFailedException(
+                        "this machine has no cluster secret that is text: copy the secret and the"
+                                + " configuration to the other machine"));
         ClusterStanding standing = connection.client().get("/v1/cluster", ClusterStanding.class);
         print(InitCommand.joining(ClusterAddress.parse(standing.node().clusterAddress()), secret));
     }

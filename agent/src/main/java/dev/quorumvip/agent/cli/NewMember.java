@@ -24,6 +24,9 @@ final class NewMember implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Duration ASK_AGAIN = Duration.ofMillis(100);
 
+    /** A node is unable to hold a new virtual IP until it has learned of it. */
+    private static final Duration UNABLE_FOR = Duration.ofSeconds(5);
+
     private final AgentClient client;
 
     /** @param endpoint its REST address */
@@ -45,9 +48,21 @@ final class NewMember implements AutoCloseable {
         });
     }
 
-    /** Asks until a node holds the virtual IP; false if none does within a minute. */
-    boolean held(String vip) throws AgentCallException {
-        return await(() -> client.get(VipCommand.path(vip), VipStatus.class).state() == VipState.HELD);
+    /** Waits until a node holds the virtual IP, and returns it then, or when that is hopeless, or after a minute. */
+    Optional<VipStatus> placed(String name) throws AgentCallException {
+        long begun = System.nanoTime();
+        NodeStatus last = StatusWait.until(
+                client,
+                now -> vip(now, name)
+                        .filter(vip -> vip.state() == VipState.HELD
+                                || vip.addressConflict() != null
+                                || (!vip.unable().isEmpty() && System.nanoTime() - begun > UNABLE_FOR.toNanos()))
+                        .isPresent());
+        return vip(last, name);
+    }
+
+    private static Optional<VipStatus> vip(NodeStatus status, String name) {
+        return status.vips().stream().filter(vip -> vip.name().equals(name)).findFirst();
     }
 
     /**

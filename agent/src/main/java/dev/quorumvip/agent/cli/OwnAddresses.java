@@ -13,9 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Which of this machine's addresses an agent is to have towards the others. */
+/** Chooses this machine's cluster address. */
 final class OwnAddresses {
     private OwnAddresses() {}
+
+    /** Refuses a virtual IP that this machine has already. */
+    static void requireForeign(VipAddress vip) {
+        if (all().stream().anyMatch(own -> own.getAddress().equals(vip.ip()))) {
+            throw new CommandFailedException(IpText.of(vip.ip())
+                    + " is already in use by this machine: a virtual IP needs a free address. Nothing was changed.");
+        }
+    }
 
     /** The one in the virtual IP's subnet. */
     static InetAddress beside(VipAddress vip) {
@@ -27,7 +35,7 @@ final class OwnAddresses {
                 .findFirst()
                 .orElseThrow(() -> new CommandFailedException(
                         "no interface of this machine has an address in the subnet of " + vip + "; it has " + text(all)
-                                + ". Choose the address for cluster traffic with --bind-cluster IP:PORT"));
+                                + ". Check the address, or give this machine's with --bind-cluster IP:PORT"));
     }
 
     /** The only one that is there, apart from loopback. */
@@ -36,8 +44,8 @@ final class OwnAddresses {
                 .filter(own -> !own.getAddress().isLinkLocalAddress())
                 .toList();
         if (all.size() != 1) {
-            throw new CommandFailedException("this machine has " + text(all)
-                    + ": choose the address for cluster traffic with --bind-cluster IP:PORT");
+            throw new CommandFailedException(
+                    "this machine has " + text(all) + ": choose its cluster address with --bind-cluster IP:PORT");
         }
         return all.getFirst().getAddress();
     }

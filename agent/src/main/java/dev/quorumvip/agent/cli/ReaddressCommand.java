@@ -52,7 +52,7 @@ final class ReaddressCommand extends PrintingCommand {
                     + " already, and still has that address. Give the new address");
         }
         service.startAt(own, others);
-        try (NewMember member = new NewMember(agent)) {
+        try (NewMember member = new NewMember(service.agent(agent))) {
             if (!member.joined()) {
                 throw new CommandFailedException("the agent runs at " + own + ", and " + others
                         + " have not admitted it within a minute; it keeps trying. " + member.waitingFor());

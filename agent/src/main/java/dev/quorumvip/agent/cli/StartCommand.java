@@ -4,6 +4,8 @@ import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.AgentConfigException;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.AgentConfigLoader.LoadedConfig;
+import dev.quorumvip.agent.app.config.ConfigFlags;
+import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.storage.StorageException;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
@@ -17,22 +19,25 @@ import picocli.CommandLine.Spec;
 /** {@code quorumvip start}: reads the configuration, sets up logging, and runs an agent in the foreground. */
 @Command(
         name = "start",
-        description = "Run an agent on this machine, in the foreground. It founds or joins a cluster, and holds "
-                + "VIPs when the cluster gives them to it.",
+        description = "Run the agent in the foreground. It creates or joins a cluster, and holds the virtual IPs "
+                + "that are assigned to it.",
         mixinStandardHelpOptions = true,
         modelTransformer = AgentOptions.class,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:the agent was stopped, and released its VIPs",
-            "1:the agent could not start or had to give up",
+            "1:the agent could not start, or failed",
             "2:the configuration is wrong; every problem has been printed",
-            "78:the agent must not use its data directory, because the machine was copied, restored or "
-                    + "removed from the cluster, or its address has changed. Starting it again does not help: "
-                    + "'quorumvip reset' makes it a new node"
+            "78:a restart does not help. The machine is not set up: run 'quorumvip init' or 'join'. Or it was "
+                    + "copied, restored or removed from the cluster, or its address has changed: 'quorumvip reset' "
+                    + "makes it a new node"
         })
 public final class StartCommand implements Callable<Integer> {
     private static final Logger log = LoggerFactory.getLogger(StartCommand.class);
+
+    /** sysexits(3). The systemd unit does not restart an agent that exits with it. */
+    private static final int EX_CONFIG = 78;
 
     private final ToIntFunction<AgentConfig> runner;
     private final AgentConfigLoader loader;
@@ -52,10 +57,16 @@ public final class StartCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        ConfigFlags flags = AgentOptions.flags(spec);
         LoadedConfig loaded;
         try {
-            loaded = loader.load(AgentOptions.flags(spec));
+            loaded = loader.load(flags);
         } catch (AgentConfigException e) {
+            if (flags.values().isEmpty() && loader.inspect(flags).isNotSetUp()) {
+                spec.commandLine().getErr().println("error: " + ConfigInspection.NOT_SET_UP);
+                spec.commandLine().getErr().flush();
+                return EX_CONFIG;
+            }
             ConfigReport.print(spec, e);
             return ExitCode.USAGE;
         }

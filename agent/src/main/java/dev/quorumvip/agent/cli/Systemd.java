@@ -18,7 +18,7 @@ record Systemd(String unit) implements AgentService.Manager {
     public void start() throws IOException {
         if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
             throw new IOException(
-                    "systemd does not run here: the files are written, and 'quorumvip start' runs the agent with them");
+                    "systemd is not running. The files are written: run the agent with 'quorumvip start'");
         }
         systemctl("enable");
         if (run(List.of("systemctl", "restart", unit)).exitCode() != 0) {
@@ -31,6 +31,11 @@ record Systemd(String unit) implements AgentService.Manager {
     @Override
     public void stop() throws IOException {
         systemctl("stop");
+    }
+
+    @Override
+    public void disable() throws IOException {
+        systemctl("disable");
     }
 
     private void systemctl(String what) throws IOException {

@@ -12,6 +12,7 @@ import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.Role;
 import dev.quorumvip.client.Endpoint;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -78,6 +80,125 @@ class SetupCommandsTest {
         assertThat(init("--bind-cluster", "192.0.2.11:8801").out())
                 .contains("quorumvip join 192.0.2.11:8801 --token one-of-the-administrators-own");
         assertThat(file("quorumvip.yaml.old")).hasContent("log-level: debug\n");
+    }
+
+    @Test
+    void keepsTheSettingsCommentsAndModeOfAnExistingFile() throws IOException {
+        String own = """
+                # rack 7
+                labels: {zone: a}   # for the selector
+                iface: bond0
+                bind-cluster: 192.0.2.11:8801
+                hooks:
+                  web:
+                    master: [/bin/true]
+                """;
+        configure("initial-peers:\n- 192.0.2.1\n# the second\n- 192.0.2.2\n" + own);
+        Files.setPosixFilePermissions(file("quorumvip.yaml"), PosixFilePermissions.fromString("rw-r-----"));
+
+        assertThat(init().out()).contains("quorumvip join 192.0.2.11:8801 ");
+
+        assertThat(started)
+                .singleElement()
+                .asString()
+                .startsWith(own)
+                .contains("await-founding: true")
+                .doesNotContain("initial-peers", "192.0.2.2", "iface: auto");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file("quorumvip.yaml"))))
+                .isEqualTo("rw-r-----");
+    }
+
+    @Test
+    void keepsTheSettingsOfAFileInJson() throws IOException {
+        configure("{\"labels\": {\"zone\": \"a\"}, \"await-founding\": true}");
+
+        joinAsSecond().succeeded();
+
+        assertThat(started)
+                .singleElement()
+                .asString()
+                .contains("zone: a", "join:")
+                .doesNotContain("await-founding");
+    }
+
+    @Test
+    void usesTheRestAddressAndTheSecretThatTheFileNames() throws IOException {
+        Path secret = Files.writeString(directory.resolve("own.secret"), "one-of-the-administrators-own");
+        configure("bind-http: " + agent.hostPort() + "\ncluster-secret-file: " + secret + "\n");
+
+        Execution init = run(
+                new InitCommand(service(), Endpoint.http("127.0.0.1:" + Ports.free())),
+                "--bind-cluster",
+                "192.0.2.11:8800");
+
+        assertThat(init.out()).contains("--token one-of-the-administrators-own");
+        assertThat(file("cluster.secret")).doesNotExist();
+    }
+
+    @Test
+    void leavesAFileAloneThatItCannotUse() {
+        Map.of("labels: [", "line 1", "lables: a=b", "lables", "tls-cert-file: /a.pem", "do not use certificates")
+                .forEach((text, reason) -> {
+                    configure(text);
+                    Execution init = init("--bind-cluster", "192.0.2.11:8800");
+                    assertThat(init.code()).as(text).isEqualTo(2);
+                    assertThat(init.err()).contains("quorumvip.yaml", reason);
+                    assertThat(file("quorumvip.yaml")).hasContent(text);
+                });
+        assertThat(started).isEmpty();
+    }
+
+    @Test
+    void aSecondInitNamesCommandsThatWork() {
+        live(ClusterAddress.parse("192.0.2.11:8800"));
+        Execution amongOthers = init("192.0.2.5/24");
+        assertThat(amongOthers.code()).isEqualTo(1);
+        assertThat(amongOthers.err())
+                .contains("already belongs to a cluster", "quorumvip vip set", "quorumvip members remove node-1");
+
+        agent.plane.members.removeIf(member -> !member.self());
+        assertThat(init().err())
+                .contains("systemctl stop quorumvip", "quorumvip reset --data-dir " + directory.resolve("data"))
+                .doesNotContain("members remove");
+        assertThat(started).isEmpty();
+    }
+
+    @Test
+    void initContinuesInAClusterWithoutVirtualIps() {
+        live(ClusterAddress.parse("192.0.2.11:8800"));
+        configure("bind-cluster: 192.0.2.11:8800");
+        agent.plane.members.removeIf(member -> !member.self());
+
+        assertThat(init("192.0.2.6/24").out()).contains("Virtual IP 192.0.2.6/24 is on this machine");
+        assertThat(started).isEmpty();
+    }
+
+    @Test
+    void joinNamesAClosedPortBeforeItWritesAnything() {
+        Execution join = run(
+                new JoinCommand(service(), Endpoint.http(agent.hostPort()), MemberPort::connect),
+                "127.0.0.1:" + Ports.free(),
+                "--token",
+                "abcdefghijklmnop",
+                "--bind-cluster",
+                "127.0.0.2:8800");
+
+        assertThat(join.code()).isEqualTo(1);
+        assertThat(join.err()).contains("cannot connect to 127.0.0.1:", "Connection refused", "Nothing was changed");
+        assertThat(directory.resolve("etc")).doesNotExist();
+    }
+
+    private Execution joinAsSecond() {
+        return join("192.0.2.11", "--token", "abcdefghijklmnop", "--bind-cluster", "192.0.2.12:8800");
+    }
+
+    private void configure(String text) {
+        try {
+            Files.createDirectories(directory.resolve("etc"));
+            Files.writeString(file("quorumvip.yaml"), text);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test
@@ -163,7 +284,7 @@ class SetupCommandsTest {
         try (ServerSocket one = voter()) {
             live(ClusterAddress.parse("192.0.2.11:8800"), address(one), gone);
             assertThat(readdress("192.0.2.31").err())
-                    .contains("nothing was changed: without this machine 1 of 3 voters can be reached", "it takes 2");
+                    .contains("nothing was changed: without this machine 1 of 3 voters can be reached", "2 are needed");
         }
         assertThat(started).isEmpty();
         assertThat(DataDirectory.hasMember(directory.resolve("data"))).isTrue();
@@ -214,7 +335,7 @@ class SetupCommandsTest {
     }
 
     private Execution join(String... arguments) {
-        return run(new JoinCommand(service(), Endpoint.http(agent.hostPort())), arguments);
+        return run(new JoinCommand(service(), Endpoint.http(agent.hostPort()), (own, member) -> {}), arguments);
     }
 
     private static Execution run(Object command, String... arguments) {

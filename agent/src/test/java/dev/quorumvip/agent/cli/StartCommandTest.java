@@ -8,6 +8,8 @@ import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.agent.storage.StorageException.What;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class StartCommandTest {
     private final List<AgentConfig> started = new ArrayList<>();
@@ -74,11 +77,29 @@ class StartCommandTest {
         assertThat(run.err()).isEqualTo("""
                         error: 4 problems in the configuration
                           data-dir (default): is required: give --data-dir, QUORUMVIP_DATA_DIR or 'data-dir:' in the YAML file
-                          bind-cluster (--bind-cluster): 0.0.0.0 means every address of this machine, but peers must reach \
-                        this agent at one: give a concrete IP address
+                          bind-cluster (--bind-cluster): 0.0.0.0 is the wildcard address, which peers cannot connect to: \
+                        give a specific IP address
                           iface (--iface): is empty: give a value, or leave it out
                           log-level (--log-level): 'loud' is none of error, warn, info, debug, trace
                         """);
+    }
+
+    @Test
+    void thePackagedFileMeansThatTheMachineIsNotSetUp() {
+        CommandLineRun run = start("--config=../packaging/quorumvip.yaml");
+
+        assertThat(run.exitCode()).isEqualTo(78);
+        assertThat(run.err()).contains("not set up yet", "quorumvip init ADDRESS/PREFIX", "quorumvip join");
+    }
+
+    /** The service has to be restarted until the network is up. */
+    @Test
+    void aMachineThatLacksItsAddressIsSetUp(@TempDir Path directory) throws IOException {
+        for (String peers : List.of("join: [203.0.113.9:8800]", "initial-peers: [203.0.113.9:8800]")) {
+            Path file = Files.writeString(directory.resolve("a.yaml"), "data-dir: /d\niface: auto\n" + peers);
+
+            assertThat(start("--config=" + file).exitCode()).as(peers).isEqualTo(2);
+        }
     }
 
     @Test

@@ -40,6 +40,11 @@ public record ConfigInspection(
         List<ConfigProblem> warnings,
         Optional<AgentConfig> complete) {
 
+    /** What to do if {@link #isNotSetUp}. */
+    public static final String NOT_SET_UP = "this machine is not set up yet: run 'quorumvip init ADDRESS/PREFIX' to"
+            + " create a cluster, or the 'quorumvip join' command that init printed on the first machine. Or set"
+            + " initial-peers in the configuration file";
+
     public ConfigInspection {
         hooks = Collections.unmodifiableSortedMap(new TreeMap<>(hooks));
         checkCommands = List.copyOf(checkCommands);
@@ -47,6 +52,13 @@ public record ConfigInspection(
         missing = List.copyOf(missing);
         problems = inOrderOfKeys(problems);
         warnings = inOrderOfKeys(warnings);
+    }
+
+    /** Whether it names no cluster address and no peers, like the file that the package installs. */
+    public boolean isNotSetUp() {
+        return missing.equals(List.of(ConfigKey.BIND_CLUSTER))
+                && peers.isEmpty()
+                && problems.stream().noneMatch(problem -> problem.key().equals(ConfigKey.JOIN.yaml()));
     }
 
     static List<ConfigProblem> inOrderOfKeys(List<ConfigProblem> problems) {

@@ -1,0 +1,57 @@
+package dev.quorumvip.agent.cli;
+
+import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.MembershipState;
+import dev.quorumvip.api.NodeStatus;
+import dev.quorumvip.api.QuorumState;
+import dev.quorumvip.client.AgentCallException;
+import dev.quorumvip.client.Endpoint;
+import java.util.Optional;
+
+/**
+ * A machine that 'init' or 'join' finds in a cluster already.
+ *
+ * @param status empty if its agent does not answer
+ */
+record ExistingMember(AgentService service, Optional<NodeStatus> status) {
+    static ExistingMember of(AgentService service, Endpoint agent) {
+        try (NewMember member = new NewMember(agent)) {
+            return new ExistingMember(service, Optional.of(member.client().get(Answers.STATUS, NodeStatus.class)));
+        } catch (AgentCallException e) {
+            return new ExistingMember(service, Optional.empty());
+        }
+    }
+
+    /** Whether its cluster has neither another member nor a virtual IP, as after an 'init' that failed. */
+    boolean isEmptyCluster() {
+        return status.filter(now -> now.quorum().state() == QuorumState.CONFIRMED
+                        && now.members().size() == 1
+                        && now.vips().isEmpty())
+                .isPresent();
+    }
+
+    /** The error, with the commands that the user may have meant. */
+    CommandFailedException refusal() {
+        StringBuilder text = new StringBuilder();
+        boolean removed =
+                status.filter(now -> now.state() == MembershipState.REMOVED).isPresent();
+        if (removed) {
+            text.append("this machine was removed from its cluster, and still has its data. Nothing was changed.\n");
+        } else {
+            text.append("this machine already belongs to a cluster. Nothing was changed.\n")
+                    .append(status.isEmpty() ? "To start its agent:      systemctl start quorumvip\n" : "")
+                    .append("To set a virtual IP:     quorumvip vip set NAME ADDRESS/PREFIX\n")
+                    .append("To add another machine:  quorumvip members add\n");
+        }
+        text.append("To start over, run these commands and try again:\n");
+        // The last member cannot be removed, and none can without a quorum.
+        status.filter(now -> !removed
+                        && now.quorum().state() == QuorumState.CONFIRMED
+                        && now.members().size() > 1)
+                .flatMap(
+                        now -> now.members().stream().filter(MemberStatus::self).findFirst())
+                .ifPresent(self -> text.append("    quorumvip members remove " + self.name() + "\n"));
+        return new CommandFailedException(
+                text + "    systemctl stop quorumvip\n    quorumvip reset --data-dir " + service.data());
+    }
+}
