@@ -33,6 +33,7 @@ final class Reasons {
             case "REBALANCED" -> "its machine had more than others";
             case "UNHEALTHY" -> "its health checks failed there";
             case "ADDRESS_CONFLICT" -> "a non-member had the address";
+            case "ADVERTISE_FAILED" -> "its machine could not advertise it";
             default -> reason;
         };
     }
@@ -46,6 +47,9 @@ final class Reasons {
             case "NO_INTERFACE" -> "the interface is missing, down or without carrier";
             case "CUT_OFF" -> "no other machine on the segment answers it";
             case "BIND_FAILED" -> "it could not be added to the interface, see the log there";
+            case "NO_BGP_SESSION" -> "it has no established BGP session";
+            case "NO_PROVIDER" -> "no provider program is configured on it";
+            case "ADVERTISE_FAILED" -> "it could not advertise the address, see its log";
             default -> reason;
         };
     }

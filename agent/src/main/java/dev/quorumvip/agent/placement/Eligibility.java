@@ -51,6 +51,8 @@ public record Eligibility(Set<NodeId> eligible, NodeId leader, long wallMillis, 
         /** Not known yet. The node does not get the VIP, but keeps it if it has it. */
         UNKNOWN,
         UNABLE,
+        /** The node cannot attract the VIP's traffic. It is treated like one whose health checks fail. */
+        UNADVERTISED,
         /**
          * The node does not have the VIP's interface and does not get the VIP. If it had the VIP, it gives it back by
          * itself.

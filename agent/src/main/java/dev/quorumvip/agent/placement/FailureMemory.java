@@ -195,7 +195,7 @@ public final class FailureMemory {
 
     private static boolean couldNotHold(TransitionReason because) {
         return switch (because) {
-            case BIND_FAILED, INTERFACE_LOST, UNHEALTHY, ADDRESS_CONFLICT -> true;
+            case BIND_FAILED, INTERFACE_LOST, UNHEALTHY, ADDRESS_CONFLICT, ADVERTISE_FAILED -> true;
             case FIRST_ASSIGNMENT,
                     SESSION_EXPIRED,
                     NODE_RESTARTED,

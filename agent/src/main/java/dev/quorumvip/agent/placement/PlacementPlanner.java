@@ -184,9 +184,11 @@ public final class PlacementPlanner {
         if (ability == Ability.UNSUITED) {
             return Optional.of(TransitionReason.NOT_SELECTED);
         }
-        if (ability == Ability.UNABLE) {
+        if (ability == Ability.UNABLE || ability == Ability.UNADVERTISED) {
             boolean stays = others.isEmpty() && vip.definition().ifNoneHealthy() == NoneHealthyPolicy.STAY;
-            return stays ? Optional.empty() : Optional.of(TransitionReason.UNHEALTHY);
+            TransitionReason why =
+                    ability == Ability.UNABLE ? TransitionReason.UNHEALTHY : TransitionReason.ADVERTISE_FAILED;
+            return stays ? Optional.empty() : Optional.of(why);
         }
         if (others.isEmpty()) {
             return Optional.empty();
@@ -225,6 +227,7 @@ public final class PlacementPlanner {
                 && vip.definition().preemption() instanceof Preemption.Never
                 && vip.definition().selects(holder.name(), holder.labels())
                 && ability != Ability.UNABLE
+                && ability != Ability.UNADVERTISED
                 && ability != Ability.UNSUITED;
     }
 

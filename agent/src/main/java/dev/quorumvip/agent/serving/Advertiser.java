@@ -1,13 +1,16 @@
 package dev.quorumvip.agent.serving;
 
+import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
+import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 
@@ -16,11 +19,33 @@ import java.util.function.Supplier;
  * packets, but never makes a second machine answer. All methods are called on the agent's loop.
  */
 public interface Advertiser {
+    /** Receives what an advertiser finds out by itself. Call it on the agent's loop. */
+    interface Listener {
+        /** The result of {@link Advertiser#confirmed} or {@link Advertiser#inability} has changed. */
+        void changed();
+
+        /** Advertising keeps failing. The VIP is removed from this node and released. */
+        void failed(AssignedVip vip);
+    }
+
+    /** Creates an advertiser when the node becomes a member of a cluster. */
+    @FunctionalInterface
+    interface Factory {
+        Advertiser create(Listener listener);
+    }
+
+    /** Why this machine cannot advertise such a VIP now. It is not assigned to this node then. */
+    default Optional<InabilityReason> inability(VipDefinition vip) {
+        return Optional.empty();
+    }
+
     /** Which of the assigned VIPs this machine could advertise now. Only these are bound. */
-    List<AssignedVip> advertisable(List<AssignedVip> assigned);
+    default List<AssignedVip> advertisable(List<AssignedVip> assigned) {
+        return assigned;
+    }
 
     /**
-     * Starts to advertise a VIP that has just been bound.
+     * Starts to advertise a VIP that has just been bound, or has changed under its grant.
      *
      * @param schedule the current schedule; the definition may change while the VIP is held
      * @param advertised runs once, when the first advertisement has been sent
@@ -30,20 +55,32 @@ public interface Advertiser {
     /** Repeats the advertisement, because another machine may have attracted the traffic in the meantime. */
     void advertiseAgain(HeldVip held);
 
+    /** Whether the advertisement has taken effect. Until then the VIP is not reported as held. */
+    default boolean confirmed(HeldVip held) {
+        return true;
+    }
+
     void withdraw(HeldVip held);
 
+    /** Runs {@code then} on the loop once the withdrawal has ended, within a limited time. The release waits for that. */
+    default void afterWithdrawal(GrantNumber grant, Runnable then) {
+        then.run();
+    }
+
     /** The schedules may have changed. */
-    void reschedule();
+    default void reschedule() {}
 
     /**
      * Does the work that is due.
      *
      * @return the clock reading at which to call this again, empty if nothing is advertised
      */
-    OptionalLong tick();
+    default OptionalLong tick() {
+        return OptionalLong.empty();
+    }
 
     /** An interface or an address has changed. */
-    void observe(NetworkEvent event);
+    default void observe(NetworkEvent event) {}
 
     /** This node's replica has applied new entries. */
     default void observe(ClusterState state) {}

@@ -47,7 +47,7 @@ class FailureMemoryTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"BIND_FAILED", "INTERFACE_LOST", "UNHEALTHY"})
+    @EnumSource(names = {"BIND_FAILED", "INTERFACE_LOST", "UNHEALTHY", "ADVERTISE_FAILED"})
     void passesOverForTheLockDelayAndTrustsLittleForTwiceAsLongEachTime(TransitionReason failure) {
         Duration span = FailureMemory.SHORTEST;
         for (int i = 0; i < 6; i++) {
@@ -145,6 +145,7 @@ class FailureMemoryTest {
                 "INTERFACE_LOST",
                 "UNHEALTHY",
                 "ADDRESS_CONFLICT",
+                "ADVERTISE_FAILED",
                 "SESSION_EXPIRED",
                 "NODE_RESTARTED"
             },

@@ -31,6 +31,7 @@ import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
 import dev.quorumvip.api.FailureTolerance;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +96,7 @@ final class SimulatedLife implements ClusterMember.Owner {
                 machine.kernel.links(),
                 new SimulatedRouteTable(SimulatedKernel.INDEX),
                 announcer,
+                Map.of(),
                 fence(),
                 PortFilter.NONE,
                 SourceNat.NONE,

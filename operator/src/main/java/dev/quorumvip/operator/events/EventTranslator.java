@@ -23,8 +23,8 @@ final class EventTranslator {
     static final Duration PATIENCE = Duration.ofSeconds(3);
 
     /** The reasons of transitions that are a failover. */
-    private static final Set<String> UNPLANNED =
-            Set.of("SESSION_EXPIRED", "NODE_RESTARTED", "INTERFACE_LOST", "BIND_FAILED", "UNHEALTHY");
+    private static final Set<String> UNPLANNED = Set.of(
+            "SESSION_EXPIRED", "NODE_RESTARTED", "INTERFACE_LOST", "BIND_FAILED", "UNHEALTHY", "ADVERTISE_FAILED");
 
     private record Untimed(String cluster, ClusterEvent event, Instant since) {}
 

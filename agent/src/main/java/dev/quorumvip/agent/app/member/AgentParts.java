@@ -3,6 +3,7 @@ package dev.quorumvip.agent.app.member;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
@@ -11,6 +12,7 @@ import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Outbox;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
+import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.address.LinkTable;
@@ -21,6 +23,7 @@ import dev.quorumvip.agent.serving.hook.HookWatch;
 import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.SortedMap;
 
 /**
@@ -28,6 +31,7 @@ import java.util.SortedMap;
  *
  * @param address this node's cluster port
  * @param nodeDefault the interface for VIPs whose definition names none
+ * @param advertisers the ways to advertise VIPs that this machine has besides layer 2
  * @param ports limits the ports of VIPs
  * @param sourceNat has what others send through this node leave with its VIPs
  * @param labels this node's labels, by which VIPs select nodes
@@ -51,6 +55,7 @@ public record AgentParts(
         LinkTable links,
         RouteTable routes,
         Announcer announcer,
+        Map<Advertise, Advertiser.Factory> advertisers,
         Fence fence,
         PortFilter ports,
         SourceNat sourceNat,

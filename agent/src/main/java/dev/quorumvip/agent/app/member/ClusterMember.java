@@ -398,9 +398,9 @@ public final class ClusterMember implements SessionClient.Events {
         return holder.interfaceUsable();
     }
 
-    /** The VIP that this node has bound under this grant. */
+    /** The VIP that this node has bound and advertised under this grant. */
     public Optional<HeldVip> held(GrantNumber grant) {
-        return holder.keeper().held(grant);
+        return holder.advertised(grant);
     }
 
     /** How many VIPs this node has bound. */

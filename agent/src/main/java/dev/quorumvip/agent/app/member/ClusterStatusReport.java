@@ -250,7 +250,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
 
     private static Optional<String> inability(TransitionReason failure) {
         return switch (failure) {
-            case BIND_FAILED -> Optional.of(failure.name());
+            case BIND_FAILED, ADVERTISE_FAILED -> Optional.of(failure.name());
             case INTERFACE_LOST -> Optional.of(InabilityReason.NO_INTERFACE.name());
             case UNHEALTHY -> Optional.of(InabilityReason.UNHEALTHY.name());
             default -> Optional.empty(); // A conflict has a field of its own.

@@ -57,6 +57,11 @@ final class DefinitionRules implements HolderRules {
     }
 
     @Override
+    public boolean isOnSegment(String vip) {
+        return of(vip).map(VipDefinition::isLayer2).orElse(true);
+    }
+
+    @Override
     public List<InetAddress> gateways(String vip) {
         return of(vip).map(definition -> definition.gateways().ips()).orElse(List.of());
     }

@@ -3,9 +3,12 @@ package dev.quorumvip.agent.app.member;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import dev.quorumvip.agent.model.ClockSlew;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Claimant;
+import dev.quorumvip.agent.model.protocol.Message.Holding;
+import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
 import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.state.ClusterState;
@@ -23,6 +26,7 @@ import dev.quorumvip.agent.quorum.session.SessionClient;
 import dev.quorumvip.agent.quorum.session.TakeoverReport;
 import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.serving.Advertiser;
+import dev.quorumvip.agent.serving.Advertisers;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
@@ -34,8 +38,10 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
@@ -49,7 +55,7 @@ import org.slf4j.LoggerFactory;
  * This member as a holder of VIPs: binds what its session is assigned while the lease is valid, advertises it, and releases
  * what it cannot or may not hold.
  */
-final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
+final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Advertiser.Listener {
     private static final Logger LOG = LoggerFactory.getLogger(LocalHolder.class);
 
     private static final Duration SHORTEST_WAIT = Duration.ofMillis(1);
@@ -78,6 +84,11 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
     private final Alarm announcements;
     private final Alarm interfaces;
     private final HoldingPages holdings = new HoldingPages();
+    private Map<String, Defined> definitions = Map.of();
+
+    /** Completes when all releases that wait for a withdrawal have been proposed. */
+    private CompletableFuture<Void> withdrawals = CompletableFuture.completedFuture(null);
+
     private boolean stopping;
     private boolean givesBackAll;
     private boolean usable;
@@ -88,7 +99,8 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
         this.session = session;
         this.messenger = messenger;
         this.owner = owner;
-        this.advertiser = new Layer2Advertiser(parts.announcer(), this::segment);
+        this.advertiser =
+                new Advertisers(new Layer2Advertiser(parts.announcer(), this::segment), parts.advertisers(), this);
         this.keeper = new AddressKeeper(
                 parts.addresses(),
                 parts.links(),
@@ -126,6 +138,11 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
 
     SegmentMonitor segment() {
         return segment;
+    }
+
+    /** The VIP that is bound under this grant, once its advertisement has taken effect. */
+    Optional<HeldVip> advertised(GrantNumber grant) {
+        return keeper.held(grant).filter(advertiser::confirmed);
     }
 
     boolean interfaceUsable() {
@@ -222,7 +239,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
             session.book().all().forEach(vip -> giveBack(vip, TransitionReason.NODE_STOPPING));
         }
         parts.hooks().stop();
-        return releases.allDone();
+        return withdrawals.thenCompose(proposed -> releases.allDone());
     }
 
     void sessionChanged() {
@@ -282,7 +299,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
 
     @Override
     public void boundChanged(Collection<HeldVip> held) {
-        holdings.hold(held.stream().map(ClusterStatusReport::holding).toList());
+        holdings.hold(confirmed(held));
         parts.journal().bound(held);
         advertiser.holds(held);
         if (abilities.holds(held.stream().map(each -> each.vip().vip()).collect(Collectors.toUnmodifiableSet()))) {
@@ -290,6 +307,37 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
         }
         parts.sourceNat().translate(rules.egress(held));
         countHeld();
+    }
+
+    private List<Holding> confirmed(Collection<HeldVip> held) {
+        return held.stream()
+                .filter(advertiser::confirmed)
+                .map(ClusterStatusReport::holding)
+                .toList();
+    }
+
+    @Override
+    public void changed() {
+        holdings.hold(confirmed(keeper.held()));
+        reportAdvertising();
+    }
+
+    private void reportAdvertising() {
+        Map<String, InabilityReason> unable = new HashMap<>();
+        definitions.forEach(
+                (name, vip) -> advertiser.inability(vip.definition()).ifPresent(why -> unable.put(name, why)));
+        abilities.cannotAdvertise(unable);
+    }
+
+    /** Acts in a task of its own, because the advertiser may call this while the VIP is being bound. */
+    @Override
+    public void failed(AssignedVip vip) {
+        parts.loop().after(Duration.ZERO, () -> {
+            if (keeper.held(vip.grant()).isPresent()) {
+                keeper.letGo(List.of(vip.grant()), "it could not be advertised");
+                cannotHold(vip, TransitionReason.ADVERTISE_FAILED);
+            }
+        });
     }
 
     @Override
@@ -348,6 +396,8 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
     void defined(SortedMap<String, Defined> known, SortedMap<String, VipDefinition> all, long upTo) {
         rules.learn(known);
         advertiser.defined(known.values().stream().map(Defined::definition).toList(), all);
+        definitions = known;
+        reportAdvertising();
         abilities.learn(known, upTo);
         parts.metrics().healths(abilities.passing());
         keeper.rulesChanged();
@@ -360,7 +410,15 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner {
     private void giveBack(AssignedVip vip, TransitionReason reason) {
         SessionLease lease = session.lease();
         if (lease != null && session.release(vip.grant())) {
-            releases.release(vip, lease.session(), reason);
+            CompletableFuture<Void> proposed = new CompletableFuture<>();
+            withdrawals = CompletableFuture.allOf(withdrawals, proposed);
+            advertiser.afterWithdrawal(vip.grant(), () -> {
+                SessionLease now = session.lease();
+                if (now != null && now.session().equals(lease.session())) {
+                    releases.release(vip, lease.session(), reason);
+                }
+                proposed.complete(null);
+            });
         }
     }
 

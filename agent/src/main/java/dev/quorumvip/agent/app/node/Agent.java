@@ -238,6 +238,7 @@ public final class Agent implements AutoCloseable {
                     links,
                     routes,
                     speaker,
+                    Map.of(),
                     fence,
                     ports,
                     sourceNat,

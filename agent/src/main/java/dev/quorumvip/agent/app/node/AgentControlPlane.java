@@ -135,7 +135,9 @@ abstract class AgentControlPlane implements ControlPlane {
 
     private List<String> warnings(String name, VipDefinition definition) {
         List<String> warnings = new ArrayList<>(definition.warnings());
-        warnings.addAll(strangeSubnets(name, definition.addresses()));
+        if (definition.isLayer2()) {
+            warnings.addAll(strangeSubnets(name, definition.addresses()));
+        }
         warnings.forEach(w -> LOG.atWarn().addKeyValue("vip", name).log(w));
         return warnings;
     }

@@ -297,7 +297,9 @@ final class NodeStatusReport {
                                 "virtual IP " + vip
                                         + " is kept though no majority of the voters answers (onQuorumLoss: keep): another node may have it too"));
         warnings.addAll(strangeSubnets(
-                view.vips().stream().collect(Collectors.toMap(VipStatus::name, NodeStatusReport::addresses)),
+                view.vips().stream()
+                        .filter(vip -> vip.spec().advertise() == null)
+                        .collect(Collectors.toMap(VipStatus::name, NodeStatusReport::addresses)),
                 view.members()));
         if (cluster.isEmpty() && residence.state() != MembershipState.REMOVED) {
             warnings.add("this node is in no cluster yet: it " + residence.waitingFor());

@@ -32,6 +32,7 @@ import dev.quorumvip.agent.storage.Membership;
 import dev.quorumvip.api.Json;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -86,6 +87,7 @@ final class WarmUpAgent implements ClusterMember.Owner {
                 new NoNetwork.Links(),
                 new NoNetwork.Routes(),
                 new Announcer((name, listener) -> frames, cluster::now, RouterRole.HOST, frames, kind -> {}),
+                Map.of(),
                 Fence.byKernelFence(new NoKernelFence(), TIMING),
                 PortFilter.NONE,
                 SourceNat.NONE,

@@ -233,7 +233,12 @@ public record VipDefinition(
 
     /** Whether some nodes may be unable to serve it, so that each has to say whether it can. */
     public boolean needsEligibility() {
-        return !healthChecks.isEmpty() || failoverProfile.isPresent() || namesInterface();
+        return !healthChecks.isEmpty() || failoverProfile.isPresent() || namesInterface() || !isLayer2();
+    }
+
+    /** Whether it is advertised by ARP and neighbor discovery. */
+    public boolean isLayer2() {
+        return advertise == Advertise.LAYER2;
     }
 
     /** Whether it says itself on which interface it is to be. */
@@ -253,7 +258,7 @@ public record VipDefinition(
                     "with onQuorumLoss: keep, a holder that reaches no majority keeps the addresses while the"
                             + " others give them to another node: two machines may answer for them, and both may be written to");
         }
-        if (gateways.looksForeignTo(addresses)) {
+        if (isLayer2() && gateways.looksForeignTo(addresses)) {
             warnings.add(
                     "gateway " + gateways
                             + " is not in the subnet of the addresses: clients outside that subnet get answers only if the gateway is on the same segment");

@@ -315,7 +315,11 @@ public sealed interface Message {
          * The node can serve the VIP, but checks with a weight fail. Agents of 0.1.0 cannot read this, but
          * they cannot read such definitions either.
          */
-        LOWERED
+        LOWERED,
+        /** The VIP is routed, and the node has no established BGP session. From feature level 3. */
+        NO_BGP_SESSION,
+        /** The VIP is attached by a provider program, and the node has none. From feature level 3. */
+        NO_PROVIDER
     }
 
     /**

@@ -36,7 +36,9 @@ record WireCodes<E extends Enum<E>>(String what, List<E> byCode) {
                     InabilityReason.UNHEALTHY,
                     InabilityReason.OTHER_TIMING,
                     InabilityReason.NO_INTERFACE,
-                    InabilityReason.LOWERED));
+                    InabilityReason.LOWERED,
+                    InabilityReason.NO_BGP_SESSION,
+                    InabilityReason.NO_PROVIDER));
 
     static final WireCodes<Reach> REACH =
             new WireCodes<>("reach", List.of(Reach.CONNECTED, Reach.UNSURE, Reach.CUT_OFF));
@@ -64,7 +66,8 @@ record WireCodes<E extends Enum<E>>(String what, List<E> byCode) {
                     TransitionReason.PREEMPTED,
                     TransitionReason.REBALANCED,
                     TransitionReason.UNHEALTHY,
-                    TransitionReason.ADDRESS_CONFLICT));
+                    TransitionReason.ADDRESS_CONFLICT,
+                    TransitionReason.ADVERTISE_FAILED));
 
     int codeOf(E value) {
         int code = byCode.indexOf(value);

@@ -33,5 +33,7 @@ public enum TransitionReason {
     /** The VIP's health checks failed on the old holder. */
     UNHEALTHY,
     /** A machine outside the cluster had the address. */
-    ADDRESS_CONFLICT
+    ADDRESS_CONFLICT,
+    /** The old holder lost its BGP session, or its provider program kept failing. From feature level 3. */
+    ADVERTISE_FAILED
 }

@@ -80,6 +80,7 @@ public final class EligibilityReporter {
     private Map<String, VipDefinition> choosy = Map.of();
 
     private Set<String> nowhere = Set.of();
+    private Map<String, InabilityReason> unadvertised = Map.of();
     private long newest;
     private long sequence;
 
@@ -153,6 +154,14 @@ public final class EligibilityReporter {
     /** The health of a VIP on this node has changed, or the result of a check with a weight. */
     public void healthChanged(String vip, VipHealth now) {
         if (watched.containsKey(vip) && health.put(vip, now) != now) {
+            changed();
+        }
+    }
+
+    /** From now on, this node cannot advertise exactly these VIPs. */
+    public void cannotAdvertise(Map<String, InabilityReason> now) {
+        if (!now.equals(unadvertised)) {
+            unadvertised = now;
             changed();
         }
     }
@@ -264,8 +273,8 @@ public final class EligibilityReporter {
             return Optional.of(InabilityReason.NO_INTERFACE);
         }
         return switch (health(name)) {
-            case PASSING -> Optional.empty();
-            case UNKNOWN -> Optional.of(InabilityReason.UNCHECKED);
+            case PASSING -> Optional.ofNullable(unadvertised.get(name));
+            case UNKNOWN -> Optional.of(unadvertised.getOrDefault(name, InabilityReason.UNCHECKED));
             case FAILING -> Optional.of(InabilityReason.UNHEALTHY);
         };
     }

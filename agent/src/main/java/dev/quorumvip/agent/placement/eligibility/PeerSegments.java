@@ -58,7 +58,7 @@ public final class PeerSegments {
 
     /** @param unreported what to assume of a node that does not report a segment which others reach */
     public Reach reach(NodeId node, Vip vip, ClusterState state, Reach unreported, long now) {
-        if (bySegment.isEmpty()) {
+        if (bySegment.isEmpty() || !vip.definition().isLayer2()) {
             return Reach.CONNECTED;
         }
         Reach worst = Reach.CONNECTED;

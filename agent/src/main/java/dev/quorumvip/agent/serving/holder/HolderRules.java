@@ -20,6 +20,11 @@ public interface HolderRules {
         return false;
     }
 
+    /** Whether the VIP's subnet is on the segment of its interface. Otherwise a router sends its traffic to the holder. */
+    default boolean isOnSegment(String vip) {
+        return true;
+    }
+
     /** The routers for replies to clients in other subnets; at most one for IPv4 and one for IPv6. */
     default List<InetAddress> gateways(String vip) {
         return List.of();

@@ -40,7 +40,8 @@ record ReturnPath(
                 if (ip.isLinkLocalAddress()) {
                     continue; // it has its route with the interface
                 }
-                if (address.prefixLength() < ip.getAddress().length * Byte.SIZE - 1) { // subnets of two have no clients
+                // Subnets of two have no clients.
+                if (rules.isOnSegment(name) && address.prefixLength() < ip.getAddress().length * Byte.SIZE - 1) {
                     VipRoute route = new VipRoute.OnLink(link.index(), address.subnet(), address.prefixLength());
                     ways.computeIfAbsent(
                             route,

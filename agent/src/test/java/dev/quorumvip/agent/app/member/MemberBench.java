@@ -43,6 +43,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -91,6 +92,7 @@ final class MemberBench implements AutoCloseable {
                 links,
                 new SimulatedRouteTable(ETH0),
                 new Announcer(ports, loop.clock, RouterRole.HOST, new FrameListener() {}, kind -> {}),
+                Map.of(),
                 Fence.byAddressLifetime(TIMING, "a test"),
                 PortFilter.NONE,
                 SourceNat.NONE,

@@ -314,6 +314,7 @@ final class TranscribedCluster {
                     new SimulatedRouteTable(ETH0),
                     new Announcer(
                             new SimulatedFramePorts(), () -> now, RouterRole.HOST, new FrameListener() {}, kind -> {}),
+                    Map.of(),
                     Fence.byKernelFence(gates, TIMING),
                     PortFilter.NONE,
                     SourceNat.NONE,

@@ -219,7 +219,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
     /** Sets the definitions of all VIPs. */
     public void learn(Map<String, VipDefinition> all) {
         strays.learn(all);
-        reach.defined(all.values());
+        reach.defined(all.values().stream().filter(VipDefinition::isLayer2).toList());
     }
 
     /** A new session has begun. */
@@ -433,6 +433,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
     private void retarget() {
         List<Vip> others = state.vips().values().stream()
                 .filter(vip -> vip.assignment().filter(a -> !a.revoked()).isPresent())
+                .filter(vip -> vip.definition().isLayer2())
                 .filter(vip -> Observers.of(vip, state).contains(self))
                 .toList();
         Map<GrantNumber, List<LiveLink>> links = keeper.interfacesFor(others.stream()

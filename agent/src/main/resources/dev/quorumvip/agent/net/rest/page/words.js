@@ -17,6 +17,7 @@ const OF_MOVE = {
     REBALANCED: 'its machine had more than others',
     UNHEALTHY: 'its health checks failed there',
     ADDRESS_CONFLICT: 'a non-member had the address',
+    ADVERTISE_FAILED: 'its machine could not advertise it',
 };
 
 const OF_INABILITY = {
@@ -26,6 +27,9 @@ const OF_INABILITY = {
     CUT_OFF: 'no other machine on the segment answers it',
     NO_INTERFACE: 'the interface is missing, down or without carrier',
     BIND_FAILED: 'it could not be added to the interface, see the log there',
+    NO_BGP_SESSION: 'it has no established BGP session',
+    NO_PROVIDER: 'no provider program is configured on it',
+    ADVERTISE_FAILED: 'it could not advertise the address, see its log',
 };
 
 /** A newer agent may have words that this page does not know. */

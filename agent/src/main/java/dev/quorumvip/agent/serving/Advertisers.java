@@ -1,0 +1,222 @@
+package dev.quorumvip.agent.serving;
+
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
+import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
+import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.serving.address.NetworkEvent;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Passes each VIP to the advertiser that its definition names. If that changes, a held VIP stays bound and goes to the new one.
+ *
+ * <p>An assignment may arrive before its definition, but only for layer 2: any other VIP is assigned only to nodes that have
+ * reported that they can advertise it.
+ */
+public final class Advertisers implements Advertiser {
+    private record Advertisement(
+            Advertise mode, HeldVip held, Supplier<AnnouncementSchedule> schedule, Runnable advertised) {}
+
+    private final Advertiser layer2;
+    private final Map<Advertise, Advertiser> byMode = new EnumMap<>(Advertise.class);
+    private final Listener listener;
+    private final Map<GrantNumber, Advertisement> active = new HashMap<>();
+
+    /** Grants that were bound without an address probe. A probe after a change to layer 2 would unbind them. */
+    private final Set<GrantNumber> unprobed = new HashSet<>();
+
+    private Map<String, VipDefinition> definitions = Map.of();
+    private Collection<HeldVip> held = List.of();
+    private List<AssignedVip> assigned = List.of();
+    private List<AssignedVip> ofLayer2 = List.of();
+    private List<AssignedVip> ofOthers = List.of();
+    private List<AssignedVip> probed = List.of();
+    private List<AssignedVip> advertisable = List.of();
+    private boolean splitOutdated;
+    private boolean modesOutdated;
+
+    /** @param others the modes besides layer 2 that this machine has */
+    public Advertisers(Advertiser layer2, Map<Advertise, Factory> others, Listener listener) {
+        this.layer2 = layer2;
+        this.listener = listener;
+        byMode.put(Advertise.LAYER2, layer2);
+        others.forEach((mode, factory) -> byMode.put(mode, factory.create(listener)));
+    }
+
+    @Override
+    public Optional<InabilityReason> inability(VipDefinition vip) {
+        Advertiser advertiser = byMode.get(vip.advertise());
+        if (advertiser != null) {
+            return advertiser.inability(vip);
+        }
+        return Optional.of(
+                vip.advertise() == Advertise.ROUTE ? InabilityReason.NO_BGP_SESSION : InabilityReason.NO_PROVIDER);
+    }
+
+    /** Only layer 2 probes before it binds. The result is the same list object while nothing changes. */
+    @Override
+    public List<AssignedVip> advertisable(List<AssignedVip> now) {
+        boolean changed = now != assigned || splitOutdated;
+        if (changed) {
+            split(now);
+        }
+        List<AssignedVip> clear = layer2.advertisable(ofLayer2);
+        if (changed || clear != probed) {
+            probed = clear;
+            advertisable = ofOthers.isEmpty() ? clear : inGrantOrder(clear, ofOthers);
+        }
+        return advertisable;
+    }
+
+    private void split(List<AssignedVip> now) {
+        assigned = now;
+        splitOutdated = false;
+        ofOthers = now.stream().filter(vip -> modeOf(vip) != Advertise.LAYER2).toList();
+        unprobed.retainAll(now.stream().map(AssignedVip::grant).collect(Collectors.toSet()));
+        ofOthers.forEach(vip -> unprobed.add(vip.grant()));
+        ofLayer2 = unprobed.isEmpty()
+                ? now
+                : now.stream()
+                        .filter(vip -> modeOf(vip) == Advertise.LAYER2)
+                        .map(vip -> unprobed.contains(vip.grant()) ? withoutProbe(vip) : vip)
+                        .toList();
+    }
+
+    private static AssignedVip withoutProbe(AssignedVip vip) {
+        return new AssignedVip(
+                vip.vip(), vip.grant(), vip.addresses(), vip.interfaceChoice(), false, Optional.empty(), vip.change());
+    }
+
+    private static List<AssignedVip> inGrantOrder(List<AssignedVip> some, List<AssignedVip> more) {
+        List<AssignedVip> all = new ArrayList<>(some);
+        all.addAll(more);
+        all.sort(Comparator.comparing(AssignedVip::grant));
+        return all;
+    }
+
+    /** A VIP that was just renamed or deleted has no definition under its name, and keeps its mode. */
+    private Advertise modeOf(AssignedVip vip) {
+        VipDefinition definition = definitions.get(vip.vip());
+        if (definition != null) {
+            return definition.advertise();
+        }
+        Advertisement current = active.get(vip.grant());
+        return current != null ? current.mode : Advertise.LAYER2;
+    }
+
+    @Override
+    public void advertise(HeldVip vip, Supplier<AnnouncementSchedule> schedule, Runnable advertised) {
+        Advertise mode = modeOf(vip.vip());
+        Advertisement before = active.get(vip.vip().grant());
+        if (before != null && before.mode != mode) {
+            withdraw(before.held);
+        }
+        active.put(vip.vip().grant(), new Advertisement(mode, vip, schedule, advertised));
+        advertiserOf(vip).ifPresent(advertiser -> advertiser.advertise(vip, schedule, advertised));
+    }
+
+    @Override
+    public void advertiseAgain(HeldVip vip) {
+        advertiserOf(vip).ifPresent(advertiser -> advertiser.advertiseAgain(vip));
+    }
+
+    @Override
+    public boolean confirmed(HeldVip vip) {
+        return advertiserOf(vip).filter(advertiser -> advertiser.confirmed(vip)).isPresent();
+    }
+
+    @Override
+    public void withdraw(HeldVip vip) {
+        advertiserOf(vip).ifPresent(advertiser -> advertiser.withdraw(vip));
+        active.remove(vip.vip().grant());
+    }
+
+    @Override
+    public void afterWithdrawal(GrantNumber grant, Runnable then) {
+        Runnable all = then;
+        for (Advertiser advertiser : byMode.values()) {
+            Runnable next = all;
+            all = () -> advertiser.afterWithdrawal(grant, next);
+        }
+        all.run();
+    }
+
+    private Optional<Advertiser> advertiserOf(HeldVip vip) {
+        return Optional.ofNullable(active.get(vip.vip().grant())).map(current -> byMode.get(current.mode));
+    }
+
+    @Override
+    public void reschedule() {
+        byMode.values().forEach(Advertiser::reschedule);
+    }
+
+    /** VIPs change their advertiser here, because this is called only while the node may advertise. */
+    @Override
+    public OptionalLong tick() {
+        if (modesOutdated) {
+            modesOutdated = false;
+            followDefinitions();
+        }
+        OptionalLong first = OptionalLong.empty();
+        for (Advertiser advertiser : byMode.values()) {
+            OptionalLong due = advertiser.tick();
+            if (due.isPresent() && (first.isEmpty() || due.getAsLong() - first.getAsLong() < 0)) {
+                first = due;
+            }
+        }
+        return first;
+    }
+
+    private void followDefinitions() {
+        List<Advertisement> changed = active.values().stream()
+                .filter(current -> current.mode != modeOf(current.held.vip()))
+                .toList();
+        if (!changed.isEmpty()) {
+            changed.forEach(current -> advertise(current.held, current.schedule, current.advertised));
+            holds(held);
+            listener.changed();
+        }
+    }
+
+    @Override
+    public void observe(NetworkEvent event) {
+        byMode.values().forEach(advertiser -> advertiser.observe(event));
+    }
+
+    @Override
+    public void observe(ClusterState state) {
+        byMode.values().forEach(advertiser -> advertiser.observe(state));
+    }
+
+    /** Each advertiser gets its part of {@code own}, and all of {@code all}. */
+    @Override
+    public void defined(Collection<VipDefinition> own, Map<String, VipDefinition> all) {
+        definitions = all;
+        splitOutdated = true;
+        modesOutdated = true;
+        byMode.forEach((mode, advertiser) -> advertiser.defined(
+                own.stream().filter(vip -> vip.advertise() == mode).toList(), all));
+    }
+
+    @Override
+    public void holds(Collection<HeldVip> now) {
+        held = now;
+        byMode.forEach((mode, advertiser) -> advertiser.holds(
+                now.stream().filter(vip -> modeOf(vip.vip()) == mode).toList()));
+    }
+}
