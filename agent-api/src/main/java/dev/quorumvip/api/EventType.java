@@ -30,6 +30,12 @@ public enum EventType {
     /** Nobody is known any more who has an address of a virtual IP and should not. */
     @JsonProperty("address-conflict-over")
     ADDRESS_CONFLICT_OVER,
+    /** A virtual IP stays on a holder that it should leave. */
+    @JsonProperty("vip-stays")
+    VIP_STAYS,
+    /** The holder of a virtual IP that had to stay has no reason to give it up any more. */
+    @JsonProperty("vip-stay-over")
+    VIP_STAY_OVER,
     /** A node became a member. */
     @JsonProperty("member-joined")
     MEMBER_JOINED,

@@ -1,5 +1,6 @@
 package dev.quorumvip.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param session whether it has an open session in the lease protocol
  * @param live whether it was heard of within the lease duration; null when the answering node cannot tell
  * @param self whether it is the answering node
+ * @param eligible whether it reports that it can hold virtual IPs at all: it is no witness, its interface works, and it is
+ *     not stopping; null unless it is live, and from agents before 0.3.0
  */
 public record MemberStatus(
         long id,
@@ -30,9 +33,25 @@ public record MemberStatus(
         boolean drained,
         SessionState session,
         @Nullable Boolean live,
-        boolean self) {
+        boolean self,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean eligible) {
     public MemberStatus {
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
         macs = List.copyOf(macs);
+    }
+
+    /** As in 0.2.0. */
+    public MemberStatus(
+            long id,
+            String name,
+            String address,
+            Role role,
+            Map<String, String> labels,
+            List<String> macs,
+            boolean drained,
+            SessionState session,
+            @Nullable Boolean live,
+            boolean self) {
+        this(id, name, address, role, labels, macs, drained, session, live, self, null);
     }
 }

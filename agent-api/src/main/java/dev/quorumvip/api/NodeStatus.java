@@ -19,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param rebalancing whether virtual IPs are moved to spread them evenly
  * @param vips every virtual IP
  * @param members every member
- * @param warnings sentences for people, each with what to do
+ * @param warnings some of the findings as sentences, for clients before 0.3.0
  * @param featureLevel what the cluster's agents can read of each other; null when the answering node cannot tell, and from
  *     agents of 0.1.0
  * @param failureTolerance how many failures the cluster survives; null when the answering node cannot tell, and from agents
  *     before 0.3.0
  * @param blockedPorts cluster ports that members cannot reach; null while a new member is being tested, when the
  *     answering node cannot tell, and from agents before 0.3.0
+ * @param verdict the findings in two lines; null from agents before 0.3.0
+ * @param findings all that is wrong on any member, worst first; null from agents before 0.3.0
  */
 public record NodeStatus(
         NodeIdentity node,
@@ -43,13 +45,55 @@ public record NodeStatus(
         List<String> warnings,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FeatureLevelStatus featureLevel,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FailureTolerance failureTolerance,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<BlockedPort> blockedPorts) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<BlockedPort> blockedPorts,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Verdict verdict,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Finding> findings) {
     public NodeStatus {
         fence = List.copyOf(fence);
         vips = List.copyOf(vips);
         members = List.copyOf(members);
         warnings = List.copyOf(warnings);
         blockedPorts = blockedPorts == null ? null : List.copyOf(blockedPorts);
+        findings = findings == null ? null : List.copyOf(findings);
+    }
+
+    /** A status without a verdict. */
+    public NodeStatus(
+            NodeIdentity node,
+            @Nullable String clusterId,
+            MembershipState state,
+            QuorumStatus quorum,
+            @Nullable LeaderStatus leader,
+            long voterSetVersion,
+            @Nullable SessionStatus session,
+            TimingStatus timing,
+            List<FenceLayer> fence,
+            RebalanceStatus rebalancing,
+            List<VipStatus> vips,
+            List<MemberStatus> members,
+            List<String> warnings,
+            @Nullable FeatureLevelStatus featureLevel,
+            @Nullable FailureTolerance failureTolerance,
+            @Nullable List<BlockedPort> blockedPorts) {
+        this(
+                node,
+                clusterId,
+                state,
+                quorum,
+                leader,
+                voterSetVersion,
+                session,
+                timing,
+                fence,
+                rebalancing,
+                vips,
+                members,
+                warnings,
+                featureLevel,
+                failureTolerance,
+                blockedPorts,
+                null,
+                null);
     }
 
     /** As in 0.2.0. */
@@ -117,5 +161,28 @@ public record NodeStatus(
                 members,
                 warnings,
                 null);
+    }
+
+    /** The same status with this verdict and these findings. */
+    public NodeStatus withVerdict(Verdict newVerdict, List<Finding> newFindings) {
+        return new NodeStatus(
+                node,
+                clusterId,
+                state,
+                quorum,
+                leader,
+                voterSetVersion,
+                session,
+                timing,
+                fence,
+                rebalancing,
+                vips,
+                members,
+                warnings,
+                featureLevel,
+                failureTolerance,
+                blockedPorts,
+                newVerdict,
+                newFindings);
     }
 }

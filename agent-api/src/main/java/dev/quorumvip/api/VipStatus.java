@@ -1,5 +1,6 @@
 package dev.quorumvip.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     until it was asked
  * @param lastTransition the last change of holder that this node has applied; null when there was none
  * @param transitions how many assignments there have been
+ * @param stay why it stays on a holder that it should leave; null if there is no such reason, and below feature level 3
  */
 public record VipStatus(
         String name,
@@ -37,7 +39,8 @@ public record VipStatus(
         @Nullable AddressConflictStatus addressConflict,
         List<SightingStatus> seen,
         @Nullable VipTransition lastTransition,
-        long transitions) {
+        long transitions,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StayStatus stay) {
 
     /**
      * Refuses contradictions.
@@ -60,6 +63,36 @@ public record VipStatus(
         }
     }
 
+    /** As in 0.2.0. */
+    public VipStatus(
+            String name,
+            long revision,
+            List<String> addresses,
+            VipSpec spec,
+            VipState state,
+            @Nullable HolderStatus holder,
+            boolean keptWithoutQuorum,
+            List<InabilityStatus> unable,
+            @Nullable AddressConflictStatus addressConflict,
+            List<SightingStatus> seen,
+            @Nullable VipTransition lastTransition,
+            long transitions) {
+        this(
+                name,
+                revision,
+                addresses,
+                spec,
+                state,
+                holder,
+                keptWithoutQuorum,
+                unable,
+                addressConflict,
+                seen,
+                lastTransition,
+                transitions,
+                null);
+    }
+
     /** What another node tells, without what only that one has seen. */
     public VipStatus withoutSightings() {
         return withSeen(List.of());
@@ -79,7 +112,8 @@ public record VipStatus(
                 addressConflict,
                 sightings,
                 lastTransition,
-                transitions);
+                transitions,
+                stay);
     }
 
     /** Whether it was deleted, and its holder has not released it yet: that one is named no more. */

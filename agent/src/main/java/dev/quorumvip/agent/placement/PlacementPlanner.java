@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.placement;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.definition.Preemption;
@@ -9,6 +10,7 @@ import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.model.state.Stay;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.placement.Eligibility.Ability;
@@ -25,7 +27,8 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Chooses holders for VIPs that have none, and revokes VIPs from holders that should not have them.
+ * Chooses holders for VIPs that have none, and revokes VIPs from holders that should not have them. If such a VIP
+ * has to stay, it records why.
  *
  * <p>A candidate is an eligible member that is neither leaving nor drained, has the labels that the VIP asks for, has
  * not reported that it cannot serve the VIP, and has not just failed to hold it. Candidates are preferred in this
@@ -113,7 +116,10 @@ public final class PlacementPlanner {
     private boolean stays(Vip vip) {
         Optional<NodeId> node = vip.holder();
         Optional<Member> holder = node.isPresent() ? state.member(node.get()) : Optional.empty();
-        return holder.isPresent() && isContent(vip, holder.get());
+        return holder.isPresent()
+                && isContent(vip, holder.get())
+                && outlook.doubts().loweredBy(node.get(), vip) == 0
+                && vip.assignment().orElseThrow().stay().isEmpty();
     }
 
     /** Counts a moving VIP for its expected next holder. Otherwise more VIPs than necessary would be moved. */
@@ -161,8 +167,66 @@ public final class PlacementPlanner {
         if (assignment.revoked() || holder.isEmpty()) {
             return;
         }
-        reasonToLeave(vip, holder.get())
-                .ifPresent(reason -> commands.add(new Command.Revoke(vip.name(), assignment.grant(), reason)));
+        Optional<TransitionReason> reason = reasonToLeave(vip, holder.get());
+        if (reason.isPresent()) {
+            commands.add(new Command.Revoke(vip.name(), assignment.grant(), reason.get()));
+        } else if (state.level().covers(FeatureLevel.THIRD)) {
+            Optional<Stay> stay = reasonToStay(vip, holder.get());
+            if (!stay.equals(assignment.stay())) {
+                commands.add(new Command.RecordStay(vip.name(), assignment.grant(), stay));
+            }
+        }
+    }
+
+    /** Why a VIP that is not revoked stays; empty if nothing speaks against its holder. */
+    private Optional<Stay> reasonToStay(Vip vip, Member holder) {
+        boolean paused = vip.definition().paused();
+        Optional<TransitionReason> problem = problem(vip, holder);
+        if (problem.isPresent()) {
+            boolean awaitsItsTurn = !paused
+                    && problem.get() == TransitionReason.DRAINED
+                    && !successors(vip, holder).isEmpty();
+            return awaitsItsTurn
+                    ? Optional.empty()
+                    : Optional.of(new Stay(problem.get(), paused ? Stay.Reason.PAUSED : Stay.Reason.NO_SUCCESSOR));
+        }
+        return outlook.doubts().loweredBy(holder.id(), vip) == 0
+                ? Optional.empty()
+                : Optional.of(new Stay(
+                        TransitionReason.UNHEALTHY, paused ? Stay.Reason.PAUSED : whyNotPreempted(vip, holder)));
+    }
+
+    private Optional<TransitionReason> problem(Vip vip, Member holder) {
+        Ability ability = outlook.doubts().ability(holder.id(), vip);
+        if (ability == Ability.UNABLE) {
+            return Optional.of(TransitionReason.UNHEALTHY);
+        } else if (reach(holder.id(), vip) == Reach.CUT_OFF) {
+            return Optional.of(TransitionReason.INTERFACE_LOST);
+        } else if (ability == Ability.UNSUITED || !isSelected(vip, holder.id())) {
+            return Optional.of(TransitionReason.NOT_SELECTED);
+        } else if (holder.drained()) {
+            return Optional.of(TransitionReason.DRAINED);
+        }
+        return vip.target().map(node -> TransitionReason.MOVED);
+    }
+
+    private Stay.Reason whyNotPreempted(Vip vip, Member holder) {
+        SortedSet<NodeId> others = successors(vip, holder);
+        if (others.isEmpty()) {
+            return Stay.Reason.NO_SUCCESSOR;
+        } else if (others.stream().noneMatch(node -> priority(vip, node) > priority(vip, holder.id()))) {
+            return Stay.Reason.NO_HIGHER_PRIORITY;
+        }
+        return vip.definition().preemption() instanceof Preemption.Never
+                ? Stay.Reason.NO_PREEMPTION
+                : Stay.Reason.PREEMPTION_DELAYED;
+    }
+
+    /** The candidates to which a VIP could move from its holder. */
+    private SortedSet<NodeId> successors(Vip vip, Member holder) {
+        SortedSet<NodeId> others = candidates(vip);
+        others.removeIf(node -> node.equals(holder.id()) || reach(node, vip) == Reach.CUT_OFF);
+        return others;
     }
 
     private Optional<TransitionReason> reasonToLeave(Vip vip, Member holder) {
@@ -172,8 +236,7 @@ public final class PlacementPlanner {
         if (vip.definition().paused() || isContent(vip, holder)) {
             return Optional.empty();
         }
-        SortedSet<NodeId> others = candidates(vip);
-        others.removeIf(node -> node.equals(holder.id()) || reach(node, vip) == Reach.CUT_OFF);
+        SortedSet<NodeId> others = successors(vip, holder);
         if (vip.target().filter(node -> others.contains(node)).isPresent()) {
             return Optional.of(TransitionReason.MOVED);
         }

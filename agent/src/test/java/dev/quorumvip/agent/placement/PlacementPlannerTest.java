@@ -3,6 +3,7 @@ package dev.quorumvip.agent.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
@@ -11,12 +12,15 @@ import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.definition.Preemption;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.NoneHealthyPolicy;
+import dev.quorumvip.agent.model.events.ClusterEvents;
 import dev.quorumvip.agent.model.protocol.Message.Reach;
 import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Stay;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
+import dev.quorumvip.api.EventType;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -699,6 +703,65 @@ class PlacementPlannerTest {
         commit(new Command.ExpireSession(session(C), VoterSetVersion.FIRST));
         plan(Set.of(A, B), A).forEach(this::commit);
         assertThat(List.of(A, B)).allSatisfy(node -> assertThat(held(node)).isEqualTo(500));
+    }
+
+    @Test
+    void recordsOnceWhyAVipStaysOnAnUnhealthyHolderAndWhenThatIsOver() {
+        heldAtLevelThree(placed(Map.of(), Map.of(), new Preemption.Never()));
+        pause("web");
+        unable.add(A);
+        ClusterState before = state;
+        assertStays(TransitionReason.UNHEALTHY, Stay.Reason.PAUSED);
+        assertThat(ClusterEvents.between(9, before, state)).singleElement().satisfies(event -> {
+            assertThat(event.type()).isEqualTo(EventType.VIP_STAYS);
+            assertThat(event.member()).isEqualTo("a");
+            assertThat(event.detail()).isEqualTo("a health check fails there, but it is paused");
+        });
+
+        unable.clear();
+        before = state;
+        plan(ALL, A).forEach(this::commit);
+        assertThat(ClusterEvents.between(10, before, state))
+                .singleElement()
+                .satisfies(event -> assertThat(event.type()).isEqualTo(EventType.VIP_STAY_OVER));
+        assertThat(plan(ALL, A)).isEmpty();
+    }
+
+    @Test
+    void recordsThatNoOtherNodeCanHaveAVip() {
+        heldAtLevelThree(placed(Map.of(), Map.of(), new Preemption.Never()));
+        unable.addAll(Set.of(B, C));
+        commit(new Command.MoveVip("web", B));
+        assertStays(TransitionReason.MOVED, Stay.Reason.NO_SUCCESSOR);
+        commit(new Command.DrainMember(A, true));
+        assertStays(TransitionReason.DRAINED, Stay.Reason.NO_SUCCESSOR);
+        reach.put(A, Reach.CUT_OFF);
+        assertStays(TransitionReason.INTERFACE_LOST, Stay.Reason.NO_SUCCESSOR);
+    }
+
+    @Test
+    void recordsWhyAFailingCheckWithAWeightMovesNothing() {
+        heldAtLevelThree(placed(Map.of(), Map.of("a", 150), new Preemption.Never()));
+        lowered.put(A, 20);
+        assertStays(TransitionReason.UNHEALTHY, Stay.Reason.NO_HIGHER_PRIORITY);
+        lowered.put(A, 60);
+        assertStays(TransitionReason.UNHEALTHY, Stay.Reason.NO_PREEMPTION);
+        commit(new Command.SetVip(
+                "web", placed(Map.of(), Map.of("a", 150), new Preemption.After(Duration.ofMinutes(1)))));
+        assertStays(TransitionReason.UNHEALTHY, Stay.Reason.PREEMPTION_DELAYED);
+    }
+
+    private void heldAtLevelThree(VipDefinition definition) {
+        commit(new Command.RaiseLevel(FeatureLevel.THIRD));
+        commit(new Command.SetVip("web", definition));
+        assign("web", A);
+    }
+
+    private void assertStays(TransitionReason despite, Stay.Reason reason) {
+        Command record = new Command.RecordStay("web", new GrantNumber(1), Optional.of(new Stay(despite, reason)));
+        assertThat(plan(ALL, A)).containsExactly(record);
+        commit(record);
+        assertThat(plan(ALL, A)).as("once it is recorded").isEmpty();
     }
 
     private List<Command> plan(Set<NodeId> eligible, NodeId leader) {

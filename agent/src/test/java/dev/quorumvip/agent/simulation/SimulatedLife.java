@@ -14,6 +14,7 @@ import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.address.SimulatedRouteTable;
@@ -107,6 +108,7 @@ final class SimulatedLife implements ClusterMember.Owner {
                 DOWNGRADE_WINDOW,
                 new SimulatedChecks(world, machine, this),
                 HookWatch.none(),
+                new FindingBoard(),
                 world.metrics);
         ClusterMember begun = new ClusterMember(SingleHolderSimulation.CLUSTER, known, parts, this);
         inside = begun;

@@ -9,6 +9,7 @@ import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.runtime.Outbox;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
@@ -40,6 +41,7 @@ import java.util.SortedMap;
  *     restarted
  * @param checks runs this node's health checks
  * @param hooks runs the user's programs when this node gets or loses a VIP
+ * @param findings where parts report what is wrong on this machine
  */
 public record AgentParts(
         NodeId self,
@@ -66,4 +68,5 @@ public record AgentParts(
         Duration downgradeWindow,
         EligibilityReporter.Checks checks,
         HookWatch hooks,
+        FindingBoard findings,
         AgentMetrics metrics) {}

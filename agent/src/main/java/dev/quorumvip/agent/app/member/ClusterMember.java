@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.RefusalReason;
 import dev.quorumvip.agent.model.state.ClusterState;
@@ -25,10 +26,12 @@ import dev.quorumvip.agent.quorum.session.SessionClient;
 import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.serving.HeldVip;
+import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
+import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.LaggingMember;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,12 +104,14 @@ public final class ClusterMember implements SessionClient.Events {
     private final JoinHandler joins;
     private final Departure departure;
     private final DefinitionsFeed definitions;
+    private final FindingExchange findings;
     private final PeerEligibility peerAbilities = new PeerEligibility();
     private final RenewalPace renewals;
     private final Alarm heartbeats;
     private final PeerView peers = new PeerView();
     private final AnswerGaps answerGaps = new AnswerGaps();
     private Optional<PortWatch> ports = Optional.empty();
+    private Optional<KnownVips> defined = Optional.empty();
     private ClusterState lastSeen = ClusterState.unfounded();
     private FeatureLevel levelKnown = FeatureLevel.FIRST;
 
@@ -155,12 +160,16 @@ public final class ClusterMember implements SessionClient.Events {
         this.messenger = new MemberMessenger(
                 clusterId, parts, session, leader, message -> received(self, parts.address(), message));
         this.holder = new LocalHolder(parts, session, messenger, owner);
+        this.findings = new FindingExchange(clusterId);
         this.definitions = new DefinitionsFeed(
                 self,
                 parts.loop(),
                 parts.consensus(),
                 session::newestIndexHeard,
-                holder::defined,
+                (known, all, upTo) -> {
+                    defined = Optional.of(new KnownVips(all, known.keySet()));
+                    holder.defined(known, all, upTo);
+                },
                 holder.segment()::membersAre);
         this.joins = new JoinHandler(
                 clusterId,
@@ -272,6 +281,8 @@ public final class ClusterMember implements SessionClient.Events {
             }
             case Message.Strays strays ->
                 peers.heard(sender, strays, parts.loop().now());
+            case Message.Findings said ->
+                findings.heard(sender, said, parts.loop().now());
             case Message.Settle settle -> parts.leaseVoter().settle(settle, reply -> messenger.send(from, reply));
             case Message.SettleReply reply -> leader.settleAnswered(sender, reply);
             case Message.SettleNotice notice -> leader.settleAnnounced(sender, notice);
@@ -371,6 +382,28 @@ public final class ClusterMember implements SessionClient.Events {
 
     PeerEligibility peerAbilities() {
         return peerAbilities;
+    }
+
+    FindingExchange findings() {
+        return findings;
+    }
+
+    /** Sends this node's findings to the voters, if that is due. */
+    public void tellFindings(List<Finding> own) {
+        if (level().covers(FeatureLevel.THIRD)) {
+            messenger.tellFindings(
+                    open -> findings.toSend(open, own, parts.loop().now()));
+        }
+    }
+
+    /** The definitions of all VIPs; empty until this node has learned them. */
+    public Optional<KnownVips> defined() {
+        return defined;
+    }
+
+    /** The interfaces on which this node could bind a VIP now, one for each address. */
+    public List<Link> interfacesFor(VipDefinition vip) {
+        return holder.keeper().interfacesFor(vip);
     }
 
     FailureMemory failures() {

@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Addresses this member's messages to the leader, the voters and new holders. One for this node is delivered directly. */
@@ -151,6 +152,10 @@ final class MemberMessenger {
     void tellSegments(List<SegmentReach> segments) {
         inSession(open ->
                 MessagePages.segments(clusterId, open, segments).forEach(said -> toVoters(said, voter -> true)));
+    }
+
+    void tellFindings(Function<SessionId, List<Message.Findings>> due) {
+        inSession(open -> due.apply(open).forEach(said -> toVoters(said, voter -> true)));
     }
 
     void tellVoters(List<Stray> strays) {

@@ -44,6 +44,7 @@ import dev.quorumvip.agent.raft.SwitchedConsensus;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.runtime.FaultHandler;
+import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import dev.quorumvip.agent.serving.address.Link;
@@ -119,6 +120,7 @@ public final class Agent implements AutoCloseable {
     private final IntConsumer exit;
     private final PrometheusMeterRegistry registry = AgentMetrics.newRegistry();
     private final AgentMetrics metrics = new AgentMetrics(registry, AgentVersion.text());
+    private final FindingBoard findings = new FindingBoard();
     private final Deque<AutoCloseable> toClose = new ArrayDeque<>();
     private CompletableFuture<Void> restartWanted = new CompletableFuture<>();
     private @Nullable NodeLifecycle residence;
@@ -249,6 +251,7 @@ public final class Agent implements AutoCloseable {
                     config.downgradeWindow(),
                     vips -> check(health, vips),
                     hooks,
+                    findings,
                     metrics);
             NodeLifecycle home = new NodeLifecycle(parts, consensus, config, data, random, port, faults, startedAt);
             home.resume();

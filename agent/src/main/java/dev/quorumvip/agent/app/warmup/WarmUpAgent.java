@@ -19,6 +19,7 @@ import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.quorum.membership.LevelWatch;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
@@ -98,6 +99,7 @@ final class WarmUpAgent implements ClusterMember.Owner {
                 LevelWatch.DEFAULT_DOWNGRADE_WINDOW,
                 vips -> {},
                 HookWatch.none(),
+                new FindingBoard(),
                 cluster.metrics());
         VoterSet voters = cluster.log().state().voters().orElseThrow();
         ClusterMember inside = new ClusterMember(WarmUpCluster.CLUSTER, voters, parts, this);

@@ -20,6 +20,7 @@ package dev.quorumvip.agent.model.cluster;
  *       its check's interval. Held virtual IPs change under their grant, and may share a link-local address.
  *       Agents report that they stop, announce the settling of a single voter, and test each other's ports.
  *       Virtual IPs have {@code advertise} and {@code connections}.
+ *       Agents report their findings, and the log says why a virtual IP stays ({@code record-stay}).
  *       With a cluster secret, Raft accepts only TLS.
  * </ul>
  *

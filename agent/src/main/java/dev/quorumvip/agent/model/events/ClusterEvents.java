@@ -9,6 +9,7 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.model.state.Stay;
 import dev.quorumvip.agent.model.state.Transition;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.TransitionTiming;
@@ -130,6 +131,9 @@ public final class ClusterEvents {
         }
         conflict(name, was.flatMap(Vip::conflict), is.flatMap(Vip::conflict));
         boolean assigned = holds.isPresent() && !grant(holds).equals(grant(held));
+        if (!assigned) {
+            holds.filter(now -> !now.revoked()).ifPresent(now -> stay(name, held.flatMap(Assignment::stay), now));
+        }
         is.flatMap(Vip::lastTransition).ifPresent(transition -> {
             if (assigned) {
                 moved(EventType.TRANSITION, name, transition, null);
@@ -143,6 +147,22 @@ public final class ClusterEvents {
                     .filter(timing -> !told)
                     .ifPresent(timing -> moved(EventType.VIP_TIMING, name, transition, times(timing)));
         });
+    }
+
+    private void stay(String vip, Optional<Stay> was, Assignment now) {
+        if (!was.equals(now.stay())) {
+            String holder = name(now.session().node());
+            now.stay()
+                    .ifPresentOrElse(
+                            stay -> add(
+                                    EventType.VIP_STAYS,
+                                    vip,
+                                    holder,
+                                    null,
+                                    stay.reason().name(),
+                                    stay.text()),
+                            () -> add(EventType.VIP_STAY_OVER, vip, holder, null, null, null));
+        }
     }
 
     private void conflict(String vip, Optional<VipConflict> was, Optional<VipConflict> is) {

@@ -24,6 +24,7 @@ import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.model.protocol.Message.Knowledge;
 import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.protocol.Message.Timing;
+import dev.quorumvip.api.Finding;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
@@ -161,6 +162,16 @@ final class FieldReader {
 
     String name(String what) throws PacketFormatException {
         return utf8(u8("length of ", what), what);
+    }
+
+    Finding finding() throws PacketFormatException {
+        return new Finding(
+                code(WireCodes.SEVERITY),
+                name("code"),
+                "",
+                list("VIPs", () -> name("VIP name")),
+                text(Message.Findings.LONGEST_TEXT, "cause"),
+                text(Message.Findings.LONGEST_TEXT, "next step"));
     }
 
     String text(int maxBytes, String what) throws PacketFormatException {

@@ -20,6 +20,7 @@ import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.model.protocol.Message.Knowledge;
 import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.protocol.Message.Timing;
+import dev.quorumvip.api.Finding;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -127,6 +128,14 @@ final class FieldWriter {
         u8(utf8.length, "length of ", what);
         out.put(utf8);
         return this;
+    }
+
+    FieldWriter finding(Finding finding) {
+        return code(WireCodes.SEVERITY, finding.severity())
+                .name(finding.code(), "code")
+                .list(finding.vips(), vip -> name(vip, "VIP name"), "VIPs")
+                .text(finding.cause(), Message.Findings.LONGEST_TEXT, "cause")
+                .text(finding.nextStep(), Message.Findings.LONGEST_TEXT, "next step");
     }
 
     /** Two bytes of length, then UTF-8; what is longer than {@code maxBytes} is cut between two characters. */

@@ -16,6 +16,7 @@ import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
+import dev.quorumvip.api.Finding;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -449,6 +450,23 @@ public sealed interface Message {
             tcp = List.copyOf(tcp);
             udp = List.copyOf(udp);
         }
+    }
+
+    /**
+     * A node tells the voters one of its findings, for the status. All are sent after a change, and repeated regularly. From
+     * feature level 3.
+     *
+     * @param count how many findings the node has
+     * @param index which of them this is, from 0
+     * @param finding without its subject, which is the sender; empty if the node has none
+     */
+    record Findings(UUID clusterId, SessionId session, int count, int index, Optional<Finding> finding)
+            implements InCluster {
+        /** Longer texts are cut to this many bytes of UTF-8. */
+        public static final int LONGEST_TEXT = 400;
+
+        /** With more names a finding may not fit a datagram. */
+        public static final int MOST_VIPS = 3;
     }
 
     /** A member tells a node that sends no renewals where the cluster is. */

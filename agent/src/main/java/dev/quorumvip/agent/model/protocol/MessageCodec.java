@@ -138,6 +138,11 @@ public final class MessageCodec {
             case Message.Probe m -> out.address(m.replyTo());
             case Message.ProbeReply m -> out.flag(m.listening());
             case Message.Unreachable m -> out.list(m.tcp(), out::node, "nodes").list(m.udp(), out::node, "nodes");
+            case Message.Findings m ->
+                out.session(m.session())
+                        .u8(m.count(), "count")
+                        .u8(m.index(), "index")
+                        .optional(m.finding(), out::finding);
             case Founding.Hello m -> out.node(m.node()).address(m.address());
             case Founding.Prepare m -> out.ballot(m.ballot());
             case Founding.Promise m -> out.ballot(m.ballot()).optional(m.accepted(), out::accepted);
@@ -239,6 +244,13 @@ public final class MessageCodec {
                         in.uuid("cluster id"),
                         in.list("nodes", () -> in.node("node")),
                         in.list("nodes", () -> in.node("node")));
+            case FINDINGS ->
+                new Message.Findings(
+                        in.uuid("cluster id"),
+                        in.session(),
+                        in.u8("count"),
+                        in.u8("index"),
+                        in.optional("finding", in::finding));
             case HELLO -> new Founding.Hello(in.node("node"), in.address("address"));
             case PREPARE -> new Founding.Prepare(in.ballot());
             case PROMISE -> new Founding.Promise(in.ballot(), in.optional("accepted", in::accepted));

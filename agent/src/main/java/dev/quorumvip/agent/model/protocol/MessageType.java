@@ -29,6 +29,7 @@ public enum MessageType {
     PROBE(27),
     PROBE_REPLY(28),
     UNREACHABLE(29),
+    FINDINGS(31),
     HELLO(32),
     PREPARE(33),
     PROMISE(34),
@@ -78,6 +79,7 @@ public enum MessageType {
             case Message.Probe m -> PROBE;
             case Message.ProbeReply m -> PROBE_REPLY;
             case Message.Unreachable m -> UNREACHABLE;
+            case Message.Findings m -> FINDINGS;
             case Message.Founding.Hello m -> HELLO;
             case Message.Founding.Prepare m -> PREPARE;
             case Message.Founding.Promise m -> PROMISE;

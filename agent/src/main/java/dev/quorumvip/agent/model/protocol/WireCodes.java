@@ -9,6 +9,7 @@ import dev.quorumvip.agent.model.protocol.Message.Reach;
 import dev.quorumvip.agent.model.protocol.Message.RefusalReason;
 import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.api.Severity;
 import java.util.List;
 
 /**
@@ -39,6 +40,9 @@ record WireCodes<E extends Enum<E>>(String what, List<E> byCode) {
                     InabilityReason.LOWERED,
                     InabilityReason.NO_BGP_SESSION,
                     InabilityReason.NO_PROVIDER));
+
+    static final WireCodes<Severity> SEVERITY =
+            new WireCodes<>("severity", List.of(Severity.OK, Severity.INFO, Severity.WARNING, Severity.CRITICAL));
 
     static final WireCodes<Reach> REACH =
             new WireCodes<>("reach", List.of(Reach.CONNECTED, Reach.UNSURE, Reach.CUT_OFF));

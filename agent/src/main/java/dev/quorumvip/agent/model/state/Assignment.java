@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param probeFirst whether the holder has to probe the addresses first, because no node has had them yet
  * @param revokedBecause why the holder was asked to release, if it was
  * @param amendment a change of the VIP that the holder has not completed yet
+ * @param stay why the holder keeps the VIP although it should not; from feature level 3
  */
 public record Assignment(
         SessionId session,
@@ -27,7 +28,8 @@ public record Assignment(
         InterfaceChoice interfaceChoice,
         boolean probeFirst,
         Optional<TransitionReason> revokedBecause,
-        @LeftOutWhenEmpty Optional<Amendment> amendment) {
+        @LeftOutWhenEmpty Optional<Amendment> amendment,
+        @LeftOutWhenEmpty Optional<Stay> stay) {
 
     /**
      * A change of name, addresses or interface under the same grant.
@@ -43,6 +45,18 @@ public record Assignment(
 
     public Assignment {
         addresses = List.copyOf(addresses);
+    }
+
+    /** An assignment whose holder has no reason to give the VIP up. */
+    public Assignment(
+            SessionId session,
+            GrantNumber grant,
+            List<VipAddress> addresses,
+            InterfaceChoice interfaceChoice,
+            boolean probeFirst,
+            Optional<TransitionReason> revokedBecause,
+            Optional<Amendment> amendment) {
+        this(session, grant, addresses, interfaceChoice, probeFirst, revokedBecause, amendment, Optional.empty());
     }
 
     /** All addresses that the holder may have on an interface. */
@@ -63,11 +77,16 @@ public record Assignment(
                 next.interfaceChoice(),
                 probeFirst,
                 revokedBecause,
-                Optional.of(new Amendment(revision, removed)));
+                Optional.of(new Amendment(revision, removed)),
+                stay);
     }
 
     Assignment withAmendment(Optional<Amendment> now) {
-        return new Assignment(session, grant, addresses, interfaceChoice, probeFirst, revokedBecause, now);
+        return new Assignment(session, grant, addresses, interfaceChoice, probeFirst, revokedBecause, now, stay);
+    }
+
+    Assignment withStay(Optional<Stay> now) {
+        return new Assignment(session, grant, addresses, interfaceChoice, probeFirst, revokedBecause, amendment, now);
     }
 
     /** Whether the holder was asked to release. */
@@ -80,6 +99,13 @@ public record Assignment(
         return revoked()
                 ? this
                 : new Assignment(
-                        session, grant, addresses, interfaceChoice, probeFirst, Optional.of(because), amendment);
+                        session,
+                        grant,
+                        addresses,
+                        interfaceChoice,
+                        probeFirst,
+                        Optional.of(because),
+                        amendment,
+                        Optional.empty());
     }
 }

@@ -192,6 +192,14 @@ public sealed interface Command {
     /** Records that the addresses were bound under this grant, so that the next holder need not probe them. */
     record RecordClaim(String vip, GrantNumber grant) implements Command {}
 
+    /** Records why a VIP stays on a holder that it should leave, or that this is over. It is for display only. */
+    record RecordStay(String vip, GrantNumber grant, Optional<Stay> stay) implements Command {
+        @Override
+        public FeatureLevel neededLevel() {
+            return FeatureLevel.THIRD;
+        }
+    }
+
     /**
      * Records that another machine has an address of a VIP, or that this is over. It is for display only.
      *

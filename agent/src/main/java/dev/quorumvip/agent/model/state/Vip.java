@@ -192,6 +192,11 @@ public record Vip(
         return stands() ? with(copy -> copy.claimed = true).withoutPastConflict() : this;
     }
 
+    /** Records why the holder keeps it, unless it was revoked in the meantime. */
+    Vip withStay(Optional<Stay> stay) {
+        return stands() ? with(copy -> copy.assignment = assignment.map(a -> a.withStay(stay))) : this;
+    }
+
     Vip withConflict(Optional<VipConflict> now) {
         return with(copy -> copy.conflict = now);
     }

@@ -251,6 +251,14 @@ final class VipRules {
         return vip.claimed() ? state.acceptUnchanged() : ClusterState.accept(state.withVip(vip.withClaim()));
     }
 
+    static Applied recordStay(ClusterState state, Command.RecordStay c) {
+        Vip vip = state.vips().get(c.vip());
+        if (vip == null || !assignedUnder(vip, c.grant())) {
+            return state.refuse(RefusalCause.NOT_ASSIGNED);
+        }
+        return ClusterState.accept(state.withVip(vip.withStay(c.stay())));
+    }
+
     static Applied reportConflict(ClusterState state, Command.ReportConflict c) {
         Vip vip = state.vips().get(c.vip());
         if (vip == null || vip.deleted()) {

@@ -20,6 +20,7 @@ import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.quorum.membership.LevelWatch;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
+import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.address.SimulatedAddressTable;
@@ -103,6 +104,7 @@ final class MemberBench implements AutoCloseable {
                 LevelWatch.DEFAULT_DOWNGRADE_WINDOW,
                 vips -> {},
                 HookWatch.none(),
+                new FindingBoard(),
                 new AgentMetrics(metrics, "test"));
         cluster = new ClusterMember(CLUSTER, log.state().voters().orElseThrow(), parts, new Surroundings());
     }

@@ -19,6 +19,7 @@ import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.quorum.membership.LevelWatch;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
@@ -325,6 +326,7 @@ final class TranscribedCluster {
                     LevelWatch.DEFAULT_DOWNGRADE_WINDOW,
                     vips -> {},
                     HookWatch.none(),
+                    new FindingBoard(),
                     metrics);
             ClusterMember inside = new ClusterMember(CLUSTER, voters(), parts, this);
             loop = mine;

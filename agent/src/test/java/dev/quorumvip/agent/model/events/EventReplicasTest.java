@@ -3,12 +3,14 @@ package dev.quorumvip.agent.model.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.DefinitionNumber;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.ConflictKind;
+import dev.quorumvip.agent.model.state.Stay;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.TransitionTiming;
 import dev.quorumvip.agent.model.state.Vip;
@@ -144,6 +146,7 @@ class EventReplicasTest {
 
     private static History randomHistory(Random random) {
         History log = new History();
+        log.entry(new Command.RaiseLevel(FeatureLevel.THIRD));
         while (log.lastIndex() < ENTRIES) {
             Command[] entry = new Command[1 + random.nextInt(4)];
             for (int i = 0; i < entry.length; i++) {
@@ -160,6 +163,11 @@ class EventReplicasTest {
         String vip = "v" + random.nextInt(4);
         long epoch = state.member(History.node(n)).map(m -> m.lastEpoch()).orElse(0L);
         Optional<Assignment> held = state.vip(vip).flatMap(Vip::assignment);
+        if (held.isPresent() && random.nextInt(10) == 0) {
+            Stay stay = new Stay(TransitionReason.UNHEALTHY, Stay.Reason.PAUSED);
+            return new Command.RecordStay(
+                    vip, held.get().grant(), Optional.of(stay).filter(any -> random.nextBoolean()));
+        }
         return switch (random.nextInt(14)) {
             case 0, 1 -> new Command.AddMember(History.node(n), "n" + n, History.address(n));
             case 2 ->

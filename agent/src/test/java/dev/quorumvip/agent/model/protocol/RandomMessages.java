@@ -28,6 +28,8 @@ import dev.quorumvip.agent.model.protocol.Message.RefusalReason;
 import dev.quorumvip.agent.model.protocol.Message.Timing;
 import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.Severity;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -114,6 +116,8 @@ public final class RandomMessages {
                         uuid(),
                         some(20, this::node).toList(),
                         some(20, this::node).toList());
+            case FINDINGS ->
+                new Message.Findings(uuid(), session(), random.nextInt(256), random.nextInt(256), maybe(this::finding));
             case HELLO -> new Founding.Hello(node(), address());
             case PREPARE -> new Founding.Prepare(ballot());
             case PROMISE -> new Founding.Promise(ballot(), maybe(() -> new AcceptedFounder(ballot(), founder())));
@@ -230,6 +234,11 @@ public final class RandomMessages {
                 maybe(() -> one(ConflictPolicy.values())),
                 maybe(() ->
                         new Message.Amended(new DefinitionNumber(positive()), added, one(ConflictPolicy.values()))));
+    }
+
+    private Finding finding() {
+        return Finding.of(one(Severity.values()), text(10), text(90), text(90))
+                .forVips(some(Message.Findings.MOST_VIPS, () -> text(15)).toList());
     }
 
     private Claimant claimant() {

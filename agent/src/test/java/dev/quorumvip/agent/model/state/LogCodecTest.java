@@ -100,6 +100,10 @@ class LogCodecTest {
     static List<Command> laterCommands() {
         return List.of(
                 new Command.RaiseLevel(new FeatureLevel(2)),
+                new Command.RecordStay(
+                        "web",
+                        new GrantNumber(7),
+                        Optional.of(new Stay(TransitionReason.UNHEALTHY, Stay.Reason.PAUSED))),
                 new Command.ConfirmAmendment(
                         "web",
                         new GrantNumber(7),
@@ -168,6 +172,7 @@ class LogCodecTest {
         assertThat(new String(LogCodec.encodeEntry(laterCommands()), UTF_8))
                 .isEqualTo(
                         "{\"v\":1,\"commands\":[{\"type\":\"raise-level\",\"level\":2},"
+                                + "{\"type\":\"record-stay\",\"vip\":\"web\",\"grant\":7,\"stay\":{\"despite\":\"UNHEALTHY\",\"reason\":\"PAUSED\"}},"
                                 + "{\"type\":\"confirm-amendment\",\"vip\":\"web\",\"grant\":7,\"revision\":3,\"unbound\":[\"192.0.2.6\"]}]}");
     }
 
