@@ -8,6 +8,7 @@ import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.hook.Hook;
+import dev.quorumvip.agent.serving.provider.Provider;
 import dev.quorumvip.tls.TlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,6 +41,7 @@ import org.slf4j.event.Level;
  * @param allowedCommands what health checks may run
  * @param foundingVips what a cluster begins with that this agent founds
  * @param hooks what this machine runs when VIPs come and go, by name of VIP
+ * @param provider the program for VIPs with {@code advertise: provider}; without one, this machine gets none of them
  * @param clusterSecret what the agents of a cluster share; without one, anybody may speak for an agent
  * @param tls where this agent's certificate is, its key, and the CA; empty for REST and Raft in clear
  * @param failoverProfile the profile that {@code timing} started from
@@ -66,6 +68,7 @@ public record AgentConfig(
         AllowedCommands allowedCommands,
         SortedMap<String, VipDefinition> foundingVips,
         SortedMap<String, Hook> hooks,
+        Optional<Provider> provider,
         Optional<ClusterSecret> clusterSecret,
         Optional<TlsFiles> tls,
         FailoverProfile failoverProfile,

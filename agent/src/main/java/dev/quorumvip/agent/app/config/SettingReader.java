@@ -3,6 +3,7 @@ package dev.quorumvip.agent.app.config;
 import dev.quorumvip.agent.model.definition.ScalarText;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.serving.hook.Hook;
+import dev.quorumvip.agent.serving.provider.Provider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -31,6 +32,7 @@ final class SettingReader {
     private final List<ConfigProblem> warnings = new ArrayList<>();
     private SortedMap<String, VipDefinition> vips = new TreeMap<>();
     private SortedMap<String, Hook> hooks = new TreeMap<>();
+    private Optional<Provider> provider = Optional.empty();
     private List<List<String>> checkCommands = List.of();
 
     private SettingReader() {}
@@ -70,6 +72,7 @@ final class SettingReader {
             yaml.read();
             vips = yaml.vips();
             hooks = yaml.hooks();
+            provider = yaml.provider();
             checkCommands = yaml.checkCommands();
         } catch (InvalidPathException e) {
             problems.add(new ConfigProblem("config", source, "is not a path: " + e.getMessage()));
@@ -123,6 +126,11 @@ final class SettingReader {
     /** Only a file has them. */
     SortedMap<String, Hook> hooks() {
         return hooks;
+    }
+
+    /** Only a file has it. */
+    Optional<Provider> provider() {
+        return provider;
     }
 
     /** Only a file has them. */

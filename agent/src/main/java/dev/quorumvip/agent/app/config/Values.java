@@ -88,6 +88,7 @@ final class Values {
                                 allowedCommands,
                                 reader.vips(),
                                 reader.hooks(),
+                                reader.provider(),
                                 secret,
                                 tls,
                                 profile.orElseThrow(),

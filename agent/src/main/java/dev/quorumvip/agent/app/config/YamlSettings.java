@@ -14,6 +14,7 @@ import dev.quorumvip.agent.model.definition.VipName;
 import dev.quorumvip.agent.model.state.SharedAddresses;
 import dev.quorumvip.agent.serving.hook.Hook;
 import dev.quorumvip.agent.serving.hook.HookState;
+import dev.quorumvip.agent.serving.provider.Provider;
 import dev.quorumvip.api.Json;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,7 +37,7 @@ import java.util.stream.Stream;
 
 /**
  * The settings of a YAML file: one mapping from kebab-case keys to scalars or, for the list settings, to lists of
- * scalars; the VIPs to begin with; hooks; and the commands that checks may run.
+ * scalars; the VIPs to begin with; hooks; the provider program; and the commands that checks may run.
  */
 final class YamlSettings {
     /** The VIPs that a new cluster begins with: a mapping from names to definitions as REST takes them. */
@@ -58,6 +59,7 @@ final class YamlSettings {
     private final List<List<String>> checkCommands = new ArrayList<>();
     private final SortedMap<String, Hook> hooks = new TreeMap<>();
     private final Map<InetAddress, String> taken = new HashMap<>();
+    private Optional<Provider> provider = Optional.empty();
     private boolean forApply;
 
     /**
@@ -76,6 +78,10 @@ final class YamlSettings {
 
     SortedMap<String, Hook> hooks() {
         return hooks;
+    }
+
+    Optional<Provider> provider() {
+        return provider;
     }
 
     List<List<String>> checkCommands() {
@@ -130,6 +136,10 @@ final class YamlSettings {
             readNamed(HOOKS, value, "what is run for them", this::addHook);
             return;
         }
+        if (name.equals(ProviderSetting.KEY)) {
+            readProvider(value);
+            return;
+        }
         if (name.equals(AllowedCommands.KEY)) {
             readCheckCommands(value);
             return;
@@ -155,7 +165,9 @@ final class YamlSettings {
     }
 
     private static List<String> keys() {
-        return Stream.concat(ConfigKey.yamlNames().stream(), Stream.of(VIPS, HOOKS, AllowedCommands.KEY))
+        return Stream.concat(
+                        ConfigKey.yamlNames().stream(),
+                        Stream.of(VIPS, HOOKS, ProviderSetting.KEY, AllowedCommands.KEY))
                 .toList();
     }
 
@@ -248,6 +260,19 @@ final class YamlSettings {
         if (wrong.isEmpty()) {
             hooks.put(vip, new Hook(programs, notify, timeout));
         }
+    }
+
+    private void readProvider(YamlValue value) {
+        if (!(value instanceof YamlValue.Mapping mapping)) {
+            problem(
+                    ProviderSetting.KEY,
+                    value.line(),
+                    "must be a mapping with " + String.join(", ", ProviderSetting.FIELDS));
+            return;
+        }
+        List<FieldProblem> wrong = new ArrayList<>();
+        provider = ProviderSetting.read(mapping, wrong);
+        problems(ProviderSetting.KEY, value, wrong);
     }
 
     /** Empty if one of them is wrong. */

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli.doctor;
 
+import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.app.config.ServiceSandbox;
 import dev.quorumvip.agent.model.check.AllowedCommands;
@@ -17,6 +18,11 @@ final class CommandChecks {
         config.hooks()
                 .forEach((vip, hook) ->
                         hook.files().forEach(file -> addIfHidden("hook of " + vip, List.of(file.toString()), checks)));
+        config.complete().flatMap(AgentConfig::provider).ifPresent(provider -> {
+            addIfHidden("provider", provider.command(), checks);
+            checks.add(new HookCheck(
+                    "provider", "provider", Path.of(provider.command().getFirst()), config.dataDir()));
+        });
         config.checkCommands().forEach(command -> addIfHidden("check command", command, checks));
         config.checkCommands().stream()
                 .map(command -> Path.of(command.getFirst()))

@@ -8,31 +8,32 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.Optional;
 
 /**
- * Whether the agent can run a program that {@code hooks} names for a VIP.
+ * Whether the agent can run a program of a hook, or the provider program.
  *
+ * @param key the key of the agent's file that names it
  * @param dataDir the agent's user owns it, once the agent has run; {@code doctor} itself is mostly run by root
  */
-record HookCheck(String vip, Path program, Optional<Path> dataDir) implements Check {
+record HookCheck(String what, String key, Path program, Optional<Path> dataDir) implements Check {
+    HookCheck(String vip, Path program, Optional<Path> dataDir) {
+        this("hook of " + vip, "hooks", program, dataDir);
+    }
 
     @Override
     public Finding run() {
-        String what = "hook of " + vip;
         if (!Files.isRegularFile(program)) {
-            return Finding.fail(what, program + " is not there", "put the program there, or correct 'hooks'");
+            return Finding.fail(what, program + " is not there", "put the program there, or correct '" + key + "'");
         }
         if (!Files.isExecutable(program)) {
             return Finding.fail(what, program + " cannot be executed", "chmod a+rx " + program);
         }
         try {
-            return dataDir.isPresent() && Files.exists(dataDir.get())
-                    ? judge(what, attributes(dataDir.get()))
-                    : fine(what);
+            return dataDir.isPresent() && Files.exists(dataDir.get()) ? judge(attributes(dataDir.get())) : fine();
         } catch (IOException e) {
             return Finding.warn(what, "cannot be told: " + e.getMessage(), "run doctor as root");
         }
     }
 
-    private Finding judge(String what, PosixFileAttributes agent) throws IOException {
+    private Finding judge(PosixFileAttributes agent) throws IOException {
         for (Path path = program.toRealPath(); path != null; path = path.getParent()) {
             if (!mayPass(agent, attributes(path))) {
                 return Finding.fail(
@@ -44,10 +45,10 @@ record HookCheck(String vip, Path program, Optional<Path> dataDir) implements Ch
                                 : "move it to a directory that all users can read, such as /usr/local/sbin");
             }
         }
-        return fine(what);
+        return fine();
     }
 
-    private Finding fine(String what) {
+    private Finding fine() {
         return Finding.ok(what, program + " can be run");
     }
 

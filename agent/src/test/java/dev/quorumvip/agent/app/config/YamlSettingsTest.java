@@ -8,6 +8,7 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.serving.hook.Hook;
 import dev.quorumvip.agent.serving.hook.HookState;
+import dev.quorumvip.agent.serving.provider.Provider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,6 +166,37 @@ class YamlSettingsTest {
                                 + " with a letter or digit",
                         "hooks.mail (" + file + " line 8): must be a mapping with master, backup, fault, stop, notify,"
                                 + " timeout");
+    }
+
+    @Test
+    void readsTheProvider() throws IOException {
+        write("provider: {command: [/usr/local/sbin/cloud, --zone, a], check-interval: 1m}\n");
+
+        Duration usual = Duration.ofSeconds(30);
+        assertThat(ConfigFixture.complete().config(file.toString()).load().provider())
+                .contains(new Provider(
+                        List.of("/usr/local/sbin/cloud", "--zone", "a"), usual, Duration.ofMinutes(1), usual));
+    }
+
+    @Test
+    void saysAllThatIsWrongWithTheProvider() throws IOException {
+        String at = " (" + file + " line 1): ";
+        write("provider: {program: [/bin/true], give-up-after: 1h}\n");
+        assertThat(problems())
+                .containsExactlyInAnyOrder(
+                        "provider.program" + at
+                                + "unknown field 'program'; there are command, timeout, check-interval, give-up-after",
+                        "provider.command" + at + "is missing: name the program, such as [/path/of/program]",
+                        "provider.give-up-after" + at + "'give-up-after' is 1h, and must be 100ms to 10m");
+
+        write("provider: {command: [cloud]}\n");
+        assertThat(problems())
+                .containsExactly("provider.command[0]" + at + "'cloud' is not the absolute path of a program");
+
+        write("provider: /bin/true\n");
+        assertThat(problems())
+                .containsExactly(
+                        "provider" + at + "must be a mapping with command, timeout, check-interval, give-up-after");
     }
 
     @Test
