@@ -436,6 +436,15 @@ public final class ClusterMember implements SessionClient.Events {
         return holder.advertised(grant);
     }
 
+    /** The VIP of this name, if this node holds it under a valid lease or keeps it without a quorum. */
+    public Optional<HeldVip> served(String name) {
+        return (mayHold() ? holder.keeper().held() : kept())
+                .stream()
+                        .filter(held -> held.vip().vip().equals(name))
+                        .findFirst()
+                        .flatMap(held -> held(held.vip().grant()));
+    }
+
     /** How many VIPs this node has bound. */
     public int holding() {
         return holder.keeper().held().size();

@@ -312,7 +312,8 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 name(node, state),
                 seen.map(Holding::interfaceName).orElse(null),
                 seen.map(h -> new MacAddress(h.mac()).toString()).orElse(null),
-                seen.map(h -> Instant.ofEpochMilli(h.sinceMillis())).orElse(null));
+                seen.map(h -> Instant.ofEpochMilli(h.sinceMillis())).orElse(null),
+                assignment.grant().value());
     }
 
     private static VipTransition transition(Transition transition, ClusterState state) {

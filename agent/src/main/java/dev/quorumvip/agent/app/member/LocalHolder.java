@@ -347,6 +347,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
 
     @Override
     public void bound(AssignedVip vip) {
+        parts.hooks().bound(vip.vip(), vip.grant());
         takeovers.bound(vip);
     }
 

@@ -10,9 +10,11 @@ import dev.quorumvip.agent.net.rest.RecoveryPlane;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler.Refusal;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.HealthReport;
+import dev.quorumvip.api.HolderProbe;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.Readiness;
@@ -155,6 +157,14 @@ final class LoopControlPlane extends AgentControlPlane {
     public Readiness ready() {
         return Views.waitFor(
                 loop.ask(report::readiness), () -> Readiness.no(List.of("the agent's event loop is not responding")));
+    }
+
+    @Override
+    public HolderProbe holds(String name) {
+        return Views.waitFor(
+                        loop.ask(() -> residence.cluster().flatMap(in -> in.served(name))), Optional::<HeldVip>empty)
+                .map(held -> new HolderProbe(true, held.vip().grant().value()))
+                .orElse(HolderProbe.NO);
     }
 
     /** Does not need the loop, because health checks have their own threads. */

@@ -34,12 +34,13 @@ interface AccessPolicy {
 
     Access accessOf(HttpExchange exchange);
 
-    /** Probes and metrics need no certificate, because monitoring systems have none of this installation's. */
+    /** Probes and metrics need no certificate, because monitoring systems and load balancers have none of ours. */
     static Level needed(String method, String path) {
         if (!isRead(method)) {
             return Level.ALL;
         }
-        return Set.of("/livez", "/readyz", "/metrics").contains(path) ? Level.PROBES : Level.READ_PUBLIC;
+        boolean probe = Set.of("/livez", "/readyz", "/metrics").contains(path) || path.startsWith(ProbeRoutes.HOLDER);
+        return probe ? Level.PROBES : Level.READ_PUBLIC;
     }
 
     static boolean isRead(String method) {

@@ -33,7 +33,7 @@ record CertificateAccess(TlsIdentity identity) implements AccessPolicy {
                     Level.PROBES,
                     "no certificate",
                     "this needs a client certificate of this installation's CA; without one you can only read /livez,"
-                            + " /readyz and /metrics");
+                            + " /readyz, /metrics and /holder/NAME");
         }
         String client = "certificate " + chain[0].getSubjectX500Principal().getName() + ", serial "
                 + chain[0].getSerialNumber().toString(16);

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.state.VipChangeSet;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.HealthReport;
+import dev.quorumvip.api.HolderProbe;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.RebalancePolicy;
@@ -112,6 +113,9 @@ public interface ControlPlane extends Probes {
 
     /** The results of the health checks that this node runs. */
     HealthReport health();
+
+    /** Whether this node holds the VIP at this moment. It asks no other node. */
+    HolderProbe holds(String name);
 
     /** The subnets of this machine. */
     SubnetList subnets();

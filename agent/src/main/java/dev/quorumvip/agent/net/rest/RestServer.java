@@ -164,7 +164,9 @@ public final class RestServer implements AutoCloseable {
         new V1Routes(plane, validator, shared).addTo(router);
         new RecoveryRoutes(plane.recovery()).addTo(router);
         new EventRoutes(plane, heartbeat).addTo(router);
-        new ProbeRoutes(plane, metrics).addTo(router);
+        ProbeRoutes probes = new ProbeRoutes(plane, metrics);
+        probes.addTo(router);
+        probes.addHolderProbeTo(router, plane::holds);
         FileRoutes.addTo(router);
         return router;
     }

@@ -1,9 +1,11 @@
 package dev.quorumvip.agent.serving.hook;
 
+import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -11,10 +13,16 @@ import java.util.stream.Collectors;
  *
  * @param priority this machine's priority for the virtual IP
  * @param addresses the virtual IP's addresses; none while the agent does not know them
+ * @param grant the fencing token; only in the state {@code MASTER}
  */
-public record HookCall(String vip, HookState state, int priority, List<VipAddress> addresses) {
+public record HookCall(
+        String vip, HookState state, int priority, List<VipAddress> addresses, Optional<GrantNumber> grant) {
     public HookCall {
         addresses = List.copyOf(addresses);
+    }
+
+    public HookCall(String vip, HookState state, int priority, List<VipAddress> addresses) {
+        this(vip, state, priority, addresses, Optional.empty());
     }
 
     HookCall in(HookState other) {
@@ -33,6 +41,7 @@ public record HookCall(String vip, HookState state, int priority, List<VipAddres
                 "VIP_NAME", vip,
                 "VIP_STATE", state.name(),
                 "VIP_PRIORITY", Integer.toString(priority),
+                "VIP_GRANT", grant.map(GrantNumber::toString).orElse(""),
                 "VIP_ADDRESSES", addresses.stream().map(VipAddress::toString).collect(Collectors.joining(" ")));
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.serving.hook;
 
+import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.function.Predicate;
  * <ul>
  *   <li>At the agent's start the state is {@code BACKUP}. It is reported, because the end of the former run may not
  *       have been.
- *   <li>After a virtual IP was announced, it is {@code MASTER}.
+ *   <li>After a virtual IP was announced, it is {@code MASTER}. That is reported again for each new grant.
  *   <li>When the virtual IP was missing at two renewals in a row, it is {@code BACKUP} or {@code FAULT}. After the first
  *       one, the reason may not be known yet.
  *   <li>After {@link #stop} it is {@code STOP}, and nothing more is reported.
@@ -28,6 +29,7 @@ public final class HookWatch {
     private final Consumer<HookCall> told;
     private final Map<String, HookCall> last = new HashMap<>();
     private final Map<String, HookState> found = new HashMap<>();
+    private final Map<String, GrantNumber> grants = new HashMap<>();
     private boolean stopped;
 
     /**
@@ -49,6 +51,11 @@ public final class HookWatch {
     /** The agent has started and holds no virtual IP yet. */
     public void start() {
         vips.forEach(vip -> tell(new HookCall(vip, HookState.BACKUP, VipDefinition.DEFAULT_PRIORITY, List.of())));
+    }
+
+    /** The virtual IP was bound under this grant. Call it before the state becomes {@code MASTER}. */
+    public void bound(String vip, GrantNumber grant) {
+        grants.put(vip, grant);
     }
 
     /** The virtual IPs that have a hook. */
@@ -94,12 +101,14 @@ public final class HookWatch {
 
     private void come(String vip, HookState now, Optional<VipDefinition> definition) {
         HookCall before = last.get(vip);
-        if (before == null || before.state() != now) {
+        Optional<GrantNumber> grant = now == HookState.MASTER ? Optional.ofNullable(grants.get(vip)) : Optional.empty();
+        if (before == null || before.state() != now || !before.grant().equals(grant)) {
             tell(new HookCall(
                     vip,
                     now,
                     definition.map(is -> is.priorityOf(nodeName)).orElse(VipDefinition.DEFAULT_PRIORITY),
-                    definition.map(VipDefinition::addresses).orElse(List.of())));
+                    definition.map(VipDefinition::addresses).orElse(List.of()),
+                    grant));
         }
     }
 

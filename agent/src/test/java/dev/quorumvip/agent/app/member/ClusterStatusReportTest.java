@@ -62,7 +62,9 @@ class ClusterStatusReportTest {
     void saysAssignedUntilTheHolderItselfSaysThatItHasTheAddress() {
         bench.hear(B);
         assertThat(web().state()).isEqualTo(VipState.ASSIGNED);
-        assertThat(web().holder()).isEqualTo(new HolderStatus(2, "b", null, null, null));
+        assertThat(web().holder())
+                .isEqualTo(new HolderStatus(
+                        2, "b", null, null, null, HOLDING.grant().value()));
     }
 
     @Test
@@ -70,8 +72,13 @@ class ClusterStatusReportTest {
         bench.hear(B, HOLDING);
         assertThat(web().state()).isEqualTo(VipState.HELD);
         assertThat(web().holder())
-                .isEqualTo(
-                        new HolderStatus(2, "b", "eth5", "02:00:00:00:00:09", Instant.parse("2025-06-01T12:00:00Z")));
+                .isEqualTo(new HolderStatus(
+                        2,
+                        "b",
+                        "eth5",
+                        "02:00:00:00:00:09",
+                        Instant.parse("2025-06-01T12:00:00Z"),
+                        HOLDING.grant().value()));
     }
 
     @Test

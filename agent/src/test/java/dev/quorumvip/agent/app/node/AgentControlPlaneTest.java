@@ -28,6 +28,7 @@ import dev.quorumvip.agent.testkit.ScriptedConsensus;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.HealthReport;
+import dev.quorumvip.api.HolderProbe;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.LaggingMember;
 import dev.quorumvip.api.MemberStatus;
@@ -205,6 +206,11 @@ class AgentControlPlaneTest {
             @Override
             public SubnetList subnets() {
                 return new SubnetList(Map.of());
+            }
+
+            @Override
+            public HolderProbe holds(String name) {
+                throw new AssertionError("nobody asks for it here");
             }
 
             @Override

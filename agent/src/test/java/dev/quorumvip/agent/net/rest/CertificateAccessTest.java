@@ -59,6 +59,17 @@ class CertificateAccessTest {
     }
 
     @Test
+    void aLoadBalancerFindsTheHolderWithoutACertificate() throws Exception {
+        try (HttpClient nobody = client(anonymous())) {
+            assertThat(send(nobody, "GET", "/holder/here").body()).isEqualTo("{\"holder\":true,\"grant\":7}");
+            assertThat(send(nobody, "HEAD", "/holder/here").statusCode()).isEqualTo(200);
+            assertThat(send(nobody, "GET", "/holder/elsewhere").statusCode()).isEqualTo(503);
+            assertThat(send(nobody, "GET", "/holder/../v1/status").statusCode()).isEqualTo(404);
+            assertThat(refused(nobody, "PUT", "/holder/here")).contains("needs a client certificate");
+        }
+    }
+
+    @Test
     void anAgentMayRead() throws Exception {
         try (TestIdentity caller = TestIdentity.of(CA, TlsRole.AGENT);
                 HttpClient agent = client(caller)) {

@@ -15,6 +15,7 @@ import dev.quorumvip.api.EventType;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.FenceLayer;
 import dev.quorumvip.api.HealthReport;
+import dev.quorumvip.api.HolderProbe;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.InabilityStatus;
 import dev.quorumvip.api.LaggingMember;
@@ -353,6 +354,11 @@ public final class FakeControlPlane implements ControlPlane {
     @Override
     public boolean live() {
         return live;
+    }
+
+    @Override
+    public HolderProbe holds(String name) {
+        return name.equals("here") ? new HolderProbe(true, 7L) : HolderProbe.NO;
     }
 
     @Override

@@ -184,6 +184,8 @@ class OpenApiTest {
                 validated("get", "/livez", server.get("/livez"));
                 validated("get", "/readyz", server.get("/readyz"));
             }
+            validated("get", "/holder/{name}", server.get("/holder/here"));
+            validated("get", "/holder/{name}", server.get("/holder/elsewhere"));
             validated("get", "/openapi.json", server.get("/openapi.json"));
             plane.mood = Mood.FAULTY;
             validated("get", "/v1/status", server.get("/v1/status"));

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.serving.hook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.Preemption;
 import dev.quorumvip.agent.model.definition.VipDefinition;
@@ -44,6 +45,22 @@ class HookWatchTest {
                         "notify.sh INSTANCE web FAULT 150",
                         "notify.sh INSTANCE web BACKUP 150",
                         "notify.sh INSTANCE web STOP 150");
+    }
+
+    @Test
+    void passesEachNewGrantAndOnlyToTheMaster() {
+        List<String> grants = new ArrayList<>();
+        HookWatch watch = new HookWatch(
+                "a",
+                Set.of("web"),
+                call -> grants.add(call.state() + " " + call.environment().get("VIP_GRANT")));
+        watch.start();
+        for (long grant : new long[] {4, 4, 6}) {
+            watch.bound("web", new GrantNumber(grant));
+            watch.isHere("web", Optional.empty());
+        }
+        watch.stop();
+        assertThat(grants).containsExactly("BACKUP ", "MASTER 4", "MASTER 6", "STOP ");
     }
 
     @Test
