@@ -23,7 +23,7 @@ import java.util.Optional;
  * nodes are preferred only from the second time on. After a long time without a failure, all is forgotten.
  *
  * <p>For some VIPs, a node finds out only by holding them whether it can serve them ({@link
- * VipDefinition#isProvenByHolding}). It does not get such a VIP again during all of that time, and does not take it
+ * VipDefinition#isProvenByHolding}), or attach them at a provider. It does not get such a VIP again during all of that time, and does not take it
  * from another node for long afterwards. If all nodes fail, they try in turn, with longer and longer pauses.
  *
  * <p>If another machine has a VIP's address, no node gets the VIP for some time, which doubles each time. It is tried
@@ -134,7 +134,9 @@ public final class FailureMemory {
             return Trust.NONE;
         }
         boolean rests = age < backOff(failure, vip).toNanos();
-        if (failure.because == TransitionReason.UNHEALTHY && vip.definition().isProvenByHolding()) {
+        if (failure.because == TransitionReason.ADVERTISE_FAILED
+                || (failure.because == TransitionReason.UNHEALTHY
+                        && vip.definition().isProvenByHolding())) {
             return rests ? Trust.NONE : Trust.LITTLE;
         }
         return rests ? Trust.LITTLE : Trust.FULL;

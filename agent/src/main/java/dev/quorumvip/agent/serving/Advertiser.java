@@ -24,8 +24,11 @@ public interface Advertiser {
         /** The result of {@link Advertiser#confirmed} or {@link Advertiser#inability} has changed. */
         void changed();
 
-        /** Advertising keeps failing. The VIP is removed from this node and released. */
+        /** Advertising keeps failing. The VIP is removed from this node and released, unless it is paused. */
         void failed(AssignedVip vip);
+
+        /** Whether this node's lease is valid now. */
+        boolean mayHold();
     }
 
     /** Creates an advertiser when the node becomes a member of a cluster. */

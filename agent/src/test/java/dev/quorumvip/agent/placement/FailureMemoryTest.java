@@ -47,7 +47,7 @@ class FailureMemoryTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"BIND_FAILED", "INTERFACE_LOST", "UNHEALTHY", "ADVERTISE_FAILED"})
+    @EnumSource(names = {"BIND_FAILED", "INTERFACE_LOST", "UNHEALTHY"})
     void passesOverForTheLockDelayAndTrustsLittleForTwiceAsLongEachTime(TransitionReason failure) {
         Duration span = FailureMemory.SHORTEST;
         for (int i = 0; i < 6; i++) {
@@ -156,6 +156,16 @@ class FailureMemoryTest {
             end(reason);
         }
         assertThat(trust(A)).isEqualTo(Trust.FULL);
+    }
+
+    @Test
+    void prefersOthersLongAfterANodeCouldNotAdvertise() {
+        assign(A);
+        end(TransitionReason.ADVERTISE_FAILED);
+        assertThat(trust(A)).isEqualTo(Trust.NONE);
+        pass(FailureMemory.LONGEST);
+        assertThat(trust(A)).isEqualTo(Trust.LITTLE);
+        assertThat(trust(B)).isEqualTo(Trust.FULL);
     }
 
     @Test

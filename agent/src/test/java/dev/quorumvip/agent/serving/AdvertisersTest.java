@@ -118,6 +118,11 @@ class AdvertisersTest implements Advertiser.Listener {
     }
 
     @Override
+    public boolean mayHold() {
+        return true;
+    }
+
+    @Override
     public void failed(AssignedVip vip) {
         calls.add("failed");
     }

@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.ClockSlew;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Claimant;
 import dev.quorumvip.agent.model.protocol.Message.Holding;
@@ -333,7 +334,8 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     @Override
     public void failed(AssignedVip vip) {
         parts.loop().after(Duration.ZERO, () -> {
-            if (keeper.held(vip.grant()).isPresent()) {
+            if (keeper.held(vip.grant()).isPresent()
+                    && rules.of(vip.vip()).filter(VipDefinition::paused).isEmpty()) {
                 keeper.letGo(List.of(vip.grant()), "it could not be advertised");
                 cannotHold(vip, TransitionReason.ADVERTISE_FAILED);
             }
@@ -348,11 +350,15 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     @Override
     public void bound(AssignedVip vip) {
         parts.hooks().bound(vip.vip(), vip.grant());
-        takeovers.bound(vip);
+        // The recorded outage must include the time that a provider takes.
+        if (rules.of(vip.vip()).filter(d -> d.advertise() == Advertise.PROVIDER).isEmpty()) {
+            takeovers.bound(vip);
+        }
     }
 
     @Override
     public void announced(AssignedVip vip) {
+        takeovers.bound(vip);
         takeovers.announced(vip);
         parts.hooks().isHere(vip.vip(), rules.of(vip.vip()));
     }

@@ -29,6 +29,7 @@ import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.net.datagram.DatagramKeys;
 import dev.quorumvip.agent.net.datagram.Opener;
@@ -47,6 +48,7 @@ import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
+import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.fence.PortFilter;
 import dev.quorumvip.agent.serving.fence.SourceNat;
@@ -57,6 +59,8 @@ import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
+import dev.quorumvip.agent.serving.provider.ProviderAdvertiser;
+import dev.quorumvip.agent.serving.provider.ProviderRunner;
 import dev.quorumvip.agent.storage.BoundRecord;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.MachineMarks;
@@ -75,6 +79,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -226,6 +231,13 @@ public final class Agent implements AutoCloseable {
                     wallClock,
                     random,
                     e -> faults.fault("the health checks failed", e)));
+            Map<Advertise, Advertiser.Factory> advertisers = new EnumMap<>(Advertise.class);
+            config.provider().ifPresent(provider -> {
+                ProviderRunner runner = closing(new ProviderRunner(provider, Program.runner(clock)));
+                advertisers.put(
+                        Advertise.PROVIDER,
+                        listener -> new ProviderAdvertiser(provider, runner::start, owner, findings, listener));
+            });
             AgentParts parts = new AgentParts(
                     self,
                     address,
@@ -240,7 +252,7 @@ public final class Agent implements AutoCloseable {
                     links,
                     routes,
                     speaker,
-                    Map.of(),
+                    advertisers,
                     fence,
                     ports,
                     sourceNat,

@@ -30,10 +30,6 @@ public final class ProviderRunner implements AutoCloseable {
         this.programs = programs;
     }
 
-    public Provider provider() {
-        return provider;
-    }
-
     /** Starts a call; from one thread only. Cancelling the result kills the program. */
     public CompletableFuture<Ended> start(ProviderCall call) {
         List<Thread> earlier = unfinished.entrySet().stream()

@@ -1,0 +1,235 @@
+package dev.quorumvip.agent.serving.provider;
+
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Alarm;
+import dev.quorumvip.agent.runtime.FindingBoard;
+import dev.quorumvip.agent.serving.Advertiser;
+import dev.quorumvip.agent.serving.HeldVip;
+import dev.quorumvip.agent.serving.ProgramRunner.Ended;
+import dev.quorumvip.agent.serving.provider.ProviderCall.Action;
+import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.Severity;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Advertises VIPs by calling the provider program, as each VIP's {@link Attachment} decides. */
+public final class ProviderAdvertiser implements Advertiser {
+    private static final Logger LOG = LoggerFactory.getLogger(ProviderAdvertiser.class);
+
+    /** How long a release waits for {@code detach}. A stopping agent has two seconds for its releases. */
+    static final Duration DETACH_WAIT = Duration.ofMillis(1_500);
+
+    /** How often a call that is due looks for a valid lease. */
+    private static final Duration WITHOUT_LEASE = Duration.ofMillis(250);
+
+    private final Provider provider;
+    private final Function<ProviderCall, CompletableFuture<Ended>> program;
+    private final AgentLoop loop;
+    private final FindingBoard findings;
+    private final Listener listener;
+    private final Map<GrantNumber, Advertisement> active = new HashMap<>();
+    private final Map<GrantNumber, CompletableFuture<Void>> detaching = new HashMap<>();
+
+    /** @param program starts a call, as {@link ProviderRunner#start} does */
+    public ProviderAdvertiser(
+            Provider provider,
+            Function<ProviderCall, CompletableFuture<Ended>> program,
+            AgentLoop loop,
+            FindingBoard findings,
+            Listener listener) {
+        this.provider = provider;
+        this.program = program;
+        this.loop = loop;
+        this.findings = findings;
+        this.listener = listener;
+    }
+
+    @Override
+    public void advertise(HeldVip held, Supplier<AnnouncementSchedule> schedule, Runnable advertised) {
+        Advertisement now = new Advertisement(held, advertised);
+        Advertisement before = active.put(held.vip().grant(), now);
+        if (before != null) {
+            before.end(held.ips());
+            if (before.attachment.attached() && before.held.ips().containsAll(held.ips())) {
+                now.attachment = before.attachment;
+                advertised.run();
+            } else {
+                now.hasWorkingAddress = before.hasWorkingAddress || before.attachment.attached();
+            }
+        }
+        now.due.after(Duration.ZERO);
+    }
+
+    @Override
+    public void advertiseAgain(HeldVip held) {
+        Advertisement current = active.get(held.vip().grant());
+        if (current != null && current.running == null && current.attachment.attached()) {
+            current.due.after(Duration.ZERO);
+        }
+    }
+
+    @Override
+    public boolean confirmed(HeldVip held) {
+        Advertisement current = active.get(held.vip().grant());
+        return current != null && current.attachment.attached();
+    }
+
+    @Override
+    public void withdraw(HeldVip held) {
+        Advertisement current = active.remove(held.vip().grant());
+        if (current != null) {
+            current.end(List.of());
+        }
+    }
+
+    @Override
+    public void afterWithdrawal(GrantNumber grant, Runnable then) {
+        CompletableFuture<Void> detached = detaching.get(grant);
+        if (detached == null) {
+            then.run();
+        } else {
+            loop.whenDone(detached, (done, never) -> then.run());
+        }
+    }
+
+    /** A failed detach is not repeated: the later it comes, the more likely it undoes the successor's attach. */
+    private void detach(ProviderCall call) {
+        CompletableFuture<Void> awaited = new CompletableFuture<>();
+        detaching.put(call.grant(), awaited);
+        Runnable over = () -> {
+            detaching.remove(call.grant(), awaited);
+            awaited.complete(null);
+        };
+        loop.after(DETACH_WAIT, over);
+        long begun = loop.now();
+        loop.whenDone(program.apply(call), (ended, killed) -> {
+            if (killed == null) {
+                log(call, ended, begun, Level.INFO);
+            }
+            over.run();
+        });
+    }
+
+    private void log(ProviderCall call, Ended ended, long begun, Level onSuccess) {
+        LOG.atLevel(succeeded(ended) ? onSuccess : Level.WARN)
+                .addKeyValue("vip", call.vip())
+                .addKeyValue("grant", call.grant())
+                .addKeyValue("action", call.action().word())
+                .addKeyValue("duration_ms", (loop.now() - begun) / 1_000_000)
+                .addKeyValue("reason", ended.reason())
+                .log(succeeded(ended) ? "the provider program succeeded" : "the provider program failed");
+    }
+
+    private static boolean succeeded(Ended ended) {
+        return ended.status().orElse(-1) == 0;
+    }
+
+    /** The calls for one held VIP, while its name and addresses stay the same. */
+    private final class Advertisement {
+        private final HeldVip held;
+        private final Alarm due = new Alarm(loop, this::call);
+        private @Nullable Runnable advertised;
+        private Attachment attachment = new Attachment(provider);
+        private @Nullable CompletableFuture<Ended> running;
+
+        /** An added address that cannot be attached must not move the others, which are served. */
+        private boolean hasWorkingAddress;
+
+        Advertisement(HeldVip held, Runnable advertised) {
+            this.held = held;
+            this.advertised = advertised;
+        }
+
+        private boolean isCurrent() {
+            return active.get(held.vip().grant()) == this;
+        }
+
+        private ProviderCall callFor(Action action, List<InetAddress> ips) {
+            return new ProviderCall(action, held.vip().vip(), held.vip().grant(), ips);
+        }
+
+        private void call() {
+            if (!isCurrent()) {
+                return;
+            }
+            if (!listener.mayHold()) {
+                due.after(WITHOUT_LEASE);
+                return;
+            }
+            ProviderCall call = callFor(attachment.next(), held.ips());
+            long begun = loop.now();
+            running = program.apply(call);
+            loop.whenDone(running, (ended, killed) -> {
+                running = null;
+                if (isCurrent() && killed == null) {
+                    log(call, ended, begun, attachment.attached() ? Level.DEBUG : Level.INFO);
+                    ended(call, ended);
+                }
+            });
+        }
+
+        private void ended(ProviderCall call, Ended ended) {
+            boolean before = attachment.attached();
+            due.after(attachment.ended(ended.status(), loop.now()));
+            if (!succeeded(ended)) {
+                findings.raise(findingKey(), finding(call));
+                if (attachment.keepsFailing(loop.now()) && !hasWorkingAddress) {
+                    listener.failed(held.vip());
+                }
+            } else if (attachment.attached()) {
+                findings.clear(findingKey());
+                hasWorkingAddress = false;
+                if (!before && advertised != null) {
+                    advertised.run();
+                    advertised = null;
+                }
+            }
+            if (attachment.attached() != before) {
+                listener.changed();
+            }
+        }
+
+        /** Without the program's output, which clients that may only read must not see. */
+        private Finding finding(ProviderCall call) {
+            String vip = call.vip();
+            boolean served = attachment.attached();
+            return Finding.of(
+                            served ? Severity.WARNING : Severity.CRITICAL,
+                            served ? "PROVIDER_CHECK_FAILING" : "PROVIDER_NOT_ATTACHED",
+                            served
+                                    ? "the provider program cannot check whether " + vip + " is still attached"
+                                    : "the provider program has not attached " + vip + ", and is being retried",
+                            "look for 'the provider program failed' in the agent's log on that machine")
+                    .forVips(List.of(vip));
+        }
+
+        private String findingKey() {
+            return "provider/" + held.vip().vip();
+        }
+
+        /** Kills the call that runs, and detaches all addresses but those that stay. */
+        private void end(List<InetAddress> staying) {
+            findings.clear(findingKey());
+            if (running != null) {
+                running.cancel(true);
+            }
+            List<InetAddress> gone =
+                    held.ips().stream().filter(ip -> !staying.contains(ip)).toList();
+            if (!gone.isEmpty()) {
+                detach(callFor(Action.DETACH, gone));
+            }
+        }
+    }
+}
