@@ -134,7 +134,7 @@ class SharedMachineIT extends ClusterFixture {
         return cluster.agent(node(1))
                 .output()
                 .lines()
-                .filter(line -> line.contains("VIP bound"))
+                .filter(line -> line.contains("VIP removed"))
                 .count();
     }
 

@@ -35,7 +35,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                             RecoverCommand.class,
                             ResetCommand.class,
                             ClearCommand.class)),
-            new CommandGroup("Services", List.of(StartCommand.class, ElectCommand.class)),
+            new CommandGroup("Services", List.of(StartCommand.class, ElectCommand.class, ReloadCommand.class)),
             new CommandGroup(
                     "Tools",
                     List.of(

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
@@ -14,6 +15,7 @@ import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import dev.quorumvip.agent.app.config.LogFormat;
 import dev.quorumvip.agent.app.warmup.WarmUp;
+import dev.quorumvip.agent.runtime.MemberNames;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -54,6 +56,11 @@ public final class LogSetup {
         apply((LoggerContext) LoggerFactory.getILoggerFactory(), format, level, LogQueue.STANDARD_ERROR);
     }
 
+    /** Changes the level of the agent's own loggers. */
+    static void setLevel(org.slf4j.event.Level level) {
+        ((LoggerContext) LoggerFactory.getILoggerFactory()).getLogger(OURS).setLevel(Level.convertAnSLF4JLevel(level));
+    }
+
     /** Gives the last lines a second to be written. */
     static void drain() {
         LogQueue.STANDARD_ERROR.drain();
@@ -80,6 +87,7 @@ public final class LogSetup {
         stderr.setOutputStream(out);
         stderr.addFilter(new RehearsalFilter());
         stderr.addFilter(new NotReadyFilter());
+        stderr.addFilter(new NameFilter());
         stderr.start();
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.addAppender(stderr);
@@ -93,6 +101,17 @@ public final class LogSetup {
         @Override
         public FilterReply decide(ILoggingEvent event) {
             return WarmUp.UNHEARD_THREAD.equals(event.getThreadName()) ? FilterReply.DENY : FilterReply.NEUTRAL;
+        }
+    }
+
+    /** Rejects nothing. A filter is Logback's only hook that serves both text and JSON. */
+    private static final class NameFilter extends Filter<ILoggingEvent> {
+        @Override
+        public FilterReply decide(ILoggingEvent event) {
+            if (event instanceof LoggingEvent line && line.getKeyValuePairs() != null) {
+                line.setKeyValuePairs(MemberNames.resolve(line.getKeyValuePairs()));
+            }
+            return FilterReply.NEUTRAL;
         }
     }
 

@@ -62,9 +62,9 @@ public final class QuorumVip implements Runnable {
     /** An instance, or the class if picocli can create one. */
     private static Object command(Class<?> type) {
         if (type == StartCommand.class) {
-            return new StartCommand(config -> {
+            return new StartCommand((config, source) -> {
                 StopSignals.install();
-                return AgentLifecycle.run(config, LogSetup::halt);
+                return AgentLifecycle.run(config, source, LogSetup::halt);
             });
         }
         if (type == ElectCommand.class) {

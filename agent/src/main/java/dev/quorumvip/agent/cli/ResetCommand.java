@@ -24,6 +24,7 @@ final class ResetCommand extends PrintingCommand {
     @Override
     void run() {
         DataDirectory.reset(dataDir);
-        print("the next agent on " + dataDir + " is a new node: start it with --join and the address of a member");
+        print("the next agent on " + dataDir
+                + " is a new node: run 'quorumvip join' or 'init', or start it with --join");
     }
 }

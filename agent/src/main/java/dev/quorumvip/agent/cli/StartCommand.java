@@ -6,11 +6,13 @@ import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.AgentConfigLoader.LoadedConfig;
 import dev.quorumvip.agent.app.config.ConfigFlags;
 import dev.quorumvip.agent.app.config.ConfigInspection;
+import dev.quorumvip.agent.app.node.ConfigReloader;
 import dev.quorumvip.agent.storage.StorageException;
 import java.util.concurrent.Callable;
-import java.util.function.ToIntFunction;
+import java.util.function.ToIntBiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -20,7 +22,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "start",
         description = "Run the agent in the foreground. It creates or joins a cluster, and holds the virtual IPs "
-                + "that are assigned to it.",
+                + "that are assigned to it. SIGHUP reloads hooks, labels, log-level and allowed-check-commands.",
         mixinStandardHelpOptions = true,
         modelTransformer = AgentOptions.class,
         sortOptions = false,
@@ -39,18 +41,18 @@ public final class StartCommand implements Callable<Integer> {
     /** sysexits(3). The systemd unit does not restart an agent that exits with it. */
     private static final int EX_CONFIG = 78;
 
-    private final ToIntFunction<AgentConfig> runner;
+    private final ToIntBiFunction<AgentConfig, ConfigReloader.Source> runner;
     private final AgentConfigLoader loader;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     /** The command of this process, with {@code runner} to run the agent. */
-    public StartCommand(ToIntFunction<AgentConfig> runner) {
+    public StartCommand(ToIntBiFunction<AgentConfig, ConfigReloader.Source> runner) {
         this(runner, AgentConfigLoader.ofThisProcess());
     }
 
-    StartCommand(ToIntFunction<AgentConfig> runner, AgentConfigLoader loader) {
+    StartCommand(ToIntBiFunction<AgentConfig, ConfigReloader.Source> runner, AgentConfigLoader loader) {
         this.runner = runner;
         this.loader = loader;
     }
@@ -73,7 +75,7 @@ public final class StartCommand implements Callable<Integer> {
         LogSetup.apply(loaded.config().logFormat(), loaded.config().logLevel());
         ConfigReport.log(log, loaded.warnings());
         try {
-            return runner.applyAsInt(loaded.config());
+            return runner.applyAsInt(loaded.config(), source(flags));
         } catch (StorageException e) {
             log.atError()
                     .addKeyValue("path", e.path())
@@ -86,5 +88,21 @@ public final class StartCommand implements Callable<Integer> {
         } finally {
             LogSetup.drain();
         }
+    }
+
+    private ConfigReloader.Source source(ConfigFlags flags) {
+        return new ConfigReloader.Source() {
+            @Override
+            public AgentConfig load() throws AgentConfigException {
+                LoadedConfig loaded = loader.load(flags);
+                ConfigReport.log(log, loaded.warnings());
+                return loaded.config();
+            }
+
+            @Override
+            public void setLogLevel(Level level) {
+                LogSetup.setLevel(level);
+            }
+        };
     }
 }

@@ -57,7 +57,7 @@ public final class Libc {
         return Native.getLastError();
     }
 
-    public static native @Nullable Pointer signal(int signal, Callback handler);
+    public static native @Nullable Pointer signal(int signal, @Nullable Callback handler);
 
     public static native int kill(int pid, int signal);
 

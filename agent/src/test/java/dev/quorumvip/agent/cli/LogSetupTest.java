@@ -6,9 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorumvip.agent.app.config.LogFormat;
 import dev.quorumvip.agent.app.warmup.WarmUp;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.runtime.MemberNames;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -41,6 +44,35 @@ class LogSetupTest {
                 .asString()
                 .matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{3}\\S+ INFO  Lease bound"
                         + " vip=\"192.0.2.9\" epoch=\"3\"");
+    }
+
+    @Test
+    void membersAppearByName() {
+        apply(LogFormat.TEXT, Level.INFO);
+        NodeId known = new NodeId(71);
+        MemberNames.update(List.of(new MemberNames.Named(known, "db1", "192.0.2.1:8800")));
+        try {
+            ours().atInfo()
+                    .addKeyValue("node", known)
+                    .addKeyValue("voter", new NodeId(72))
+                    .log("ids");
+            ours().atInfo()
+                    .addKeyValue("node", new InetSocketAddress("192.0.2.1", 8800))
+                    .log("address");
+            ours().atInfo()
+                    .addKeyValue("node", known)
+                    .addKeyValue("name", "db1")
+                    .log("joined");
+        } finally {
+            MemberNames.update(List.of());
+        }
+
+        assertThat(lines())
+                .map(line -> line.substring(line.indexOf("Lease ")))
+                .containsExactly(
+                        "Lease ids node=\"db1\" voter=\"72\"",
+                        "Lease address node=\"db1\" address=\"192.0.2.1:8800\"",
+                        "Lease joined node=\"71\" name=\"db1\"");
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.ConfigKey;
+import dev.quorumvip.agent.app.node.ConfigReloader;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.agent.storage.StorageException.What;
@@ -14,7 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToIntFunction;
+import java.util.function.ToIntBiFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,7 +128,7 @@ class StartCommandTest {
 
     @Test
     void unusableDataDirectoryExitsWithOne() {
-        ToIntFunction<AgentConfig> failing = config -> {
+        ToIntBiFunction<AgentConfig, ConfigReloader.Source> failing = (config, source) -> {
             throw new StorageException(config.dataDir(), What.FULL, "is full", null);
         };
 
@@ -139,7 +140,7 @@ class StartCommandTest {
     }
 
     private CommandLineRun start(String... args) {
-        ToIntFunction<AgentConfig> runner = config -> {
+        ToIntBiFunction<AgentConfig, ConfigReloader.Source> runner = (config, source) -> {
             started.add(config);
             return 7;
         };

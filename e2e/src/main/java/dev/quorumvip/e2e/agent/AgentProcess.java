@@ -18,6 +18,8 @@ import java.util.OptionalInt;
 
 /** One life of an agent on a node. */
 public final class AgentProcess implements Service {
+    private static final int SIGHUP = 1;
+
     private final Node node;
     private final Process process;
     private final Path log;
@@ -93,6 +95,11 @@ public final class AgentProcess implements Service {
     @Override
     public void resume() {
         signal(Libc.SIGCONT);
+    }
+
+    /** Sends SIGHUP. */
+    public void reload() {
+        signal(SIGHUP);
     }
 
     private void signal(int signal) {

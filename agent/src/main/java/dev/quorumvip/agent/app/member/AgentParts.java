@@ -35,7 +35,7 @@ import java.util.SortedMap;
  * @param advertisers the ways to advertise VIPs that this machine has besides layer 2
  * @param ports limits the ports of VIPs
  * @param sourceNat has what others send through this node leave with its VIPs
- * @param labels this node's labels, by which VIPs select nodes
+ * @param labels this node's labels, by which VIPs select nodes. A reload changes them, on the loop
  * @param voterRules how many members, and which, become voters while this node leads
  * @param downgradeWindow while this node leads, the feature level does not rise for this long after any member has
  *     restarted

@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
@@ -171,6 +172,7 @@ public final class ClusterMember implements SessionClient.Events {
                     holder.defined(known, all, upTo);
                 },
                 holder.segment()::membersAre);
+        definitions.onLeaderView(holder.bindings()::observe);
         this.joins = new JoinHandler(
                 clusterId,
                 parts.loop(),
@@ -469,7 +471,8 @@ public final class ClusterMember implements SessionClient.Events {
 
     @Override
     public Command.DescribeMember description() {
-        return new Command.DescribeMember(self, parts.labels(), segment().ownMacs());
+        return new Command.DescribeMember(
+                self, new TreeMap<>(parts.labels()), segment().ownMacs());
     }
 
     @Override
@@ -533,6 +536,7 @@ public final class ClusterMember implements SessionClient.Events {
             observeVoters();
         }
         holder.updateHooks();
+        holder.bindings().tick();
     }
 
     /** Looks for voters that answer again after a pause, as they do when a network partition has ended. */

@@ -93,9 +93,9 @@ final class DefinitionsFeed {
         this.others = others;
     }
 
-    /** Passes each answer of the leader on, from any thread. */
+    /** Adds a listener for each answer of the leader, which any thread may pass on. */
     void onLeaderView(Consumer<View> listener) {
-        leaderViews = listener;
+        leaderViews = leaderViews.andThen(listener);
     }
 
     /** From now on, asks the leader whenever the log has grown and this node has no replica. */

@@ -80,6 +80,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     private final TakeoverReport takeovers;
     private final AmendmentConfirmer amendments;
     private final HeldGauges heldGauges;
+    private final BindingLog bindings;
     private final LateRounds lateRounds;
     private final Alarm deadline;
     private final Alarm announcements;
@@ -116,6 +117,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
                 this);
         this.segment = new SegmentMonitor(
                 parts.self(), parts.loop(), parts.addresses(), parts.links(), parts.announcer(), keeper, this);
+        this.bindings = new BindingLog(parts);
         this.heldGauges = new HeldGauges(parts.metrics());
         this.releases = new ReleaseProposer(parts.loop(), parts.consensus(), messenger::tellOfReleases);
         this.takeovers = new TakeoverReport(parts.loop(), parts.consensus(), messenger::tellLeader);
@@ -135,6 +137,10 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
 
     AddressKeeper keeper() {
         return keeper;
+    }
+
+    BindingLog bindings() {
+        return bindings;
     }
 
     SegmentMonitor segment() {
@@ -171,6 +177,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     }
 
     void observe(ClusterState state) {
+        bindings.tick();
         advertiser.observe(state);
     }
 
@@ -340,6 +347,16 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
                 cannotHold(vip, TransitionReason.ADVERTISE_FAILED);
             }
         });
+    }
+
+    @Override
+    public void logBound(List<HeldVip> vips) {
+        bindings.bound(vips, session.wanted());
+    }
+
+    @Override
+    public void beforeRemovalIsLogged() {
+        bindings.flush();
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.app.node;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.agent.app.config.HttpAccess;
+import dev.quorumvip.agent.app.config.LiveConfig;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.member.Fence;
@@ -36,6 +37,7 @@ import dev.quorumvip.agent.net.datagram.Opener;
 import dev.quorumvip.agent.net.datagram.Opening.Opened;
 import dev.quorumvip.agent.net.datagram.Sealer;
 import dev.quorumvip.agent.net.datagram.UdpDatagramPort;
+import dev.quorumvip.agent.net.rest.ControlPlane;
 import dev.quorumvip.agent.net.rest.RestServer;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
@@ -85,6 +87,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -117,7 +120,9 @@ public final class Agent implements AutoCloseable {
      */
     private static final Duration HOOKS_AT_END = Duration.ofSeconds(10);
 
+    private final LiveConfig live;
     private final AgentConfig config;
+    private final CompletableFuture<ConfigReloader> reloader = new CompletableFuture<>();
     private final SecureRandom random = new SecureRandom();
     private final MonotonicRawClock clock = new MonotonicRawClock();
     private final InstantSource wallClock = InstantSource.system();
@@ -134,8 +139,9 @@ public final class Agent implements AutoCloseable {
     private @Nullable Announcer announcer;
 
     /** @param exit ends the process when the agent cannot go on */
-    public Agent(AgentConfig config, IntConsumer exit) {
-        this.config = config;
+    public Agent(LiveConfig live, IntConsumer exit) {
+        this.live = live;
+        this.config = live.started();
         this.exit = exit;
     }
 
@@ -147,8 +153,9 @@ public final class Agent implements AutoCloseable {
     public synchronized void start() throws AgentStartException {
         try {
             // Closed last, because the user's programs may take long. The VIPs are given back before.
-            HookRunner programs = closing(new HookRunner(config.hooks(), clock, HOOKS_AT_END, Program.runner(clock)));
-            HookWatch hooks = new HookWatch(config.nodeName(), config.hooks().keySet(), programs::tell);
+            HookRunner programs =
+                    closing(new HookRunner(live.hooks(), clock, HOOKS_AT_END, Program.runner(clock), findings));
+            HookWatch hooks = new HookWatch(config.nodeName(), live.hooks().keySet(), programs::tell);
             ClusterAddress address = config.bindCluster();
             PcapFramePorts frames = new PcapFramePorts();
             OwnAddress own = new OwnAddress(address.ip(), frames);
@@ -222,7 +229,7 @@ public final class Agent implements AutoCloseable {
             SourceNat sourceNat = closing(inKernel(NftSourceNat::open, SourceNat.NONE));
             fence.layers().forEach(layer -> metrics.fenceLayer(layer.layer(), layer.armed()));
             HealthMonitor health = closing(new HealthMonitor(
-                    config.checkPolicy(),
+                    live.checkPolicy(),
                     closing(new CheckProbes(address.ip(), clock))::probe,
                     change -> owner.deliver(() -> member().ifPresent(in -> in.healthChanged(change))),
                     (kind, outcome, took) -> metrics.healthChecked(
@@ -258,23 +265,20 @@ public final class Agent implements AutoCloseable {
                     sourceNat,
                     config.timing(),
                     config.iface(),
-                    config.labels(),
+                    new ConcurrentSkipListMap<>(live.labels()),
                     new VoterRules(config.maxVoters(), config.zoneLabel()),
                     config.downgradeWindow(),
                     vips -> check(health, vips),
                     hooks,
                     findings,
                     metrics);
-            NodeLifecycle home = new NodeLifecycle(parts, consensus, config, data, random, port, faults, startedAt);
+            NodeLifecycle home = new NodeLifecycle(parts, consensus, live, data, random, port, faults, startedAt);
             home.resume();
             residence = home;
             restartWanted = home.restartWanted();
-            RestServer rest = closing(new RestServer(
-                    config.bindHttp().resolve(),
-                    home.controlPlane(health::report),
-                    registry,
-                    tls,
-                    administrators(clock)));
+            ControlPlane plane = home.controlPlane(health::report);
+            RestServer rest =
+                    closing(new RestServer(config.bindHttp().resolve(), plane, registry, tls, administrators(clock)));
             listening("--bind-http " + config.bindHttp(), rest::start);
             if (link.isPresent()) {
                 prepare(speaker, link.get());
@@ -294,9 +298,15 @@ public final class Agent implements AutoCloseable {
             owner.start();
             events.start(event -> owner.deliver(() -> home.cluster().ifPresent(in -> in.observe(event))));
             await(begun);
+            reloader.complete(new ConfigReloader(live, parts, programs, health, plane, this::member));
         } catch (IOException e) {
             throw new AgentStartException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** Waits until this agent has started. */
+    ConfigReloader awaitReloader() {
+        return reloader.join();
     }
 
     /** Waits until a recovery needs this agent closed and a new one started. Call it after {@link #start}. */

@@ -1,16 +1,19 @@
 package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.config.LiveConfig;
+import dev.quorumvip.agent.linux.process.ReloadSignal;
 import dev.quorumvip.agent.linux.process.ServiceManager;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.storage.StorageException;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs an agent as a process of its own, until SIGTERM, SIGINT or an internal error. */
+/** Runs an agent as a process of its own, until SIGTERM, SIGINT or an internal error. SIGHUP reloads its configuration. */
 public final class AgentLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(AgentLifecycle.class);
 
@@ -28,8 +31,10 @@ public final class AgentLifecycle {
      * @param halt ends the process, without shutdown hooks
      * @return the exit status of an agent that could not start; the reason was logged
      */
-    public static int run(AgentConfig config, IntConsumer halt) {
+    public static int run(AgentConfig first, ConfigReloader.Source source, IntConsumer halt) {
+        LiveConfig config = new LiveConfig(first);
         AgentLifecycle process = new AgentLifecycle(new Agent(config, halt));
+        ReloadSignal.handle(() -> process.reload(source));
         Thread stopper = new Thread(() -> stop(process.agent, halt), "stop");
         Runtime.getRuntime().addShutdownHook(stopper);
         try {
@@ -47,6 +52,19 @@ public final class AgentLifecycle {
             forget(stopper);
             return e instanceof AgentStartException known ? known.exitStatus() : FaultHandler.EXIT_STATUS;
         }
+    }
+
+    private synchronized void reload(ConfigReloader.Source source) {
+        Optional<String> refusal = agent.awaitReloader().reload(source);
+        ReloadResult.of(System.getenv()).ifPresent(result -> {
+            try {
+                result.write(refusal);
+            } catch (IOException e) {
+                LOG.atWarn()
+                        .addKeyValue("reason", e)
+                        .log("cannot report the result of the reload to the service manager");
+            }
+        });
     }
 
     /** Tells the service manager that the agent is ready. If that fails, the agent continues. */

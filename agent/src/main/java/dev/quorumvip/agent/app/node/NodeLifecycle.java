@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.config.LiveConfig;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.recovery.RetirementNotices;
@@ -69,6 +70,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
     private static final Duration BEFORE_RESTART = Duration.ofMillis(250);
 
     private final AgentParts parts;
+    private final LiveConfig live;
     private final AgentConfig config;
     private final DataDirectory data;
     private final RandomGenerator random;
@@ -93,14 +95,15 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
     NodeLifecycle(
             AgentParts parts,
             SwitchedConsensus consensus,
-            AgentConfig config,
+            LiveConfig live,
             DataDirectory data,
             RandomGenerator random,
             ClusterPort port,
             FaultHandler faults,
             Instant startedAt) {
         this.parts = parts;
-        this.config = config;
+        this.live = live;
+        this.config = live.started();
         this.data = data;
         this.random = random;
         this.address = parts.address();
@@ -328,6 +331,10 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
         }
     }
 
+    LiveConfig live() {
+        return live;
+    }
+
     boolean isRemoved() {
         return removed;
     }
@@ -433,6 +440,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
         cluster = inside;
         voterSetLearned(voters);
         recovery.joined(known.clusterId(), inside);
+        inside.onLeaderView(LogNames::learn);
         inside.start();
         inside.watchPorts(new SocketConnector(address.ip()), raft::running);
         consensusMoved();
@@ -488,6 +496,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
                 .leadership(
                         parts.consensus().leadership().leading(),
                         parts.consensus().leadership().term());
+        LogNames.learn(parts.consensus().applied().state());
         if (cluster != null) {
             cluster.consensusMoved();
         }

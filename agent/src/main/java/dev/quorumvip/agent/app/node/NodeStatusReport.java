@@ -266,7 +266,7 @@ final class NodeStatusReport {
                     + " give every node the same --cluster-secret-file");
         }
         warnings.addAll(residence.portWarnings());
-        warnings.addAll(ExecWarnings.of(config.checkPolicy(), view.vips()));
+        warnings.addAll(ExecWarnings.of(residence.live().checkPolicy(), view.vips()));
         if (config.restIsOpen()) {
             warnings.add(HttpAccess.OPEN + ": " + HttpAccess.REMEDY);
         }

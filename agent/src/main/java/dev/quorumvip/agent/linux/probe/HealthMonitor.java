@@ -48,6 +48,7 @@ public final class HealthMonitor implements AutoCloseable {
     private final Thread thread = Thread.ofPlatform().name("health").daemon().unstarted(this::run);
     private final Map<HealthCheck, Probe> probes = new HashMap<>();
     private final Map<CheckRun, Thread> underWay = new HashMap<>();
+    private Map<String, List<HealthCheck>> checked = Map.of();
     private boolean closed;
 
     /**
@@ -89,6 +90,7 @@ public final class HealthMonitor implements AutoCloseable {
      * @param vips the checks of each VIP, by its name. A VIP without checks is healthy
      */
     public synchronized void update(Map<String, List<HealthCheck>> vips) {
+        checked = vips;
         scheduler.update(vips, now());
         probes.keySet().removeIf(check -> !scheduler.watches(check));
         for (CheckRun run : scheduler.takeAbandoned()) {
@@ -98,6 +100,12 @@ public final class HealthMonitor implements AutoCloseable {
             }
         }
         notifyAll();
+    }
+
+    /** Replaces the policy. Checks that it allows or refuses anew start over; the others continue. */
+    public synchronized void use(CheckPolicy policy) {
+        scheduler.use(policy);
+        update(checked);
     }
 
     /** The health of all VIPs now, sorted by name. */

@@ -56,7 +56,7 @@ public final class CheckScheduler {
 
     private record Alarm(long atNanos, ScheduledCheck watch, Consumer<Moment> rings) {}
 
-    private final CheckPolicy policy;
+    private CheckPolicy policy;
     private final HealthMetrics metrics;
     private final RandomGenerator random;
     private final RunQueue network;
@@ -102,6 +102,14 @@ public final class CheckScheduler {
         needed.removeAll(watches.keySet());
         needed.forEach(check -> begin(check, needed.size(), now));
         assignVips(wanted, now);
+    }
+
+    /** Replaces the policy, and drops the checks that it allows or refuses anew. Call {@link #update} next. */
+    public void use(CheckPolicy next) {
+        Set<HealthCheck> unaffected = new LinkedHashSet<>(watches.keySet());
+        unaffected.removeIf(check -> !policy.refusal(check).equals(next.refusal(check)));
+        dropAllBut(unaffected);
+        policy = next;
     }
 
     /** When to call {@link #start} at the latest; empty if nothing is due. */

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Binds and removes many VIPs at a time, with one transaction for all gates and few netlink messages for all addresses.
@@ -45,8 +44,6 @@ record Binder(
 
     /** This many VIPs are bound, in a millisecond or two, before the clock is read again and they are announced. */
     private static final int TOGETHER = 50;
-
-    private static final int LOGGED_SINGLY = 10;
 
     private static final String HELD_UP = "this process was paused while it added or extended the address";
     private static final String NO_GATES =
@@ -95,7 +92,7 @@ record Binder(
         }
         List<Binding> bound = guarded.stream().filter(holdings::has).toList();
         if (!bound.isEmpty()) {
-            log(bound, "VIP bound", null);
+            listener.logBound(bound.stream().map(Binding::what).toList());
             listener.boundChanged(holdings.list());
         }
         return inTime;
@@ -161,7 +158,7 @@ record Binder(
 
     private void changed(Binding now) {
         tellAll(now.what());
-        log(List.of(now), "VIP changed in place", null);
+        HolderLog.log(List.of(now.what()), "VIP changed in place", Map.of());
         listener.boundChanged(holdings.list());
     }
 
@@ -375,7 +372,7 @@ record Binder(
                 listener.unbindFailed(holding.what(), stays);
             }
         }
-        log(off, "VIP removed", why);
+        logRemoval(off, why);
         if (!off.isEmpty()) {
             removeGates(Binding.ips(off), off);
         }
@@ -425,30 +422,9 @@ record Binder(
         }
     }
 
-    /**
-     * Logs one line for each VIP, or a single line for many, because writing hundreds of lines takes longer than
-     * binding.
-     */
-    private static void log(List<Binding> some, String what, @Nullable String why) {
-        if (some.size() > LOGGED_SINGLY) {
-            log(LOG.atInfo().addKeyValue("vips", some.size()).addKeyValue("vip", names(some)), what, why);
-            return;
-        }
-        for (Binding holding : some) {
-            HeldVip held = holding.what();
-            log(
-                    LOG.atInfo()
-                            .addKeyValue("vip", held.vip().vip())
-                            .addKeyValue("address", held.vip().addresses())
-                            .addKeyValue("interface", held.interfaces())
-                            .addKeyValue("grant", held.vip().grant()),
-                    what,
-                    why);
-        }
-    }
-
-    private static void log(LoggingEventBuilder line, String what, @Nullable String why) {
-        (why == null ? line : line.addKeyValue("reason", why)).log(what);
+    private void logRemoval(List<Binding> some, String why) {
+        listener.beforeRemovalIsLogged();
+        HolderLog.log(some.stream().map(Binding::what).toList(), "VIP removed", Map.of("reason", why));
     }
 
     static String names(Collection<Binding> some) {

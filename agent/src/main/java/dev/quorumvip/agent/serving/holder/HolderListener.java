@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 
 /** Is told what {@link AddressKeeper} has done. */
 public interface HolderListener {
@@ -15,6 +16,14 @@ public interface HolderListener {
 
     /** The VIP was bound. It is not announced yet. */
     default void bound(AssignedVip vip) {}
+
+    /** Logs that these VIPs were bound. */
+    default void logBound(List<HeldVip> vips) {
+        HolderLog.bound(vips, Map.of());
+    }
+
+    /** A listener that delays {@link #logBound} must catch up now. */
+    default void beforeRemovalIsLogged() {}
 
     /** The first announcement of a newly bound VIP was sent. */
     default void announced(AssignedVip vip) {}

@@ -1,9 +1,13 @@
 package dev.quorumvip.agent.serving.hook;
 
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.serving.ProgramRunner;
+import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.Severity;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +31,7 @@ public final class HookRunner implements AutoCloseable {
     private final MonotonicClock clock;
     private final Duration patience;
     private final ProgramRunner programs;
+    private final FindingBoard findings;
     private final Map<String, Turn> turns = new HashMap<>();
 
     /** The queue of one virtual IP's states. */
@@ -41,7 +46,13 @@ public final class HookRunner implements AutoCloseable {
     /**
      * @param patience how long {@link #close} waits for programs before it kills them
      */
-    public HookRunner(Map<String, Hook> hooks, MonotonicClock clock, Duration patience, ProgramRunner programs) {
+    public HookRunner(
+            Map<String, Hook> hooks,
+            MonotonicClock clock,
+            Duration patience,
+            ProgramRunner programs,
+            FindingBoard findings) {
+        this.findings = findings;
         this.hooks = Map.copyOf(hooks);
         this.clock = clock;
         this.patience = patience;
@@ -50,7 +61,13 @@ public final class HookRunner implements AutoCloseable {
 
     /** Replaces the hooks. Programs that are running continue. */
     public void use(Map<String, Hook> reloaded) {
+        Map<String, Hook> before = hooks;
         hooks = Map.copyOf(reloaded);
+        before.forEach((vip, hook) -> {
+            if (!hook.equals(reloaded.get(vip))) {
+                findings.clear(key(vip));
+            }
+        });
     }
 
     /** Runs the virtual IP's programs as soon as earlier ones have ended. */
@@ -84,16 +101,26 @@ public final class HookRunner implements AutoCloseable {
     }
 
     private void run(HookCall call, Hook hook, Optional<HookState> told) throws InterruptedException {
-        Optional<List<String>> own = hook.programFor(call.state(), told);
-        if (own.isPresent()) {
-            run(call, own.get(), hook.timeout());
-        }
+        List<List<String>> commands = new ArrayList<>();
+        hook.programFor(call.state(), told).ifPresent(commands::add);
         if (!hook.always().isEmpty()) {
-            run(call, call.withArguments(hook.always()), hook.timeout());
+            commands.add(call.withArguments(hook.always()));
+        }
+        boolean well = !commands.isEmpty();
+        for (List<String> command : commands) {
+            well &= run(call, command, hook.timeout());
+        }
+        if (well) {
+            findings.clear(key(call.vip()));
         }
     }
 
-    private void run(HookCall call, List<String> command, Duration timeout) throws InterruptedException {
+    private static String key(String vip) {
+        return "hook/" + vip;
+    }
+
+    /** Returns whether the program has succeeded. */
+    private boolean run(HookCall call, List<String> command, Duration timeout) throws InterruptedException {
         long begun = clock.nanos();
         String reason;
         boolean well = false;
@@ -111,6 +138,19 @@ public final class HookRunner implements AutoCloseable {
                 .addKeyValue("duration_ms", (clock.nanos() - begun) / 1_000_000)
                 .addKeyValue("reason", reason)
                 .log(well ? "a hook has run" : "a hook has failed");
+        if (!well) {
+            String cause = "a hook of " + call.vip() + " has failed: " + command.getFirst() + " for " + call.state()
+                    + ": " + reason;
+            findings.raise(
+                    key(call.vip()),
+                    Finding.of(
+                                    Severity.WARNING,
+                                    "HOOK_FAILED",
+                                    cause,
+                                    "correct the program; the agent's log has its output")
+                            .forVips(List.of(call.vip())));
+        }
+        return well;
     }
 
     /** The next call, or null if there is none. The calling thread must end then. */

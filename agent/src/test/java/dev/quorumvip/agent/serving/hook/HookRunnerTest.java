@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.linux.process.Program;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.runtime.FindingBoard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,8 +61,8 @@ class HookRunnerTest {
     void keepsTheOrderAndLeavesOutWhatIsOver() throws Exception {
         Path told = said.resolveSibling("told");
         Hook hook = new Hook(Map.of(), shell("echo $3; until [ -e " + told + " ]; do sleep 0.05; done"), LONG);
-        try (HookRunner runner =
-                new HookRunner(Map.of("web", hook), System::nanoTime, LONG, Program.runner(System::nanoTime))) {
+        try (HookRunner runner = new HookRunner(
+                Map.of("web", hook), System::nanoTime, LONG, Program.runner(System::nanoTime), new FindingBoard())) {
             runner.tell(call(HookState.MASTER));
             awaitFirstWord();
             runner.tell(call(HookState.BACKUP));
@@ -69,6 +70,33 @@ class HookRunnerTest {
             Files.createFile(told);
         }
         assertThat(said()).containsExactly("MASTER", "FAULT");
+    }
+
+    @Test
+    void aFailureIsAFindingUntilTheHookSucceedsOrChanges() {
+        Hook hook = new Hook(
+                Map.of(HookState.MASTER, shell("exit 3"), HookState.BACKUP, shell("true")), shell("true"), LONG);
+        FindingBoard findings = new FindingBoard();
+        HookRunner runner =
+                new HookRunner(Map.of("web", hook), System::nanoTime, LONG, Program.runner(System::nanoTime), findings);
+
+        runToEnd(runner, HookState.MASTER);
+        assertThat(findings.all())
+                .singleElement()
+                .satisfies(finding -> assertThat(finding.cause()).contains("a hook of web has failed", "MASTER", "3"));
+        runToEnd(runner, HookState.BACKUP);
+        assertThat(findings.all()).isEmpty();
+
+        runToEnd(runner, HookState.MASTER);
+        runner.use(Map.of("web", hook));
+        assertThat(findings.all()).hasSize(1);
+        runner.use(Map.of());
+        assertThat(findings.all()).isEmpty();
+    }
+
+    private static void runToEnd(HookRunner runner, HookState state) {
+        runner.tell(call(state));
+        runner.close();
     }
 
     @Test
@@ -86,7 +114,11 @@ class HookRunnerTest {
         Hook hook = new Hook(Map.of(), shell("echo begun; sleep 300"), LONG);
         long closing;
         try (HookRunner runner = new HookRunner(
-                Map.of("web", hook), System::nanoTime, Duration.ofMillis(500), Program.runner(System::nanoTime))) {
+                Map.of("web", hook),
+                System::nanoTime,
+                Duration.ofMillis(500),
+                Program.runner(System::nanoTime),
+                new FindingBoard())) {
             runner.tell(call(HookState.STOP));
             awaitFirstWord();
             closing = System.nanoTime();
@@ -97,8 +129,12 @@ class HookRunnerTest {
 
     /** Tells these, and waits for {@code patience} until all are told. */
     private static void run(Duration patience, Hook hook, HookState... states) {
-        try (HookRunner runner =
-                new HookRunner(Map.of("web", hook), System::nanoTime, patience, Program.runner(System::nanoTime))) {
+        try (HookRunner runner = new HookRunner(
+                Map.of("web", hook),
+                System::nanoTime,
+                patience,
+                Program.runner(System::nanoTime),
+                new FindingBoard())) {
             for (HookState state : states) {
                 runner.tell(call(state));
             }
