@@ -23,9 +23,27 @@ public record Node(int number, String name, NetworkNamespace namespace, String p
                 MacAddress.parse(String.format(Locale.ROOT, "02:4d:00:00:00:%02x", 10 + number)));
     }
 
+    /** The same in a subnet of its own, {@code 10.77.NUMBER.0/24}. */
+    Node inOwnSubnet() {
+        return new Node(number, name, namespace, port, "10.77." + number + "." + (10 + number), mac);
+    }
+
     /** Its IPv6 address on the segment. */
     public String address6() {
-        return TestNetwork.SUBNET6 + (10 + number);
+        return subnet6() + (10 + number);
+    }
+
+    /** The router's address in its subnet, if the network is routed. */
+    public String gateway() {
+        return address.substring(0, address.lastIndexOf('.')) + ".1";
+    }
+
+    public String gateway6() {
+        return subnet6() + "1";
+    }
+
+    private String subnet6() {
+        return address.startsWith(TestNetwork.SUBNET) ? TestNetwork.SUBNET6 : "fd00:77:" + number + "::";
     }
 
     @Override

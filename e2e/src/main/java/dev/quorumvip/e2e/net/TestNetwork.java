@@ -35,17 +35,20 @@ public final class TestNetwork implements AutoCloseable {
     private final NetworkNamespace observer;
     private final List<Node> nodes;
     private final PortFilter filter;
+    private final Optional<Router> router;
     private final Thread removal = new Thread(this::remove, "remove-test-network");
 
-    private TestNetwork(String prefix, int nodeCount) {
+    private TestNetwork(String prefix, int nodeCount, boolean routed) {
         this.prefix = prefix;
         this.hub = new NetworkNamespace(prefix + "-hub");
         this.client = new NetworkNamespace(prefix + "-client");
         this.observer = new NetworkNamespace(prefix + "-observer");
         this.nodes = IntStream.rangeClosed(1, nodeCount)
                 .mapToObj(number -> Node.numbered(number, prefix))
+                .map(node -> routed ? node.inOwnSubnet() : node)
                 .toList();
         this.filter = new PortFilter(hub);
+        this.router = routed ? Optional.of(new Router(hub)) : Optional.empty();
     }
 
     /** A segment for this run alone; also removes the segments of runs that were killed. */
@@ -56,7 +59,19 @@ public final class TestNetwork implements AutoCloseable {
 
     /** A segment under a name of the caller's: a later run does not take it for one that was left behind. */
     public static TestNetwork create(String prefix, int nodeCount) {
-        TestNetwork network = new TestNetwork(prefix, nodeCount);
+        return built(new TestNetwork(prefix, nodeCount, false));
+    }
+
+    /**
+     * A network whose hub is a router, with each node in a subnet of its own: {@code 10.77.1.11} and {@code fd00:77:1::11},
+     * {@code 10.77.2.12} and so on. It needs IPv6. {@link #cutOff} and {@link #mute} do not work on it.
+     */
+    public static TestNetwork routed(int nodeCount) {
+        RunName.removeDeadRuns();
+        return built(new TestNetwork(RunName.next().prefix(), nodeCount, true));
+    }
+
+    private static TestNetwork built(TestNetwork network) {
         Runtime.getRuntime().addShutdownHook(network.removal);
         try {
             network.build();
@@ -78,6 +93,7 @@ public final class TestNetwork implements AutoCloseable {
 
     private void build() {
         NetworkNamespace.create(hub.name());
+        router.ifPresent(Router::prepare);
         hub.ip("link", "add", BRIDGE, "type", "bridge", "forward_delay", "0", "mcast_snooping", "0");
         hub.ip("link", "set", BRIDGE, "up");
         for (Node node : nodes) {
@@ -85,10 +101,24 @@ public final class TestNetwork implements AutoCloseable {
         }
         plug(client, CLIENT_PORT, CLIENT_MAC, CLIENT_ADDRESS, CLIENT_ADDRESS6);
         plug(observer, "observer", OBSERVER_MAC, OBSERVER_ADDRESS, OBSERVER_ADDRESS6);
+        router.ifPresent(routing -> routing.connectClients(BRIDGE, List.of(client, observer)));
+        nodes.forEach(this::route);
+    }
+
+    private void route(Node node) {
+        router.ifPresent(routing -> routing.connect(node));
+    }
+
+    public boolean isRouted() {
+        return router.isPresent();
     }
 
     private void plug(NetworkNamespace namespace, String port, MacAddress mac, String address, String address6) {
         NetworkNamespace.create(namespace.name());
+        if (isRouted()) {
+            // Forwarded packets wait for a link-local address, and BGP sessions too.
+            namespace.sysctl("net.ipv6.conf.default.accept_dad=0");
+        }
         attach(namespace, port, mac, address, address6);
     }
 
@@ -134,6 +164,7 @@ public final class TestNetwork implements AutoCloseable {
 
     public void replug(Node node) {
         hub.ip("link", "set", node.port(), "up");
+        route(node);
     }
 
     /** Takes the node's network card out. */
@@ -144,6 +175,7 @@ public final class TestNetwork implements AutoCloseable {
     /** Puts a network card in after {@link #removeInterface}, with the same name and addresses. */
     public void restoreInterface(Node node) {
         attach(node.namespace(), node.port(), node.mac(), node.address(), node.address6());
+        route(node);
     }
 
     /** Sets the node's own interface down, as an administrator would: its IPv4 addresses stay, all else goes. */
@@ -154,6 +186,7 @@ public final class TestNetwork implements AutoCloseable {
     public void setUp(Node node) {
         node.namespace().ip("link", "set", Node.INTERFACE, "up");
         haveIpv6(node.namespace(), node.address6());
+        route(node);
     }
 
     /**
@@ -189,7 +222,9 @@ public final class TestNetwork implements AutoCloseable {
     public void isolate(Node node) {
         List<PortFilter.Port> others = new ArrayList<>(peerPorts(node));
         others.add(new PortFilter.Port(CLIENT_PORT, CLIENT_MAC));
-        filter.part(port(node), others);
+        router.ifPresentOrElse(
+                routing -> routing.isolate(node, CLIENT_ADDRESS, CLIENT_ADDRESS6),
+                () -> filter.part(port(node), others));
     }
 
     /**
@@ -197,12 +232,12 @@ public final class TestNetwork implements AutoCloseable {
      * everyone. Needs the program {@code nft}.
      */
     public void sever(Node node) {
-        filter.part(port(node), peerPorts(node));
+        router.ifPresentOrElse(routing -> routing.sever(node), () -> filter.part(port(node), peerPorts(node)));
     }
 
     /** Undoes {@link #isolate} or {@link #sever} of this node; throws when neither was done. */
     public void rejoin(Node node) {
-        filter.rejoin(port(node));
+        router.ifPresentOrElse(routing -> routing.rejoin(node), () -> filter.rejoin(port(node)));
     }
 
     private List<PortFilter.Port> peerPorts(Node node) {

@@ -123,6 +123,10 @@ public final class PublishedService implements AutoCloseable {
         String hop = isSix(vip) ? node.address6() : node.address();
         observer.sysctl("net.ipv" + family.substring(1) + ".conf." + Node.INTERFACE + ".accept_redirects=0");
         addAddress(observer, clientAddress(node, vip), Node.INTERFACE);
+        if (network.isRouted()) {
+            network.hub().ip(family, "rule", "add", "from", clientAddress(node, vip), "to", vip, "lookup", table);
+            return;
+        }
         observer.ip("neighbour", "replace", hop, "lladdr", node.mac().toString(), "dev", Node.INTERFACE);
         observer.ip(family, "route", "add", vip, "via", hop, "table", table);
         observer.ip(family, "rule", "add", "from", clientAddress(node, vip), "lookup", table);
