@@ -25,6 +25,7 @@ public final class Errno {
     public static final int ENOBUFS = 105;
     public static final int ETIMEDOUT = 110;
     public static final int EHOSTUNREACH = 113;
+    public static final int ESTALE = 116;
 
     private Errno() {}
 

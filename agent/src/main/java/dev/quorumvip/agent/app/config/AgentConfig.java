@@ -9,6 +9,7 @@ import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.hook.Hook;
 import dev.quorumvip.agent.serving.provider.Provider;
+import dev.quorumvip.agent.serving.route.BgpPeers;
 import dev.quorumvip.tls.TlsFiles;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,6 +48,7 @@ import org.slf4j.event.Level;
  * @param failoverProfile the profile that {@code timing} started from
  * @param timing lease duration and renewal interval, from the profile or given one by one
  * @param kernelFence whether deadlines are to be kept by the kernel, to the millisecond
+ * @param bgpPeers the sessions that this machine needs for routed VIPs
  * @param rtPriority 1 to 99 for real-time scheduling of the threads that keep leases, {@value #NO_RT_PRIORITY} for none
  * @param logFormat text or JSON lines
  * @param logLevel the level of the agent's own loggers
@@ -74,6 +76,7 @@ public record AgentConfig(
         FailoverProfile failoverProfile,
         LeaseTiming timing,
         KernelFenceMode kernelFence,
+        BgpPeers bgpPeers,
         int rtPriority,
         LogFormat logFormat,
         Level logLevel) {

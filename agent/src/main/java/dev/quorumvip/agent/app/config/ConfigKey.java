@@ -88,6 +88,10 @@ public enum ConfigKey {
     KERNEL_FENCE(
             "MODE",
             "auto: enforce the end of a lease in the kernel, with nftables; without nftables, failover takes longer. required: refuse to start without nftables. off: do not use nftables. Default: auto"),
+    BGP_PEERS(
+            "IP[,...]",
+            "The routers whose BGP sessions count for VIPs with 'advertise: route'. 'none': this machine needs "
+                    + "no session. Default: all sessions"),
     RT_PRIORITY(
             "N",
             "1 to 99: run the threads that keep leases with real-time priority (SCHED_RR), so that a "
@@ -145,7 +149,7 @@ public enum ConfigKey {
 
     /** Whether it takes several values: a YAML list, or values separated by commas. */
     public boolean isList() {
-        return this == JOIN || this == INITIAL_PEERS || this == LABELS;
+        return this == JOIN || this == INITIAL_PEERS || this == LABELS || this == BGP_PEERS;
     }
 
     /** Whether its value is a path, in which spaces count. */

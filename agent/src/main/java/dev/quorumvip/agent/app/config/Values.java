@@ -2,12 +2,14 @@ package dev.quorumvip.agent.app.config;
 
 import dev.quorumvip.agent.linux.host.PeerNames;
 import dev.quorumvip.agent.model.check.AllowedCommands;
+import dev.quorumvip.agent.model.cluster.AddressSyntax;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.membership.LevelWatch;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
+import dev.quorumvip.agent.serving.route.BgpPeers;
 import dev.quorumvip.api.DurationText;
 import dev.quorumvip.tls.TlsFiles;
 import java.nio.file.Path;
@@ -60,6 +62,9 @@ final class Values {
         Optional<ClusterSecret> secret = clusterSecret(reader);
         Optional<TlsFiles> tls = TlsRules.read(reader);
         KernelFenceMode kernelFence = reader.word(ConfigKey.KERNEL_FENCE, KernelFenceMode.AUTO);
+        BgpPeers bgpPeers = reader.entries(ConfigKey.BGP_PEERS).equals(List.of("none"))
+                ? BgpPeers.NONE
+                : new BgpPeers(true, reader.list(ConfigKey.BGP_PEERS, AddressSyntax::address));
         int rtPriority = reader.one(ConfigKey.RT_PRIORITY, ValueSyntax::realTimePriority, AgentConfig.NO_RT_PRIORITY);
         LogFormat logFormat = reader.word(ConfigKey.LOG_FORMAT, LogFormat.TEXT);
         Level logLevel = reader.word(ConfigKey.LOG_LEVEL, Level.INFO);
@@ -94,6 +99,7 @@ final class Values {
                                 profile.orElseThrow(),
                                 timing.orElseThrow(),
                                 kernelFence,
+                                bgpPeers,
                                 rtPriority,
                                 logFormat,
                                 logLevel));

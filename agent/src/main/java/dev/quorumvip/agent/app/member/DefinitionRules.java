@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
 import dev.quorumvip.agent.model.definition.Egress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.model.definition.VipDefinition.QuorumLossPolicy;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter.Defined;
 import dev.quorumvip.agent.serving.HeldVip;
@@ -57,8 +58,8 @@ final class DefinitionRules implements HolderRules {
     }
 
     @Override
-    public boolean isOnSegment(String vip) {
-        return of(vip).map(VipDefinition::isLayer2).orElse(true);
+    public Optional<Advertise> advertise(String vip) {
+        return of(vip).map(VipDefinition::advertise);
     }
 
     @Override

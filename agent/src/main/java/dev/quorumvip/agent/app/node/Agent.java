@@ -11,6 +11,7 @@ import dev.quorumvip.agent.app.member.OtherAgents;
 import dev.quorumvip.agent.app.warmup.WarmUp;
 import dev.quorumvip.agent.linux.clock.MonotonicRawClock;
 import dev.quorumvip.agent.linux.frames.PcapFramePorts;
+import dev.quorumvip.agent.linux.netlink.DiagBgpSessions;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import dev.quorumvip.agent.linux.netlink.ProcRouterRole;
 import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
@@ -63,6 +64,7 @@ import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.provider.ProviderAdvertiser;
 import dev.quorumvip.agent.serving.provider.ProviderRunner;
+import dev.quorumvip.agent.serving.route.RouteAdvertiser;
 import dev.quorumvip.agent.storage.BoundRecord;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.MachineMarks;
@@ -172,6 +174,7 @@ public final class Agent implements AutoCloseable {
             RtnlLinkTable links = closing(RtnlLinkTable.open());
             RtnlAddressTable addresses = closing(RtnlAddressTable.open());
             RtnlRouteTable routes = closing(RtnlRouteTable.open());
+            DiagBgpSessions bgp = closing(new DiagBgpSessions());
             FaultHandler faults = new FaultHandler(addresses::unbindOurs, this::stopLoop, exit);
             ThreadFactory threads = leaseThreads();
 
@@ -239,6 +242,8 @@ public final class Agent implements AutoCloseable {
                     random,
                     e -> faults.fault("the health checks failed", e)));
             Map<Advertise, Advertiser.Factory> advertisers = new EnumMap<>(Advertise.class);
+            advertisers.put(
+                    Advertise.ROUTE, listener -> new RouteAdvertiser(owner, routes, bgp, config.bgpPeers(), listener));
             config.provider().ifPresent(provider -> {
                 ProviderRunner runner = closing(new ProviderRunner(provider, Program.runner(clock)));
                 advertisers.put(

@@ -43,6 +43,7 @@ final class FirstVip {
     Map<String, Object> read(boolean joins, Set<String> machines) {
         if (joins) {
             refuseGiven("--vip", "has no effect with --join: the cluster already has its virtual IPs");
+            refuseGiven("--advertise", "has no effect with --join: the cluster already has its virtual IPs");
             refuseGiven("--health-check-", "has no effect with --join: the cluster already has its virtual IPs");
             return Map.of();
         }
@@ -55,6 +56,11 @@ final class FirstVip {
         }
         Map<String, Object> definition = new LinkedHashMap<>();
         definition.put("addresses", options.vips);
+        if ("route".equals(options.advertise)) {
+            definition.put("advertise", options.advertise);
+        } else if (options.advertise != null && !options.advertise.equals("layer2")) {
+            problems.add("--advertise", "'" + options.advertise + "' is neither layer2 nor route");
+        }
         check().ifPresent(check -> {
             definition.put("healthChecks", List.of(check));
             // etcd without a quorum makes every API server unwell: no reason to move the address, or to take it away.
@@ -114,6 +120,9 @@ final class FirstVip {
     private static String option(String field) {
         if (field.startsWith("address")) {
             return "--vip";
+        }
+        if (field.equals("advertise")) {
+            return "--advertise";
         }
         if (field.endsWith(".port")) {
             return "--health-check-port";

@@ -14,16 +14,23 @@ import picocli.CommandLine.Spec;
 /** {@code quorumvip manifest}. */
 @Command(
         name = "manifest",
-        description = "Print the files that run agents for a Kubernetes control plane's own virtual IP, before "
-                + "there is an API server. docs/CONTROL-PLANE.md has all steps.",
-        subcommands = {ManifestCommand.StaticPod.class, ManifestCommand.DaemonSet.class, ManifestCommand.Systemd.class})
+        description = "Print the files for a Kubernetes control plane's virtual IP, or for BGP. docs/CONTROL-PLANE.md "
+                + "has all steps for a control plane.",
+        subcommands = {
+            ManifestCommand.StaticPod.class,
+            ManifestCommand.DaemonSet.class,
+            ManifestCommand.Systemd.class,
+            DaemonCommand.Bird.class,
+            DaemonCommand.Frr.class
+        })
 public final class ManifestCommand implements Runnable {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "which one: static-pod, daemonset or systemd?");
+        throw new ParameterException(
+                spec.commandLine(), "which one: static-pod, daemonset or systemd? For BGP: bird or frr");
     }
 
     /** What the three have in common: read the options, report what is wrong, print or write the files. */

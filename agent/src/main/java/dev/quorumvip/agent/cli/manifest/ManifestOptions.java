@@ -19,6 +19,22 @@ final class ManifestOptions {
     String vipName;
 
     @Option(
+            names = "--advertise",
+            paramLabel = "MODE",
+            description = "layer2, or route for machines in different subnets. With route, each machine also needs a "
+                    + "routing daemon: see 'manifest bird'. Default: layer2")
+    @Nullable
+    String advertise;
+
+    @Option(
+            names = "--bgp-peers",
+            split = ",",
+            paramLabel = "IP[,...]",
+            description = "The routers whose BGP sessions count for a routed virtual IP. Default: all sessions")
+    @Nullable
+    List<String> bgpPeers;
+
+    @Option(
             names = "--interface",
             paramLabel = "IF",
             description = "The interface of this machine that carries virtual IPs. Required.")

@@ -113,6 +113,9 @@ final class SetupReader {
         if (options.failoverProfile != null) {
             config.put("failover-profile", options.failoverProfile);
         }
+        if (options.bgpPeers != null) {
+            config.put("bgp-peers", options.bgpPeers);
+        }
         inspect(config, own.isPresent() ? own : peers.stream().findFirst());
         Set<String> machines = new HashSet<>(peers);
         own.ifPresent(machines::add);

@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -36,8 +38,25 @@ final class Precedence {
     /** The same for IPv6 addresses of global scope. */
     private volatile Set<Integer> withoutOwnIpv6 = Set.of();
 
-    /** A VIP as it should be added. */
-    AddressMessage message(AddressOnLink vip, Duration lifetime) {
+    /** Every request for such an address repeats its metric; the kernel would reset it otherwise. */
+    private final Map<AddressOnLink, Long> metrics = new ConcurrentHashMap<>();
+
+    /** The metrics of the addresses that have one. The caller keeps them current. */
+    Map<AddressOnLink, Long> metrics() {
+        return metrics;
+    }
+
+    /** The request that adds a VIP as it should be, or changes it to that. */
+    RtnlChannel.Change addition(AddressOnLink vip, Duration lifetime, int ownFlags) {
+        return flags -> {
+            NetlinkWriter request =
+                    message(vip, lifetime).write(new NetlinkWriter(Rtnetlink.RTM_NEWADDR, ownFlags | flags));
+            Long metric = metrics.get(vip);
+            return metric == null ? request : request.attributeU32(Rtnetlink.IFA_RT_PRIORITY, metric);
+        };
+    }
+
+    private AddressMessage message(AddressOnLink vip, Duration lifetime) {
         return AddressMessage.ours(vip, isPreferred(vip), lifetime);
     }
 
@@ -103,9 +122,7 @@ final class Precedence {
         return global.stream()
                 .filter(address -> vips.contains(address.place()))
                 .filter(vip -> isPreferred(vip.place()) != (vip.preferredSeconds() > 0))
-                .map(vip -> message(vip.place(), lifetime))
-                .<RtnlChannel.Change>map(vip ->
-                        flags -> vip.write(new NetlinkWriter(Rtnetlink.RTM_NEWADDR, flags | Netlink.NLM_F_REPLACE)))
+                .map(vip -> addition(vip.place(), lifetime, Netlink.NLM_F_REPLACE))
                 .toList();
     }
 
@@ -115,7 +132,7 @@ final class Precedence {
         return List.of(
                 flags -> spare.write(new NetlinkWriter(Rtnetlink.RTM_NEWADDR, flags | Netlink.NLM_F_CREATE)),
                 flags -> anew.writeKey(new NetlinkWriter(Rtnetlink.RTM_DELADDR, flags)),
-                flags -> anew.write(new NetlinkWriter(Rtnetlink.RTM_NEWADDR, flags | Netlink.NLM_F_CREATE)),
+                addition(vip, lifetime, Netlink.NLM_F_CREATE),
                 flags -> spare.writeKey(new NetlinkWriter(Rtnetlink.RTM_DELADDR, flags)));
     }
 }

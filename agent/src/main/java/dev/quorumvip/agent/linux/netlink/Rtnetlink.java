@@ -37,7 +37,9 @@ final class Rtnetlink {
     static final int RTA_OIF = 4;
     static final int RTA_GATEWAY = 5;
     static final int RTA_PRIORITY = 6;
+    static final int RTA_PREFSRC = 7;
     static final int RTA_TABLE = 15;
+    static final int RTA_EXPIRES = 23;
 
     // linux/fib_rules.h
     static final int FR_ACT_TO_TBL = 1;
@@ -52,6 +54,7 @@ final class Rtnetlink {
     static final int IFA_LOCAL = 2;
     static final int IFA_CACHEINFO = 6;
     static final int IFA_FLAGS = 8;
+    static final int IFA_RT_PRIORITY = 9;
     static final int IFA_PROTO = 11;
     static final int IFA_F_NODAD = 0x02;
     static final int IFA_F_DADFAILED = 0x08;

@@ -84,7 +84,15 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
 
     @Override
     public Map<AddressOnLink, IOException> bindAll(Collection<AddressOnLink> all, Duration validLifetime) {
+        return bindAll(all, validLifetime, Map.of());
+    }
+
+    @Override
+    public Map<AddressOnLink, IOException> bindAll(
+            Collection<AddressOnLink> all, Duration validLifetime, Map<AddressOnLink, Long> metrics) {
         bound.addAll(all);
+        all.forEach(precedence.metrics()::remove);
+        precedence.metrics().putAll(metrics);
         Map<AddressOnLink, IOException> refused =
                 channel.changeAll("bind", all, addition(BIND, validLifetime), Set.of());
         List<AddressOnLink> existing = refused.entrySet().stream()
@@ -93,7 +101,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
                 .toList();
         if (!existing.isEmpty()) {
             refused.keySet().removeAll(existing);
-            refused.putAll(replace(existing, validLifetime));
+            refused.putAll(replace(existing, validLifetime, metrics));
         }
         return refused;
     }
@@ -102,10 +110,12 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
      * Removes addresses that somebody else added, and binds them anew. Changing them would not be enough: an IPv6
      * address would keep its prefix, and would stay silent if another machine had it when it was added.
      */
-    private Map<AddressOnLink, IOException> replace(List<AddressOnLink> existing, Duration validLifetime) {
+    private Map<AddressOnLink, IOException> replace(
+            List<AddressOnLink> existing, Duration validLifetime, Map<AddressOnLink, Long> metrics) {
         try {
             unbindAll(underEveryPrefix(existing));
             bound.addAll(existing);
+            precedence.metrics().putAll(metrics);
         } catch (IOException e) {
             return existing.stream().collect(Collectors.toMap(address -> address, address -> e));
         }
@@ -138,6 +148,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
         Map<AddressOnLink, IOException> refused = channel.changeAll("unbind", all, RtnlAddressTable::removal, GONE);
         channel.changeAll(othersRoutes, number -> "restore a route"); // The kernel refuses those that still exist.
         all.stream().filter(address -> !refused.containsKey(address)).forEach(bound::remove);
+        all.forEach(precedence.metrics()::remove);
         return refused;
     }
 
@@ -176,9 +187,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
 
     private Function<AddressOnLink, List<RtnlChannel.Change>> addition(int newaddrFlags, Duration validLifetime) {
         Duration lifetime = AddressTable.wholeSeconds(validLifetime);
-        return address -> List.of(flags -> precedence
-                .message(address, lifetime)
-                .write(new NetlinkWriter(Rtnetlink.RTM_NEWADDR, newaddrFlags | flags)));
+        return address -> List.of(precedence.addition(address, lifetime, newaddrFlags));
     }
 
     private static List<RtnlChannel.Change> removal(AddressOnLink address) {

@@ -128,6 +128,10 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
         return switch (route) {
             case VipRoute.OnLink onLink ->
                 List.of(route(onLink, Rtnetlink.RTM_NEWROUTE, CREATE | Netlink.NLM_F_APPEND));
+            case VipRoute.Advertised advertised ->
+                List.of(flags -> route(advertised, Rtnetlink.RTM_NEWROUTE, CREATE | Netlink.NLM_F_REPLACE | flags)
+                        .attribute(Rtnetlink.RTA_PREFSRC, advertised.vip().getAddress())
+                        .attributeU32(Rtnetlink.RTA_EXPIRES, VipRoute.Advertised.LIFETIME.toSeconds()));
             case VipRoute.ByGateway byGateway ->
                 List.of(
                         route(byGateway, Rtnetlink.RTM_NEWROUTE, CREATE | Netlink.NLM_F_REPLACE),
@@ -139,12 +143,29 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
     private static List<RtnlChannel.Change> removals(VipRoute route) {
         return switch (route) {
             case VipRoute.OnLink onLink -> List.of(route(onLink, Rtnetlink.RTM_DELROUTE, 0));
+            case VipRoute.Advertised advertised -> List.of(flags -> route(advertised, Rtnetlink.RTM_DELROUTE, flags));
             case VipRoute.ByGateway byGateway ->
                 List.of(
                         ownTableRule(byGateway, Rtnetlink.RTM_DELRULE, 0),
                         mainTableRule(byGateway, Rtnetlink.RTM_DELRULE, 0),
                         route(byGateway, Rtnetlink.RTM_DELROUTE, 0));
         };
+    }
+
+    /**
+     * It is added with the VIP as its source. When the address goes, the kernel then removes an IPv4 route, and clears the
+     * source of an IPv6 route, which BIRD's filter notices.
+     */
+    private static NetlinkWriter route(VipRoute.Advertised route, int type, int flags) {
+        return RouteMessage.writeOurs(
+                        new NetlinkWriter(type, flags),
+                        route.vip(),
+                        route.vip().getAddress().length * Byte.SIZE,
+                        Rtnetlink.RT_SCOPE_LINK,
+                        0,
+                        route.interfaceIndex(),
+                        Rtnetlink.RT_TABLE_MAIN)
+                .attributeU32(Rtnetlink.RTA_PRIORITY, route.metric());
     }
 
     private static RtnlChannel.Change route(VipRoute.OnLink route, int type, int ownFlags) {

@@ -135,6 +135,9 @@ public final class DefinitionReader {
         draft.ports = new TreeSet<>(list(fields, "ports", MOST_PORTS, Port::parse));
         draft.egress = egress();
         draft.advertise = fields.word("advertise", Advertise.class).orElse(draft.advertise);
+        if (draft.advertise == Advertise.ROUTE && draft.addresses.stream().anyMatch(a -> a.ip().isLinkLocalAddress())) {
+            fields.problem("advertise", ProblemReason.INVALID_VALUE, "a link-local address cannot be routed");
+        }
         draft.connections = fields.word("connections", Connections.class).orElse(draft.connections);
         return problems.isEmpty() ? new Reading.Read(draft.done()) : new Reading.Wrong(problems);
     }

@@ -65,6 +65,15 @@ public interface AddressTable {
     }
 
     /**
+     * The same, and those in {@code metrics} have that metric until they are unbound. FRR announces it: for a local address it
+     * ignores the kernel's routes.
+     */
+    default Map<AddressOnLink, IOException> bindAll(
+            Collection<AddressOnLink> all, Duration validLifetime, Map<AddressOnLink, Long> metrics) {
+        return bindAll(all, validLifetime);
+    }
+
+    /**
      * Prepares to {@link #extend} many, each for itself. It changes nothing yet.
      *
      * @throws IllegalArgumentException for a lifetime that is not positive or too long

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The routes for replies from VIPs. Those that the agent adds are marked, so that it recognises them after a restart.
+ * The routes of VIPs. Those that the agent adds are marked, so that it recognises them after a restart.
  * Other routes are never changed. Safe for use by several threads.
  */
 public interface RouteTable {

@@ -1,8 +1,10 @@
 package dev.quorumvip.agent.serving.address;
 
+import dev.quorumvip.agent.model.cluster.GrantNumber;
 import java.net.InetAddress;
+import java.time.Duration;
 
-/** A route that a VIP needs so that its answers reach their clients. */
+/** A route that a VIP needs, for its replies or to attract its traffic. */
 public sealed interface VipRoute {
     /** The kernel's number of the interface by which answers leave. */
     int interfaceIndex();
@@ -18,6 +20,30 @@ public sealed interface VipRoute {
         @Override
         public String toString() {
             return subnet.getHostAddress() + "/" + prefixLength + " on interface " + interfaceIndex;
+        }
+    }
+
+    /**
+     * To the VIP itself, for a routing daemon to announce with the metric as its MED. An IPv4 route ends with its address. An
+     * IPv6 route ends after {@link #LIFETIME}, unless it is added again.
+     */
+    record Advertised(int interfaceIndex, InetAddress vip, long metric) implements VipRoute {
+        public static final Duration LIFETIME = Duration.ofSeconds(10);
+
+        /** All metrics are above this. FRR's configuration tells them from other programs' by it. */
+        public static final long METRIC_FLOOR = 1_000_000;
+
+        /** FRR reads the bits above the low 24 as a distance. */
+        private static final long METRICS = 15_000_000;
+
+        /** Falls with each grant, so that routers prefer the newest holder. After 15 million grants it starts over. */
+        public static long metricOf(GrantNumber grant) {
+            return METRIC_FLOOR + METRICS - grant.value() % METRICS;
+        }
+
+        @Override
+        public String toString() {
+            return vip.getHostAddress() + " with metric " + metric + " on interface " + interfaceIndex;
         }
     }
 

@@ -75,6 +75,7 @@ public final class AddressKeeper {
     private List<AssignedVip> inLine = List.of();
     private long lookedAt;
     private boolean lookSoon;
+    private boolean metricsDue;
 
     public AddressKeeper(
             AddressTable addresses,
@@ -220,6 +221,10 @@ public final class AddressKeeper {
             // All VIPs that are held here are wanted, so the two are the same if their numbers are.
             inLine = holdings.size() == wanted.size() && changed(wanted).isEmpty() ? wanted : List.of();
         }
+        if (metricsDue) {
+            metricsDue = !binder.updateMetrics(lease);
+            tooOld |= metricsDue;
+        }
         if (!binder.extendLifetimes(lease) && !lease.validAt(clock.nanos())) {
             keeping.withoutLease(wanted, lease);
         }
@@ -277,6 +282,7 @@ public final class AddressKeeper {
     /** Definitions have changed, and with them perhaps when announcements are due. */
     public void rulesChanged() {
         advertiser.reschedule();
+        metricsDue = true;
         routes.rulesChanged();
     }
 

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
 import dev.quorumvip.agent.serving.Advertiser;
@@ -73,7 +74,8 @@ record Binder(
         if (!mayBind(lease)) {
             return false;
         }
-        List<Binding> all = vips.stream().map(Binding::new).toList();
+        List<Binding> all =
+                vips.stream().map(vip -> new Binding(vip, isRouted(vip, false))).toList();
         all.forEach(holdings::add);
         if (!openGates(all, lease)) {
             letGo(all.stream().filter(holdings::has).toList(), NO_GATES);
@@ -103,7 +105,7 @@ record Binder(
      * touched.
      */
     void narrow(Binding before, HeldVip next) {
-        Binding after = new Binding(next);
+        Binding after = new Binding(next, before.routed());
         holdings.replace(before, after);
         String formerName = before.what().vip().vip();
         if (!formerName.equals(next.vip().vip())) {
@@ -122,7 +124,7 @@ record Binder(
         if (!mayBind(lease) || !gates.haveBegun(lease)) {
             return false;
         }
-        Binding after = new Binding(next);
+        Binding after = new Binding(next, before.routed());
         List<AddressOnLink> added = without(after, before);
         Map<AddressOnLink, IOException> refused = new HashMap<>();
         try {
@@ -131,7 +133,7 @@ record Binder(
                 letGoUnlessStaying(holdings.all(), NO_GATES);
                 return false;
             }
-            refused.putAll(addresses.bindAll(added, plan.lifetime()));
+            refused.putAll(addresses.bindAll(added, plan.lifetime(), Binding.metrics(List.of(after))));
         } catch (IOException e) {
             added.forEach(address -> refused.put(address, e));
         }
@@ -154,6 +156,33 @@ record Binder(
             listener.cannotAdd(next.vip(), ips(refused.keySet()));
         }
         return inTime;
+    }
+
+    /**
+     * Binds the addresses of VIPs again that have become routed, or are no longer. FRR does not notice a changed metric. Their
+     * gates stay open, and their connections survive.
+     *
+     * @return false if the newest confirmed round is too old, or is by now
+     */
+    boolean updateMetrics(SessionLease lease) {
+        for (Binding before : holdings.all()) {
+            if (isRouted(before.what(), before.routed()) != before.routed()) {
+                if (!mayBind(lease)) {
+                    return false;
+                }
+                Binding after = new Binding(before.what(), !before.routed());
+                holdings.replace(before, after);
+                if (!put(List.of(after), lease)) {
+                    return false;
+                }
+                advertiser.advertiseAgain(after.what());
+            }
+        }
+        return true;
+    }
+
+    private boolean isRouted(HeldVip held, boolean ifUnknown) {
+        return rules.advertise(held.vip().vip()).map(Advertise.ROUTE::equals).orElse(ifUnknown);
     }
 
     private void changed(Binding now) {
@@ -295,7 +324,8 @@ record Binder(
 
     /** Binds addresses. False if the time for that passed meanwhile. */
     private boolean put(List<Binding> some, SessionLease lease) {
-        Map<AddressOnLink, IOException> refused = addresses.bindAll(Binding.addresses(some), plan.lifetime());
+        Map<AddressOnLink, IOException> refused =
+                addresses.bindAll(Binding.addresses(some), plan.lifetime(), Binding.metrics(some));
         if (!mayTouch(lease)) {
             letGo(some, HELD_UP);
             return false;

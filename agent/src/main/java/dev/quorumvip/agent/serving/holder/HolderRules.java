@@ -2,8 +2,10 @@ package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Optional;
 
 /** Settings for the holder from the VIPs' definitions, by name. VIPs that are not known here have the defaults. */
 public interface HolderRules {
@@ -20,9 +22,9 @@ public interface HolderRules {
         return false;
     }
 
-    /** Whether the VIP's subnet is on the segment of its interface. Otherwise a router sends its traffic to the holder. */
-    default boolean isOnSegment(String vip) {
-        return true;
+    /** How the VIP is advertised; empty if it is not known here. */
+    default Optional<Advertise> advertise(String vip) {
+        return Optional.empty();
     }
 
     /** The routers for replies to clients in other subnets; at most one for IPv4 and one for IPv6. */

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.Link;
@@ -34,6 +35,7 @@ record ReturnPath(
         Map<Object, ReturnPath> ways = new LinkedHashMap<>();
         for (HeldVip held : all) {
             String name = held.vip().vip();
+            boolean onSegment = rules.advertise(name).orElse(Advertise.LAYER2) == Advertise.LAYER2;
             for (VipAddress address : held.vip().addresses()) {
                 InetAddress ip = address.ip();
                 Link link = held.linkOf(ip);
@@ -41,7 +43,7 @@ record ReturnPath(
                     continue; // it has its route with the interface
                 }
                 // Subnets of two have no clients.
-                if (rules.isOnSegment(name) && address.prefixLength() < ip.getAddress().length * Byte.SIZE - 1) {
+                if (onSegment && address.prefixLength() < ip.getAddress().length * Byte.SIZE - 1) {
                     VipRoute route = new VipRoute.OnLink(link.index(), address.subnet(), address.prefixLength());
                     ways.computeIfAbsent(
                             route,

@@ -1,0 +1,168 @@
+package dev.quorumvip.agent.cli.manifest;
+
+import dev.quorumvip.agent.model.cluster.AddressSyntax;
+import dev.quorumvip.api.IpText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options of a routing daemon's configuration. All stay text, so that all problems can be reported together. */
+final class BgpOptions {
+    /** RFC 7300 reserves the last number. */
+    private static final long HIGHEST_AS = 4_294_967_294L;
+
+    /** What both daemons read without escapes, up to TCP_MD5SIG_MAXKEYLEN of {@code linux/tcp.h}. */
+    private static final Pattern PASSWORD = Pattern.compile("[!-~&&[^\"\\\\]]{1,80}");
+
+    @Option(
+            names = "--local-as",
+            paramLabel = "AS",
+            description = "The AS number of this machine. Give all machines the same: "
+                    + "routers compare the MED only within one AS. Required.")
+    private @Nullable String localAs;
+
+    @Option(
+            names = "--peer",
+            split = ",",
+            paramLabel = "IP",
+            description = "A router's address. May be repeated. IPv4 addresses "
+                    + "are announced to IPv4 peers, and IPv6 addresses to IPv6 peers. Required.")
+    private List<String> peers = new ArrayList<>();
+
+    @Option(
+            names = "--peer-as",
+            split = ",",
+            paramLabel = "AS",
+            description = "The routers' AS number: one for all peers, or one "
+                    + "for each in their order. The same as --local-as means iBGP. Required.")
+    private List<String> peerAs = new ArrayList<>();
+
+    @Option(
+            names = "--router-id",
+            paramLabel = "IPV4",
+            description = "This machine's BGP identifier. Needed if it has no IPv4 "
+                    + "address. Default: the daemon takes one of its IPv4 addresses")
+    private @Nullable String routerId;
+
+    @Option(names = "--password-file", paramLabel = "FILE", description = "File with the sessions' TCP MD5 password.")
+    private @Nullable Path passwordFile;
+
+    @Option(names = "--bfd", description = "Use BFD. Failover needs it only if the machines are in different ASes.")
+    private boolean bfd;
+
+    @Option(names = "--multihop", description = "The peers are not in a subnet of this machine.")
+    private boolean multihop;
+
+    /** The values that all peers share; of no use if there were problems. */
+    TemplateValues shared(SetupProblems problems) {
+        Map<String, String> values = new HashMap<>();
+        if (localAs == null) {
+            problems.add("--local-as", "is required: the AS number of this machine, such as 65001");
+        } else {
+            values.put("local-as", as("--local-as", localAs, problems));
+        }
+        if (routerId != null) {
+            address("--router-id", routerId, problems).ifPresent(id -> {
+                if (!(id instanceof Inet4Address) || id.isAnyLocalAddress()) {
+                    problems.add("--router-id", "must be an IPv4 address other than 0.0.0.0; any unique one will do");
+                }
+                values.put("router-id", IpText.of(id));
+            });
+        } else if (!peers.isEmpty() && peers.stream().allMatch(peer -> peer.contains(":"))) {
+            problems.warn("--router-id", "is needed if this machine has no IPv4 address");
+        }
+        if (passwordFile != null) {
+            values.put("password", password(passwordFile, problems));
+        }
+        if (bfd && multihop) {
+            problems.add("--bfd", "works only with peers in a subnet of this machine, not with --multihop");
+        } else if (bfd || multihop) {
+            values.put(bfd ? "bfd" : "multihop", "");
+        }
+        return new TemplateValues(values);
+    }
+
+    /** The values for each peer, including the shared ones. */
+    List<TemplateValues> peers(TemplateValues shared, SetupProblems problems) {
+        if (peers.isEmpty()) {
+            problems.add("--peer", "is required: a router's address, such as 192.0.2.1");
+        }
+        if (peerAs.isEmpty()) {
+            problems.add("--peer-as", "is required: the routers' AS number, such as 65000");
+        } else if (peerAs.size() > 1 && peerAs.size() != peers.size()) {
+            problems.add("--peer-as", "has " + peerAs.size() + " numbers: give one, or one for each --peer");
+        }
+        List<String> numbers =
+                peerAs.stream().map(text -> as("--peer-as", text, problems)).toList();
+        List<InetAddress> addresses = peerAddresses("--peer", peers, problems);
+        List<TemplateValues> all = new ArrayList<>();
+        for (int i = 0; i < addresses.size() && problems.isEmpty(); i++) {
+            String number = numbers.get(numbers.size() == 1 ? 0 : i);
+            TemplateValues peer = shared.with("number", Integer.toString(i + 1))
+                    .with("peer", IpText.of(addresses.get(i)))
+                    .with("peer-as", number)
+                    .with("family", addresses.get(i) instanceof Inet4Address ? "ipv4" : "ipv6");
+            all.add(number.equals(shared.get("local-as")) ? peer : peer.with("external", ""));
+        }
+        return all;
+    }
+
+    private static List<InetAddress> peerAddresses(String option, List<String> texts, SetupProblems problems) {
+        List<InetAddress> addresses = new ArrayList<>();
+        for (String text : texts) {
+            address(option, text, problems).ifPresent(ip -> {
+                if (ip.isAnyLocalAddress() || ip.isMulticastAddress() || ip.isLoopbackAddress()) {
+                    problems.add(option, text + " is not the address of another machine");
+                } else if (ip.isLinkLocalAddress() && !(ip instanceof Inet4Address)) {
+                    problems.add(option, text + " is link-local: give the router's global address");
+                } else if (addresses.contains(ip)) {
+                    problems.add(option, text + " is given twice");
+                }
+                addresses.add(ip);
+            });
+        }
+        return addresses;
+    }
+
+    private static Optional<InetAddress> address(String option, String text, SetupProblems problems) {
+        try {
+            return Optional.of(AddressSyntax.address(text.strip()));
+        } catch (IllegalArgumentException e) {
+            problems.add(option, String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    private static String as(String option, String text, SetupProblems problems) {
+        long number = text.matches("[0-9]{1,10}") ? Long.parseLong(text) : 0;
+        if (number < 1 || number > HIGHEST_AS) {
+            problems.add(option, "'" + text + "' is not an AS number from 1 to " + HIGHEST_AS);
+        }
+        return Long.toString(number);
+    }
+
+    private static String password(Path file, SetupProblems problems) {
+        try (InputStream in = Files.newInputStream(file)) {
+            String password = new String(in.readNBytes(1024), StandardCharsets.UTF_8).strip();
+            if (!PASSWORD.matcher(password).matches()) {
+                problems.add("--password-file", file + " must have 1 to 80 ASCII characters, without space, \" and \\");
+            }
+            return password;
+        } catch (IOException e) {
+            problems.add("--password-file", file + " cannot be read");
+            return "";
+        }
+    }
+}

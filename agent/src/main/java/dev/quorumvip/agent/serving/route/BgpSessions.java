@@ -1,0 +1,16 @@
+package dev.quorumvip.agent.serving.route;
+
+import java.net.InetAddress;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** The BGP sessions of this machine, whichever daemon has them. */
+@FunctionalInterface
+public interface BgpSessions {
+    /**
+     * Finds the peers with an established session, without blocking. Call it again only after it has completed.
+     *
+     * @param search whether to look for new sessions even if all known ones are up, which costs more
+     */
+    CompletableFuture<Set<InetAddress>> established(boolean search);
+}

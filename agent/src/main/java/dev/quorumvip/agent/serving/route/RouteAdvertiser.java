@@ -1,0 +1,169 @@
+package dev.quorumvip.agent.serving.route;
+
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.serving.Advertiser;
+import dev.quorumvip.agent.serving.HeldVip;
+import dev.quorumvip.agent.serving.address.RouteTable;
+import dev.quorumvip.agent.serving.address.VipRoute;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a kernel route for each address of a held VIP, with the metric of its grant.
+ *
+ * <ul>
+ *   <li>After a VIP was bound, it adds the routes. It adds them again every two seconds, because IPv6 routes expire and
+ *       other programs may remove routes.
+ *   <li>After the kernel has refused a route, it retries. After ten failures in a row it gives the VIP up.
+ *   <li>Before a VIP is unbound, it removes the routes.
+ * </ul>
+ */
+public final class RouteAdvertiser implements Advertiser {
+    private static final Logger LOG = LoggerFactory.getLogger(RouteAdvertiser.class);
+
+    private static final Duration REFRESH = VipRoute.Advertised.LIFETIME.dividedBy(5);
+    private static final Duration RETRY = Duration.ofMillis(100);
+    private static final int ATTEMPTS = 10;
+
+    private final AgentLoop loop;
+    private final RouteTable table;
+    private final SessionWatch sessions;
+    private final Listener listener;
+    private final Map<GrantNumber, Advertisement> active = new HashMap<>();
+    private long dueNanos;
+
+    private static final class Advertisement {
+        private final HeldVip held;
+        private final List<VipRoute> routes;
+        private Runnable advertised;
+        private int failures;
+
+        Advertisement(HeldVip held, Runnable advertised) {
+            long metric = VipRoute.Advertised.metricOf(held.vip().grant());
+            this.held = held;
+            this.advertised = advertised;
+            this.routes = held.addresses().stream()
+                    .<VipRoute>map(address -> new VipRoute.Advertised(address.interfaceIndex(), address.ip(), metric))
+                    .toList();
+        }
+    }
+
+    public RouteAdvertiser(AgentLoop loop, RouteTable table, BgpSessions sessions, BgpPeers peers, Listener listener) {
+        this.loop = loop;
+        this.table = table;
+        this.sessions = new SessionWatch(loop, sessions, peers, listener::changed);
+        this.listener = listener;
+    }
+
+    @Override
+    public Optional<InabilityReason> inability(VipDefinition vip) {
+        return sessions.inability(vip);
+    }
+
+    @Override
+    public void defined(Collection<VipDefinition> own, Map<String, VipDefinition> all) {
+        sessions.watchFor(own);
+    }
+
+    @Override
+    public void advertise(HeldVip held, Supplier<AnnouncementSchedule> schedule, Runnable advertised) {
+        if (active.isEmpty()) {
+            dueNanos = loop.now() + REFRESH.toNanos();
+        }
+        Advertisement next = new Advertisement(held, advertised);
+        Advertisement before = active.put(held.vip().grant(), next);
+        if (before != null) {
+            remove(before.routes.stream()
+                    .filter(route -> !next.routes.contains(route))
+                    .toList());
+            next.failures = before.failures;
+        }
+        add(List.of(next));
+    }
+
+    @Override
+    public void advertiseAgain(HeldVip held) {
+        Optional.ofNullable(active.get(held.vip().grant())).ifPresent(current -> add(List.of(current)));
+    }
+
+    @Override
+    public boolean confirmed(HeldVip held) {
+        Advertisement current = active.get(held.vip().grant());
+        return current != null && current.failures == 0;
+    }
+
+    @Override
+    public void withdraw(HeldVip held) {
+        Optional.ofNullable(active.remove(held.vip().grant())).ifPresent(gone -> remove(gone.routes));
+    }
+
+    @Override
+    public OptionalLong tick() {
+        if (active.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        if (loop.now() - dueNanos >= 0) {
+            dueNanos = loop.now() + REFRESH.toNanos();
+            add(List.copyOf(active.values()));
+        }
+        return OptionalLong.of(dueNanos);
+    }
+
+    private void add(List<Advertisement> some) {
+        Map<VipRoute, IOException> refused =
+                table.addAll(some.stream().flatMap(each -> each.routes.stream()).toList());
+        for (Advertisement each : some) {
+            each.routes.stream()
+                    .map(refused::get)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .ifPresentOrElse(why -> refused(each, why), () -> added(each));
+        }
+    }
+
+    private void added(Advertisement current) {
+        if (current.failures > 0) {
+            current.failures = 0;
+            listener.changed();
+        }
+        Runnable once = current.advertised;
+        current.advertised = () -> {};
+        once.run();
+    }
+
+    private void refused(Advertisement current, IOException why) {
+        dueNanos = loop.now() + RETRY.toNanos();
+        current.failures++;
+        if (current.failures == 1) {
+            LOG.atWarn()
+                    .addKeyValue("vip", current.held.vip().vip())
+                    .addKeyValue("reason", why.getMessage())
+                    .log("cannot add the VIP's route: retrying");
+            listener.changed();
+        } else if (current.failures >= ATTEMPTS) {
+            listener.failed(current.held.vip());
+        }
+    }
+
+    private void remove(List<VipRoute> routes) {
+        table.removeAll(routes)
+                .forEach((route, why) -> LOG.atWarn()
+                        .addKeyValue("route", route)
+                        .addKeyValue("reason", why.getMessage())
+                        .log("cannot remove the VIP's route: it ends with its address or its lifetime"));
+    }
+}

@@ -1,0 +1,308 @@
+package dev.quorumvip.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorumvip.e2e.agent.Cluster;
+import dev.quorumvip.e2e.bgp.Bgp;
+import dev.quorumvip.e2e.bgp.Bgp.Peering;
+import dev.quorumvip.e2e.bgp.Daemon;
+import dev.quorumvip.e2e.bgp.WatchedService;
+import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.TestNetwork;
+import dev.quorumvip.e2e.probe.ServedRequests.Request;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Three nodes in three subnets behind a router. The first and the third run BIRD, the second FRR. */
+@Tag("thorough")
+@TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@ExtendWith(RepeatOnBusyMachine.class)
+@SuppressWarnings("NullAway.Init") // the fields are set before the tests
+class RoutedIT implements RepeatOnBusyMachine.Repeatable {
+    private static final List<Daemon> DAEMONS = List.of(Daemon.BIRD, Daemon.FRR, Daemon.BIRD);
+
+    private static final String ANNOUNCEMENTS = "quorumvip_announcements";
+
+    /** Well below the hold time of 90 s. */
+    private static final Duration SOON = Duration.ofSeconds(25);
+
+    private TestNetwork network;
+    private Cluster cluster;
+    private Bgp bgp;
+    private WatchedService service;
+    private Node bird;
+    private Node frr;
+    private Node third;
+    private Instant testStart;
+    private int clusters;
+
+    @BeforeAll
+    void form() throws Exception {
+        network = TestNetwork.routed(3);
+        cluster = Cluster.on(
+                network, Path.of("target", "e2e", "RoutedIT-" + ++clusters).toAbsolutePath());
+        bird = cluster.nodes().get(0);
+        frr = cluster.nodes().get(1);
+        third = cluster.nodes().get(2);
+        // Neither is a VIP, so no daemon may announce them.
+        for (Node node : cluster.nodes()) {
+            node.namespace().ip("address", "add", "198.51.100.1/32", "dev", "lo", "metric", "100");
+            node.namespace().ip("route", "add", "198.51.100.2/32", "dev", Node.INTERFACE);
+        }
+        bgp = new Bgp(cluster, DAEMONS, Peering.PLAIN);
+        bgp.startAll();
+        cluster.found(cluster.nodes(), "--failover-profile", "conservative");
+        assertThat(cluster.awaitFounded(ClusterFixture.READY))
+                .as(cluster::condition)
+                .isTrue();
+        service = new WatchedService(cluster, Duration.ofMillis(20));
+        await("the newest feature level", () -> cluster.rest(bird).hasNewestFeatureLevel());
+        define("route");
+        // A node fences the address once it knows the definition.
+        await(
+                "all nodes know the VIP",
+                () -> cluster.nodes().stream()
+                        .allMatch(node -> service.shownBy(node)
+                                .filter(vip -> vip.path("state").asText().equals("HELD"))
+                                .isPresent()));
+        holdOn(bird);
+        Instant since = Instant.now();
+        await("more requests", () -> service.served().since(since).size() > 50);
+    }
+
+    @BeforeEach
+    void begin() throws Exception {
+        bgp.startAll();
+        testStart = Instant.now();
+    }
+
+    @AfterEach
+    void neverTwo() {
+        assertThat(service.served().outOfTurn(testStart, Instant.now())).isEmpty();
+        service.served().forgetBefore(Instant.now());
+    }
+
+    @Override
+    public void beginAgain() throws Exception {
+        neverTwo();
+        close();
+        form();
+        begin();
+    }
+
+    @AfterAll
+    void close() {
+        if (service != null) {
+            service.close();
+        }
+        if (cluster != null) {
+            cluster.close();
+        }
+    }
+
+    @Test
+    @Order(1)
+    void theNewestHolderWinsWhileTheSessionOfTheFormerIsUp() {
+        for (List<Node> pair : List.of(List.of(bird, frr), List.of(frr, third))) {
+            Node former = pair.getFirst();
+            holdOn(former);
+            network.isolate(former);
+            awaitServedByAnotherThan(former);
+            // Between BIRD and FRR, only the MED may decide.
+            moveTo(pair.getLast());
+            for (String ip : service.ips()) {
+                assertThat(bgp.announcers(ip)).contains(former);
+            }
+            network.rejoin(former);
+            await("the stale routes are withdrawn", () -> announcersExclude(former));
+        }
+        assertThat(bgp.ask("show route where source = RTS_BGP"))
+                .contains("203.0.113.5/32", "2001:db8:5::5/128")
+                .doesNotContain("198.51.100.", "/24", "/64");
+    }
+
+    @Test
+    @Order(2)
+    void usesNoArpAndNoSubnet() {
+        holdOn(bird);
+
+        assertThat(service.define("route").body()).doesNotContain("subnet");
+        assertThat(cluster.rest(bird).status().toString()).doesNotContain("203.0.113.0/24");
+        assertThat(bird.namespace().ip("route", "show", "203.0.113.0/24")).isEmpty();
+        for (Node node : cluster.nodes()) {
+            assertThat(cluster.rest(node).get("/metrics").body().lines())
+                    .filteredOn(line -> line.startsWith(ANNOUNCEMENTS))
+                    .allMatch(line -> line.endsWith(" 0.0"));
+            assertThat(service.shownBy(node).orElseThrow().path("seen")).isEmpty();
+        }
+    }
+
+    @Test
+    @Order(3)
+    void onlyTheHolderServesWhenTheRouterSpreadsTraffic() throws Exception {
+        holdOn(bird);
+        String spread = "route %s %s metric 1 nexthop via %s nexthop via %s nexthop via %s";
+        List<String> routes = List.of(
+                spread.formatted("%s", service.ips().getFirst(), bird.address(), frr.address(), third.address()),
+                spread.formatted("%s", service.ips().getLast(), bird.address6(), frr.address6(), third.address6()));
+        routes.forEach(route -> network.hub().ip(route.formatted("add").split(" ")));
+        assertThat(bgp.nextHops(service.ips().getFirst())).containsAll(cluster.nodes());
+
+        // A frozen agent leaves its addresses on the interface.
+        cluster.pause(bird);
+        awaitServedByAnotherThan(bird);
+        Instant moved = Instant.now();
+        await("more requests", () -> service.served().since(moved).size() > 100);
+        assertThat(service.served().since(moved)).extracting(Request::server).doesNotContain(bird.name());
+
+        cluster.resume(bird);
+        routes.forEach(route -> network.hub().ip(route.formatted("delete").split(" ")));
+    }
+
+    @Test
+    @Order(4)
+    void aMachineWithoutASessionLosesTheVipAndStatusSaysWhy() throws Exception {
+        holdOn(third);
+
+        bgp.kill(third);
+
+        awaitServedByAnotherThan(third);
+        await("the reason", () -> unable(bird).equals(Set.of("n3 NO_BGP_SESSION")));
+        assertThat(cluster.cli(bird, "status", "-o", "json").output()).contains("NO_BGP_SESSION");
+        bgp.start(third);
+
+        bgp.ask("disable n2_ipv6");
+        await("one family is not enough", () -> unable(bird).equals(Set.of("n2 NO_BGP_SESSION")));
+        bgp.ask("enable n2_ipv6");
+        holdOn(frr);
+    }
+
+    @Test
+    @Order(5)
+    void aVipChangesItsModeUnderItsGrant() {
+        holdOn(frr);
+
+        define("layer2");
+        await("the routes are withdrawn", () -> announcersExclude(frr));
+        define("route");
+
+        await("the routes are back", () -> routedTo(frr));
+        assertThat(service.shownBy(bird)
+                        .orElseThrow()
+                        .at("/lastTransition/reason")
+                        .asText())
+                .isEqualTo("MOVED");
+    }
+
+    @Test
+    @Order(6)
+    void theRoutesOfAKilledAgentAreWithdrawn() {
+        holdOn(third);
+
+        cluster.kill(third);
+
+        awaitServedByAnotherThan(third);
+        await("BIRD withdraws both routes", () -> announcersExclude(third));
+        cluster.restart(third);
+        assertThat(cluster.awaitReady(List.of(third), ClusterFixture.READY)).isTrue();
+        assertThat(third.namespace().ip("-6", "route", "show", "proto", "81")).isEmpty();
+    }
+
+    @Test
+    @Order(7)
+    void worksWithIbgpBfdAndAPassword() throws Exception {
+        bgp.killAll();
+        bgp = new Bgp(cluster, DAEMONS, Peering.INTERNAL_WITH_BFD_AND_PASSWORD);
+        bgp.startAll();
+
+        await(
+                "six BFD sessions",
+                () -> bgp.ask("show bfd sessions")
+                                .lines()
+                                .filter(line -> line.contains(" Up "))
+                                .count()
+                        == 6);
+        holdOn(frr);
+        holdOn(bird);
+    }
+
+    private void define(String advertise) {
+        await("the VIP is accepted", () -> service.define(advertise).status() == 202);
+    }
+
+    private void holdOn(Node node) {
+        await("all nodes could hold the VIP", () -> unable(node).isEmpty());
+        moveTo(node);
+    }
+
+    private void moveTo(Node node) {
+        await("the VIP is held by " + node, () -> {
+            JsonNode vip = service.shownBy(node).orElseThrow();
+            if (!vip.at("/holder/name").asText().equals(node.name())) {
+                cluster.rest(node).request("POST", WatchedService.PATH + "/move", "{\"to\":\"" + node + "\"}");
+                return false;
+            }
+            return vip.path("state").asText().equals("HELD") && routedTo(node);
+        });
+        Instant since = Instant.now();
+        await(node + " serves", () -> service.serverSince(since).equals(Optional.of(node)));
+    }
+
+    private boolean routedTo(Node node) {
+        return service.ips().stream().allMatch(ip -> bgp.nextHops(ip).equals(List.of(node)));
+    }
+
+    private boolean announcersExclude(Node node) {
+        return service.ips().stream().noneMatch(ip -> bgp.announcers(ip).contains(node));
+    }
+
+    private void awaitServedByAnotherThan(Node former) {
+        Instant since = Instant.now();
+        await(
+                "another node than " + former + " serves",
+                () -> service.serverSince(since)
+                        .filter(node -> !node.equals(former))
+                        .isPresent());
+    }
+
+    private Set<String> unable(Node asked) {
+        return service.shownBy(asked)
+                .orElseThrow()
+                .path("unable")
+                .valueStream()
+                .map(why -> why.path("node").asText() + " " + why.path("reason").asText())
+                .collect(Collectors.toSet());
+    }
+
+    private void await(String what, BooleanSupplier condition) {
+        if (!RepeatOnBusyMachine.await(SOON, condition)) {
+            throw new AssertionError("not within %s: %s%n%s%n%s%n%s"
+                    .formatted(
+                            SOON,
+                            what,
+                            bgp.ask("show protocols"),
+                            bgp.ask("show route all where source = RTS_BGP"),
+                            cluster.condition()));
+        }
+    }
+}
