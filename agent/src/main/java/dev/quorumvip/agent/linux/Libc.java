@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Libc {
     public static final int AF_UNIX = 1;
+    public static final int AF_INET = 2;
+    public static final int AF_INET6 = 10;
     public static final int AF_NETLINK = 16;
+    public static final int AF_PACKET = 17;
     public static final int SOCK_DGRAM = 2;
     public static final int SOCK_RAW = 3;
     public static final int SOCK_CLOEXEC = 0x80000;
@@ -27,6 +30,7 @@ public final class Libc {
     public static final int SO_SNDBUFFORCE = 32;
     public static final int SO_RCVBUFFORCE = 33;
     public static final int IPPROTO_TCP = 6;
+    public static final int IPPROTO_RAW = 255;
     public static final int TCP_MAXSEG = 2;
     public static final int SOL_NETLINK = 270;
     public static final int NETLINK_CAP_ACK = 10;
@@ -38,6 +42,7 @@ public final class Libc {
 
     public static final int O_CLOEXEC = 0x80000;
     public static final int CLONE_NEWNET = 0x40000000;
+    public static final int CLOCK_THREAD_CPUTIME_ID = 3;
     public static final int CLOCK_MONOTONIC_RAW = 4;
     public static final int CLOCK_BOOTTIME = 7;
     public static final int SCHED_OTHER = 0;
@@ -73,6 +78,8 @@ public final class Libc {
 
     public static native long recvfrom(
             int fd, Pointer buffer, long length, int flags, byte[] senderAddress, int[] senderAddressLength);
+
+    public static native long recv(int fd, byte[] buffer, long length, int flags);
 
     public static native int open(String path, int flags);
 

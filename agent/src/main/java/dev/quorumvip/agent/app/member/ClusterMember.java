@@ -28,7 +28,9 @@ import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
+import dev.quorumvip.agent.serving.connection.ConnectionTable;
 import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
+import dev.quorumvip.agent.storage.BoundRecord;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.Finding;
@@ -214,6 +216,15 @@ public final class ClusterMember implements SessionClient.Events {
         watch.start();
     }
 
+    /**
+     * Begins to end connections when VIPs move; from the loop's thread.
+     *
+     * @param before what the agent's former run had bound when it ended
+     */
+    public void watchConnections(ConnectionTable kernel, BoundRecord before) {
+        holder.connections().start(clusterId, this, kernel, before);
+    }
+
     Optional<PortWatch> ports() {
         return ports;
     }
@@ -291,6 +302,7 @@ public final class ClusterMember implements SessionClient.Events {
             case Message.Stopping stopping -> departure.asked(sender, from, stopping);
             case Message.StoppingReply reply -> departure.answered(sender, reply);
             case Message.PortTest test -> ports.ifPresent(watch -> watch.received(sender, test));
+            case Message.AboutClients about -> holder.connections().received(sender, from, about.body());
             case Message.AskLevel ask -> {
                 messenger.askedForLevel(sender);
                 levelTold(from, ask);
@@ -375,7 +387,9 @@ public final class ClusterMember implements SessionClient.Events {
         parts.loop().after(HAND_BACK, () -> released.completeExceptionally(new TimeoutException()));
         CompletableFuture<Void> dispensable =
                 departure.begin(session.epoch(), session.voters(), level().covers(FeatureLevel.THIRD));
-        return CompletableFuture.allOf(released, dispensable).thenCompose(done -> leader.handOver());
+        return CompletableFuture.allOf(
+                holder.connections().stopAfter(released),
+                CompletableFuture.allOf(released, dispensable).thenCompose(done -> leader.handOver()));
     }
 
     public SessionClient session() {

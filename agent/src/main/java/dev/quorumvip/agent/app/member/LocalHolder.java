@@ -80,6 +80,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     private final TakeoverReport takeovers;
     private final AmendmentConfirmer amendments;
     private final HeldGauges heldGauges;
+    private final ClientConnections connections;
     private final BindingLog bindings;
     private final LateRounds lateRounds;
     private final Alarm deadline;
@@ -119,6 +120,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
                 parts.self(), parts.loop(), parts.addresses(), parts.links(), parts.announcer(), keeper, this);
         this.bindings = new BindingLog(parts);
         this.heldGauges = new HeldGauges(parts.metrics());
+        this.connections = new ClientConnections(parts);
         this.releases = new ReleaseProposer(parts.loop(), parts.consensus(), messenger::tellOfReleases);
         this.takeovers = new TakeoverReport(parts.loop(), parts.consensus(), messenger::tellLeader);
         this.amendments = new AmendmentConfirmer(parts.loop(), parts.consensus(), keeper::held);
@@ -150,6 +152,10 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     /** The VIP that is bound under this grant, once its advertisement has taken effect. */
     Optional<HeldVip> advertised(GrantNumber grant) {
         return keeper.held(grant).filter(advertiser::confirmed);
+    }
+
+    ClientConnections connections() {
+        return connections;
     }
 
     boolean interfaceUsable() {
@@ -309,6 +315,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     public void boundChanged(Collection<HeldVip> held) {
         holdings.hold(confirmed(held));
         parts.journal().bound(held);
+        connections.holds(held);
         advertiser.holds(held);
         if (abilities.holds(held.stream().map(each -> each.vip().vip()).collect(Collectors.toUnmodifiableSet()))) {
             parts.metrics().healths(abilities.passing());
@@ -377,6 +384,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     public void announced(AssignedVip vip) {
         takeovers.bound(vip);
         takeovers.announced(vip);
+        connections.advertised(vip.grant());
         parts.hooks().isHere(vip.vip(), rules.of(vip.vip()));
     }
 
@@ -426,6 +434,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
         parts.metrics().healths(abilities.passing());
         keeper.rulesChanged();
         parts.fence().gates().cover(FenceCoverage.of(all));
+        connections.defined(all);
         parts.ports().limit(DefinitionRules.openPorts(all.values()));
         parts.sourceNat().translate(rules.egress(keeper.held()));
         announce();

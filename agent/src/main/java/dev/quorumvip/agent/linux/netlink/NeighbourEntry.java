@@ -1,19 +1,23 @@
 package dev.quorumvip.agent.linux.netlink;
 
+import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.protocol.PacketReader;
 import java.net.InetAddress;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * An entry of the kernel's neighbour table: {@code struct ndmsg} of linux/neighbour.h and its attributes.
  *
  * @param ip NDA_DST; empty for entries of other families than IPv4 and IPv6
+ * @param mac NDA_LLADDR; empty unless it is an Ethernet address
  * @param state {@code NUD_} bits
  * @param flags {@code NTF_} bits
  */
-record NeighbourEntry(int interfaceIndex, Optional<InetAddress> ip, int state, int flags) {
+record NeighbourEntry(int interfaceIndex, Optional<InetAddress> ip, Optional<MacAddress> mac, int state, int flags) {
     private static final int NDA_DST = 1;
+    private static final int NDA_LLADDR = 2;
     private static final int NTF_ROUTER = 0x80;
     private static final int NUD_STALE = 0x04;
 
@@ -33,12 +37,17 @@ record NeighbourEntry(int interfaceIndex, Optional<InetAddress> ip, int state, i
         int state = in.u16("ndm_state");
         int flags = in.u8("ndm_flags");
         in.u8("ndm_type");
-        PacketReader destination = NetlinkMessage.attributes(in).get(NDA_DST);
+        Map<Integer, PacketReader> attributes = NetlinkMessage.attributes(in);
+        PacketReader destination = attributes.get(NDA_DST);
         if (destination == null || (family != Rtnetlink.AF_INET && family != Rtnetlink.AF_INET6)) {
-            return new NeighbourEntry(interfaceIndex, Optional.empty(), state, flags);
+            return new NeighbourEntry(interfaceIndex, Optional.empty(), Optional.empty(), state, flags);
         }
         InetAddress ip = destination.ip(family == Rtnetlink.AF_INET ? 4 : 16, "NDA_DST");
-        return new NeighbourEntry(interfaceIndex, Optional.of(ip), state, flags);
+        PacketReader linkLayer = attributes.get(NDA_LLADDR);
+        Optional<MacAddress> mac = linkLayer == null || linkLayer.remaining() != MacAddress.LENGTH
+                ? Optional.empty()
+                : Optional.of(MacAddress.of(linkLayer.bytes(MacAddress.LENGTH, "NDA_LLADDR")));
+        return new NeighbourEntry(interfaceIndex, Optional.of(ip), mac, state, flags);
     }
 
     boolean isResolved() {

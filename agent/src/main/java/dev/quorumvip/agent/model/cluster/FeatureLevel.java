@@ -21,6 +21,7 @@ package dev.quorumvip.agent.model.cluster;
  *       Agents report that they stop, announce the settling of a single voter, and test each other's ports.
  *       Virtual IPs have {@code advertise} and {@code connections}.
  *       Agents report their findings, and the log says why a virtual IP stays ({@code record-stay}).
+ *       Holders share the connections and neighbors of their virtual IPs.
  *       With a cluster secret, Raft accepts only TLS.
  * </ul>
  *

@@ -469,6 +469,9 @@ public sealed interface Message {
         public static final int MOST_VIPS = 3;
     }
 
+    /** Nodes share the clients of their VIPs, so that connections end when a VIP moves. From feature level 3. */
+    record AboutClients(UUID clusterId, ClientMessage body) implements InCluster {}
+
     /** A member tells a node that sends no renewals where the cluster is. */
     record Beacon(UUID clusterId, VoterSet voters) implements InCluster {}
 

@@ -143,6 +143,7 @@ public final class MessageCodec {
                         .u8(m.count(), "count")
                         .u8(m.index(), "index")
                         .optional(m.finding(), out::finding);
+            case Message.AboutClients m -> ClientCodec.write(out, m.body());
             case Founding.Hello m -> out.node(m.node()).address(m.address());
             case Founding.Prepare m -> out.ballot(m.ballot());
             case Founding.Promise m -> out.ballot(m.ballot()).optional(m.accepted(), out::accepted);
@@ -251,6 +252,7 @@ public final class MessageCodec {
                         in.u8("count"),
                         in.u8("index"),
                         in.optional("finding", in::finding));
+            case CLIENTS -> new Message.AboutClients(in.uuid("cluster id"), ClientCodec.read(in));
             case HELLO -> new Founding.Hello(in.node("node"), in.address("address"));
             case PREPARE -> new Founding.Prepare(in.ballot());
             case PROMISE -> new Founding.Promise(in.ballot(), in.optional("accepted", in::accepted));

@@ -30,6 +30,7 @@ public enum MessageType {
     PROBE_REPLY(28),
     UNREACHABLE(29),
     FINDINGS(31),
+    CLIENTS(30),
     HELLO(32),
     PREPARE(33),
     PROMISE(34),
@@ -80,6 +81,7 @@ public enum MessageType {
             case Message.ProbeReply m -> PROBE_REPLY;
             case Message.Unreachable m -> UNREACHABLE;
             case Message.Findings m -> FINDINGS;
+            case Message.AboutClients m -> CLIENTS;
             case Message.Founding.Hello m -> HELLO;
             case Message.Founding.Prepare m -> PREPARE;
             case Message.Founding.Promise m -> PROMISE;

@@ -118,6 +118,7 @@ public final class RandomMessages {
                         some(20, this::node).toList());
             case FINDINGS ->
                 new Message.Findings(uuid(), session(), random.nextInt(256), random.nextInt(256), maybe(this::finding));
+            case CLIENTS -> new Message.AboutClients(uuid(), aboutClients());
             case HELLO -> new Founding.Hello(node(), address());
             case PREPARE -> new Founding.Prepare(ballot());
             case PROMISE -> new Founding.Promise(ballot(), maybe(() -> new AcceptedFounder(ballot(), founder())));
@@ -131,6 +132,35 @@ public final class RandomMessages {
             case REPLACED -> new Message.Recovery.Replaced(uuid(), new RecoveredCluster(uuid(), anyLong(), address()));
             case REPLACED_NOTED -> new Message.Recovery.Noted(uuid(), uuid());
         };
+    }
+
+    private ClientMessage aboutClients() {
+        int most = ClientMessage.MOST_ADDRESSES;
+        return switch (random.nextInt(6)) {
+            case 0 -> new ClientMessage.ListPage(anyLong(), anyLong(), random.nextInt(300), 300, clientPage());
+            case 1 -> new ClientMessage.ListStored(anyLong(), anyLong());
+            case 2 ->
+                new ClientMessage.AskClients(anyLong(), some(most, this::ip).toList());
+            case 3 -> new ClientMessage.FormerClients(clientPage());
+            case 4 ->
+                new ClientMessage.AskLocations(
+                        anyLong(), some(most, this::released).toList());
+            default -> new ClientMessage.Locations(some(most, this::location).toList());
+        };
+    }
+
+    private ClientPage clientPage() {
+        byte[] bytes = new byte[random.nextInt(ClientPage.MAX_BYTES + 1)];
+        random.nextBytes(bytes);
+        return new ClientPage(bytes);
+    }
+
+    private ClientMessage.Released released() {
+        return new ClientMessage.Released(ip(), anyLong());
+    }
+
+    private ClientMessage.Location location() {
+        return new ClientMessage.Location(released(), one(ClientMessage.Fate.values()), maybe(this::address));
     }
 
     private FeatureLevel level() {

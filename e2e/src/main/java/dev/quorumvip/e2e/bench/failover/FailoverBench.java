@@ -3,6 +3,7 @@ package dev.quorumvip.e2e.bench.failover;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.bench.BenchProgram;
 import dev.quorumvip.e2e.bench.BusyLoops;
+import dev.quorumvip.e2e.bench.connections.ConnectionBench;
 import dev.quorumvip.e2e.bench.contender.Contender;
 import dev.quorumvip.e2e.bench.contender.QuorumVip;
 import dev.quorumvip.e2e.bench.report.MachineFacts;
@@ -42,6 +43,9 @@ import picocli.CommandLine.Option;
 public final class FailoverBench extends BenchProgram {
     @Mixin
     private AgainstOptions against = new AgainstOptions();
+
+    @Mixin
+    private ConnectionBench connections = new ConnectionBench();
 
     @Option(
             names = "--trials",
@@ -106,6 +110,9 @@ public final class FailoverBench extends BenchProgram {
         long chosen = seed == null ? ThreadLocalRandom.current().nextLong(1L << 32) : seed;
         Path place = output == null ? Files.createTempDirectory("quorumvip-bench-") : output;
         Files.createDirectories(place);
+        if (connections.isWanted()) {
+            return connections.run(contenders, trials, place.toAbsolutePath());
+        }
         System.out.printf("seed %d, results in %s%n", chosen, place);
         try (RawResults raw = new RawResults(place.resolve("trials.csv"));
                 BusyLoops loops = BusyLoops.start(busy)) {

@@ -58,6 +58,20 @@ public sealed interface NeighbourPacket permits ArpPacket, NdpPacket {
     }
 
     /**
+     * Asks one neighbor for its own address, from {@code ip}. To answer, it caches that {@code ip} is at {@code mac}
+     * (RFC 826, RFC 4861 §7.2.3), even if it ignores announcements.
+     */
+    static NeighbourPacket directed(MacAddress mac, InetAddress ip, MacAddress neighborMac, InetAddress neighbor) {
+        if (ip instanceof Inet6Address from && neighbor instanceof Inet6Address to) {
+            return new NdpPacket(neighborMac, mac, NdpPacket.Kind.SOLICITATION, from, to, 0, to, Optional.of(mac));
+        }
+        if (ip instanceof Inet4Address from && neighbor instanceof Inet4Address to) {
+            return new ArpPacket(neighborMac, mac, ArpPacket.Operation.REQUEST, mac, from, MacAddress.ZERO, to);
+        }
+        throw new IllegalArgumentException(ip + " and " + neighbor + " are of different IP versions");
+    }
+
+    /**
      * The frames that tell all machines that {@code ip} is at {@code mac}. For IPv4 a request and a reply, because some
      * devices accept only one of them; for IPv6 one advertisement.
      *

@@ -1,0 +1,5 @@
+/** Lists and ends TCP connections with sock_diag, conntrack and raw sockets. */
+@NullMarked
+package dev.quorumvip.agent.linux.connection;
+
+import org.jspecify.annotations.NullMarked;

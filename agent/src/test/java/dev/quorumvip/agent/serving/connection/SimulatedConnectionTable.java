@@ -1,0 +1,68 @@
+package dev.quorumvip.agent.serving.connection;
+
+import dev.quorumvip.agent.model.protocol.Clients.Connection;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** A kernel that records what it was asked to do. */
+final class SimulatedConnectionTable implements ConnectionTable {
+    final Set<Entry> entries = new LinkedHashSet<>();
+    final List<NeighborEntry> neighbors = new ArrayList<>();
+    final Set<InetAddress> local = new HashSet<>();
+    final Set<Connection> tickled = new HashSet<>();
+    final Set<Connection> reset = new HashSet<>();
+
+    @Override
+    public long activity() {
+        return entries.size();
+    }
+
+    @Override
+    public long cpuNanos() {
+        return 0;
+    }
+
+    @Override
+    public List<Entry> list(Set<InetAddress> ips, int limit) {
+        return entries.stream()
+                .filter(each -> ips.contains(each.connection().local()))
+                .limit(limit)
+                .toList();
+    }
+
+    @Override
+    public List<NeighborEntry> neighbors() {
+        return neighbors;
+    }
+
+    @Override
+    public Set<InetAddress> localAddresses() {
+        return local;
+    }
+
+    @Override
+    public Set<InetAddress> proxiedAddresses() {
+        return Set.of();
+    }
+
+    @Override
+    public void destroy(Collection<Socket> sockets) {
+        sockets.forEach(entries::remove);
+    }
+
+    @Override
+    public void tickle(List<Connection> connections, int interfaceIndex, int attempt) {
+        tickled.addAll(connections);
+    }
+
+    @Override
+    public List<Connection> reset(List<Connection> connections, int attempt) {
+        reset.addAll(connections);
+        return List.of();
+    }
+}
