@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ThreeMachinesIT {
     private static final String TRACES = "ip address show; nft list tables";
+    private static final String CONFIG = "/etc/quorumvip/quorumvip.yaml";
     private static final String VIP = TestNetwork.SUBNET + "50";
     private static final int BOOKWORM_GLIBC_MINOR = 36;
     private static final Duration MOVED = Duration.ofSeconds(30);
@@ -97,19 +98,89 @@ class ThreeMachinesIT {
     }
 
     @Test
-    @Order(1)
-    void aClusterIsThereAfterTwoCommandsOnEachMachine() throws Exception {
+    @Order(0)
+    void aMachineThatIsNotSetUpSaysWhatToRun() throws Exception {
         machines.forEach(Machine::install);
-        String said = machine(1).run("quorumvip init " + VIP + "/24");
+        Machine machine = machine(1);
+        mistake(machine, "systemctl start quorumvip");
+        assertThat(typed(machine, "systemctl show --property ActiveState --property NRestarts quorumvip"))
+                .contains("ActiveState=failed", "NRestarts=0");
+        awaitJournal(machine, "not set up yet: run 'quorumvip init");
+    }
+
+    @Test
+    @Order(1)
+    void aClusterIsThereAfterTwoCommandsOnEachMachineAndMistakesAreNamed() throws Exception {
+        typed(machine(1), "echo 'labels: {zone: a}' >> " + CONFIG);
+        Node taken = machine(2).node();
+        assertThat(mistake(machine(1), "quorumvip init " + taken.address() + "/24"))
+                .contains(taken.address() + " is already in use by " + taken.mac());
+        String said = typed(machine(1), "quorumvip init " + VIP + "/24");
         assertThat(said).contains("Virtual IP " + VIP + "/24 is on this machine");
+        assertThat(mistake(machine(1), "quorumvip init " + VIP + "/24"))
+                .contains("already belongs to a cluster")
+                .doesNotContain("members remove");
         String join = said.lines()
                 .map(String::strip)
                 .filter(line -> line.startsWith("quorumvip join "))
                 .findFirst()
                 .orElseThrow();
-        assertThat(machine(2).run(join)).contains("This machine is in the cluster");
-        assertThat(machine(3).run(join)).contains("n1", "n2", "n3 *");
+        joinWithMistakes(machine(2), join);
+        assertThat(typed(machine(2), join)).contains("This machine is in the cluster");
+        assertThat(typed(machine(3), join)).contains("n1", "n2", "n3 *", "zone=a");
         assertThat(holder()).isEqualTo(machine(1));
+    }
+
+    private void joinWithMistakes(Machine machine, String join) {
+        String files = "ls /etc/quorumvip; cat " + CONFIG;
+        String before = machine.run(files);
+        String first = machine(1).node().address();
+        assertThat(mistake(machine, join.replace(first, machine(3).node().address())))
+                .contains("cannot connect to", "Connection refused");
+        assertThat(mistake(machine, join + "x")).contains("wrong token");
+        typed(
+                machine(1),
+                "nft 'add table inet wall; add chain inet wall in { type filter hook input priority 0; };"
+                        + " add rule inet wall in udp dport 8800 drop'");
+        assertThat(mistake(machine, join)).contains("but not on UDP: open UDP port 8800");
+        typed(machine(1), "nft delete table inet wall");
+        assertThat(machine.run(files)).isEqualTo(before);
+        assertThat(machine.attempt("systemctl is-active quorumvip; systemctl is-enabled quorumvip")
+                        .output())
+                .contains("inactive", "disabled");
+    }
+
+    /** With the files that docs/CONFIGURE.md shows. */
+    @Test
+    @Order(2)
+    void aReloadAddsAHookThatRestartsAServiceAndABadFileChangesNothing() throws Exception {
+        Machine machine = holder();
+        String process = "systemctl show --property MainPID quorumvip";
+        String before = machine.run(process);
+        machine.run("printf '[Service]\\nType=oneshot\\nExecStart=touch /root/restarted\\n'"
+                + " > /etc/systemd/system/haproxy.service");
+        String page = Files.readString(Launcher.path().resolveSibling("../docs/CONFIGURE.md"));
+        Pattern.compile("(?m)^ {4}# (/etc/.*)\n((?: {4}.*\n)+)")
+                .matcher(page.split("\n### Restart a service from a hook\n", -1)[1]
+                        .split("\n## ", -1)[0])
+                .results()
+                .forEach(file -> typed(
+                        machine,
+                        "cat >> " + file.group(1) + " <<END\n" + file.group(2).replaceAll("(?m)^ {4}", "") + "END"));
+        typed(machine, "systemctl enable --now vip-master.path && systemctl reload quorumvip");
+        await(
+                "the service is restarted",
+                SETTLED,
+                () -> machine.attempt("test -e /root/restarted").succeeded());
+
+        mistake(machine, "echo 'log-levl: debug' >> " + CONFIG + " && systemctl reload quorumvip");
+        awaitJournal(machine, "was not reloaded: log-levl");
+        typed(machine, "sed -i 's/log-levl: debug/max-voters: 3/' " + CONFIG + " && systemctl reload quorumvip");
+        awaitJournal(machine, "need a restart: max-voters");
+        typed(machine, "sed -i /max-voters/d " + CONFIG + " && systemctl reload quorumvip");
+
+        assertThat(machine.run(process)).isEqualTo(before);
+        assertThat(holder()).isEqualTo(machine);
     }
 
     @Test
@@ -251,6 +322,39 @@ class ThreeMachinesIT {
         awaitQuorum(machine);
         machine.run("quorumvip vip set default " + VIP + "/24");
         assertThat(holder()).isEqualTo(machine);
+    }
+
+    /** Runs a command that has to succeed. The test's output shows it, as in a terminal. */
+    private static String typed(Machine machine, String command) {
+        Command.Outcome outcome = shown(machine, command);
+        assertThat(outcome.exitCode()).as("%s: %s", command, outcome.output()).isZero();
+        return outcome.output();
+    }
+
+    /** The same for one that has to fail. */
+    private static String mistake(Machine machine, String command) {
+        Command.Outcome outcome = shown(machine, command);
+        assertThat(outcome.exitCode()).as("%s: %s", command, outcome.output()).isEqualTo(1);
+        return outcome.output();
+    }
+
+    private static Command.Outcome shown(Machine machine, String command) {
+        Instant begun = Instant.now();
+        Command.Outcome outcome = machine.attempt(command);
+        System.out.printf(
+                "%s# %s%n%s[exit %d after %d ms]%n%n",
+                machine.node().name(),
+                command,
+                outcome.output(),
+                outcome.exitCode(),
+                Duration.between(begun, Instant.now()).toMillis());
+        return outcome;
+    }
+
+    private void awaitJournal(Machine machine, String text) throws InterruptedException {
+        String journal = "journalctl --unit quorumvip --output cat | grep -F \"" + text + "\"";
+        await("the journal has " + text, SETTLED, () -> machine.attempt(journal).succeeded());
+        typed(machine, journal);
     }
 
     private Machine machine(int number) {
