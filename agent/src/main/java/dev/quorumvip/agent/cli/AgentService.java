@@ -82,7 +82,11 @@ final class AgentService {
     }
 
     boolean isMember() {
-        return DataDirectory.hasMember(data());
+        Path data = data();
+        if (Files.isDirectory(data) && !Files.isReadable(data)) {
+            throw failure(data, new AccessDeniedException(data.toString()));
+        }
+        return DataDirectory.hasMember(data);
     }
 
     /** A setting in the configuration file. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.slf4j.event.KeyValuePair;
 
 /**
@@ -14,6 +15,9 @@ import org.slf4j.event.KeyValuePair;
 public final class MemberNames {
     /** @param address of its cluster port, as {@code IP:PORT} */
     public record Named(NodeId id, String name, String address) {}
+
+    /** Ids are random, and have up to 16 digits. */
+    private static final Pattern LONG_NUMBER = Pattern.compile("\\d{8,}");
 
     private static volatile List<Named> members = List.of();
 
@@ -37,10 +41,23 @@ public final class MemberNames {
             } else if (!hasId && (pair.key.equals("node") || pair.key.equals("address"))) {
                 named.addAll(withName(pair));
             } else {
-                named.add(pair);
+                named.add(withNamesInText(pair));
             }
         }
         return named;
+    }
+
+    /** For a value that has ids among other things, such as a step of a membership change. */
+    private static KeyValuePair withNamesInText(KeyValuePair pair) {
+        if (pair.value instanceof Number) {
+            return pair;
+        }
+        String text = String.valueOf(pair.value);
+        String named = LONG_NUMBER
+                .matcher(text)
+                .replaceAll(number -> nameOf(member -> member.id.toString().equals(number.group()))
+                        .orElse(number.group()));
+        return named.equals(text) ? pair : new KeyValuePair(pair.key, named);
     }
 
     private static List<KeyValuePair> withName(KeyValuePair pair) {

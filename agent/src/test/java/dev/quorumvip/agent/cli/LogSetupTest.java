@@ -49,7 +49,7 @@ class LogSetupTest {
     @Test
     void membersAppearByName() {
         apply(LogFormat.TEXT, Level.INFO);
-        NodeId known = new NodeId(71);
+        NodeId known = new NodeId(7100000000000L);
         MemberNames.update(List.of(new MemberNames.Named(known, "db1", "192.0.2.1:8800")));
         try {
             ours().atInfo()
@@ -63,6 +63,7 @@ class LogSetupTest {
                     .addKeyValue("node", known)
                     .addKeyValue("name", "db1")
                     .log("joined");
+            ours().atInfo().addKeyValue("step", List.of(known, 12345678)).log("text");
         } finally {
             MemberNames.update(List.of());
         }
@@ -72,7 +73,8 @@ class LogSetupTest {
                 .containsExactly(
                         "Lease ids node=\"db1\" voter=\"72\"",
                         "Lease address node=\"db1\" address=\"192.0.2.1:8800\"",
-                        "Lease joined node=\"71\" name=\"db1\"");
+                        "Lease joined node=\"7100000000000\" name=\"db1\"",
+                        "Lease text step=\"[db1, 12345678]\"");
     }
 
     @Test
