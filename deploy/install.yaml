@@ -520,6 +520,35 @@ spec:
                             rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
                               \ && duration(self) >= duration('100ms') && duration(self)\
                               \ <= duration('1h')"
+                        listening:
+                          description: "Passes while a socket in the node's network\
+                            \ listens on a port. To notice a dead application at once,\
+                            \ set interval to 100ms and failureThreshold to 1."
+                          properties:
+                            address:
+                              description: "The socket must be bound to this IP address\
+                                \ or to all. Default: any address but a loopback address."
+                              maxLength: 45
+                              type: "string"
+                              x-kubernetes-validations:
+                              - message: "must be the IP address of one machine"
+                                rule: "isIP(self) && !ip(self).isUnspecified() &&\
+                                  \ !self.matches('^(2(2[4-9]|3[0-9])[.]|[fF][fF][0-9a-fA-F]{2}:)')"
+                            port:
+                              description: "1 to 65535."
+                              maximum: 65535.0
+                              minimum: 1.0
+                              type: "integer"
+                            protocol:
+                              default: "TCP"
+                              description: "TCP or UDP."
+                              enum:
+                              - "TCP"
+                              - "UDP"
+                              type: "string"
+                          required:
+                          - "port"
+                          type: "object"
                         name:
                           description: "A DNS label, unique in the virtual IP."
                           maxLength: 63
@@ -528,6 +557,36 @@ spec:
                           - message: "must be 1 to 63 lower-case letters, digits and\
                               \ hyphens, with no hyphen at the ends"
                             rule: "!format.dns1123Label().validate(self).hasValue()"
+                        process:
+                          description: "Passes while a process with this name runs.\
+                            \ The agents must see the node's processes (agent.hostPID\
+                            \ in the chart). To notice its end at once, set interval\
+                            \ to 100ms and failureThreshold to 1."
+                          properties:
+                            name:
+                              description: "The name that 'ps -e' shows. The first\
+                                \ 15 characters count."
+                              maxLength: 255
+                              type: "string"
+                              x-kubernetes-validations:
+                              - message: "must be a process name as 'ps -e' shows\
+                                  \ it, without a path"
+                                rule: "self.matches('^[!-.0-~][ -.0-~]*$')"
+                          required:
+                          - "name"
+                          type: "object"
+                        retryInterval:
+                          description: "Time from a failed run to the next, until\
+                            \ the check passes or reaches failureThreshold; from 10ms\
+                            \ to interval."
+                          maxLength: 16
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "must be a duration from 10ms to 1h, such as\
+                              \ 500ms, 2s or 1m"
+                            rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                              \ && duration(self) >= duration('10ms') && duration(self)\
+                              \ <= duration('1h')"
                         startDelay:
                           default: "0s"
                           description: "Wait before the first run, up to 1h."
@@ -570,9 +629,10 @@ spec:
                           - "port"
                           type: "object"
                         timeout:
-                          description: "Limit for a whole run, from 10ms to 1m and\
-                            \ no longer than interval. Default: 500ms, or the interval\
-                            \ if that is shorter."
+                          description: "Limit for a whole run, from 10ms to 1m; for\
+                            \ http and tcp no longer than interval. Default: 500ms,\
+                            \ or the interval if that is shorter; 10s for listening\
+                            \ and process."
                           maxLength: 16
                           type: "string"
                           x-kubernetes-validations:
@@ -592,18 +652,25 @@ spec:
                       - "name"
                       type: "object"
                       x-kubernetes-validations:
-                      - message: "must have exactly one of http, tcp and exec"
+                      - message: "must have exactly one of http, tcp, exec, listening\
+                          \ and process"
                         messageExpression: "\"the check '\" + self.name + \"' must\
-                          \ have exactly one of http, tcp and exec\""
-                        rule: "[has(self.http), has(self.tcp), has(self.exec)].exists_one(kind,\
-                          \ kind)"
+                          \ have exactly one of http, tcp, exec, listening and process\""
+                        rule: "[has(self.http), has(self.tcp), has(self.exec), has(self.listening),\
+                          \ has(self.process)].exists_one(kind, kind)"
                       - fieldPath: ".timeout"
                         message: "must not be longer than interval"
                         messageExpression: "\"is \" + self.timeout + \", but must\
                           \ not be longer than the interval of \" + self.interval"
-                        rule: "!has(self.timeout) || !self.timeout.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                        rule: "!has(self.timeout) || !(has(self.http) || has(self.tcp))\
+                          \ || !self.timeout.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
                           \ || !self.interval.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
                           \ || duration(self.timeout) <= duration(self.interval)"
+                      - fieldPath: ".retryInterval"
+                        message: "must not be longer than interval"
+                        rule: "!has(self.retryInterval) || !self.retryInterval.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                          \ || !self.interval.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                          \ || duration(self.retryInterval) <= duration(self.interval)"
                     maxItems: 15
                     type: "array"
                     x-kubernetes-list-map-keys:
@@ -1365,6 +1432,34 @@ spec:
                         rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
                           \ && duration(self) >= duration('100ms') && duration(self)\
                           \ <= duration('1h')"
+                    listening:
+                      description: "Passes while a socket in the node's network listens\
+                        \ on a port. To notice a dead application at once, set interval\
+                        \ to 100ms and failureThreshold to 1."
+                      properties:
+                        address:
+                          description: "The socket must be bound to this IP address\
+                            \ or to all. Default: any address but a loopback address."
+                          maxLength: 45
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "must be the IP address of one machine"
+                            rule: "isIP(self) && !ip(self).isUnspecified() && !self.matches('^(2(2[4-9]|3[0-9])[.]|[fF][fF][0-9a-fA-F]{2}:)')"
+                        port:
+                          description: "1 to 65535."
+                          maximum: 65535.0
+                          minimum: 1.0
+                          type: "integer"
+                        protocol:
+                          default: "TCP"
+                          description: "TCP or UDP."
+                          enum:
+                          - "TCP"
+                          - "UDP"
+                          type: "string"
+                      required:
+                      - "port"
+                      type: "object"
                     name:
                       description: "A DNS label, unique in the virtual IP."
                       maxLength: 63
@@ -1373,6 +1468,35 @@ spec:
                       - message: "must be 1 to 63 lower-case letters, digits and hyphens,\
                           \ with no hyphen at the ends"
                         rule: "!format.dns1123Label().validate(self).hasValue()"
+                    process:
+                      description: "Passes while a process with this name runs. The\
+                        \ agents must see the node's processes (agent.hostPID in the\
+                        \ chart). To notice its end at once, set interval to 100ms\
+                        \ and failureThreshold to 1."
+                      properties:
+                        name:
+                          description: "The name that 'ps -e' shows. The first 15\
+                            \ characters count."
+                          maxLength: 255
+                          type: "string"
+                          x-kubernetes-validations:
+                          - message: "must be a process name as 'ps -e' shows it,\
+                              \ without a path"
+                            rule: "self.matches('^[!-.0-~][ -.0-~]*$')"
+                      required:
+                      - "name"
+                      type: "object"
+                    retryInterval:
+                      description: "Time from a failed run to the next, until the\
+                        \ check passes or reaches failureThreshold; from 10ms to interval."
+                      maxLength: 16
+                      type: "string"
+                      x-kubernetes-validations:
+                      - message: "must be a duration from 10ms to 1h, such as 500ms,\
+                          \ 2s or 1m"
+                        rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                          \ && duration(self) >= duration('10ms') && duration(self)\
+                          \ <= duration('1h')"
                     startDelay:
                       default: "0s"
                       description: "Wait before the first run, up to 1h."
@@ -1415,9 +1539,9 @@ spec:
                       - "port"
                       type: "object"
                     timeout:
-                      description: "Limit for a whole run, from 10ms to 1m and no\
-                        \ longer than interval. Default: 500ms, or the interval if\
-                        \ that is shorter."
+                      description: "Limit for a whole run, from 10ms to 1m; for http\
+                        \ and tcp no longer than interval. Default: 500ms, or the\
+                        \ interval if that is shorter; 10s for listening and process."
                       maxLength: 16
                       type: "string"
                       x-kubernetes-validations:
@@ -1437,18 +1561,25 @@ spec:
                   - "name"
                   type: "object"
                   x-kubernetes-validations:
-                  - message: "must have exactly one of http, tcp and exec"
+                  - message: "must have exactly one of http, tcp, exec, listening\
+                      \ and process"
                     messageExpression: "\"the check '\" + self.name + \"' must have\
-                      \ exactly one of http, tcp and exec\""
-                    rule: "[has(self.http), has(self.tcp), has(self.exec)].exists_one(kind,\
-                      \ kind)"
+                      \ exactly one of http, tcp, exec, listening and process\""
+                    rule: "[has(self.http), has(self.tcp), has(self.exec), has(self.listening),\
+                      \ has(self.process)].exists_one(kind, kind)"
                   - fieldPath: ".timeout"
                     message: "must not be longer than interval"
                     messageExpression: "\"is \" + self.timeout + \", but must not\
                       \ be longer than the interval of \" + self.interval"
-                    rule: "!has(self.timeout) || !self.timeout.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                    rule: "!has(self.timeout) || !(has(self.http) || has(self.tcp))\
+                      \ || !self.timeout.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
                       \ || !self.interval.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
                       \ || duration(self.timeout) <= duration(self.interval)"
+                  - fieldPath: ".retryInterval"
+                    message: "must not be longer than interval"
+                    rule: "!has(self.retryInterval) || !self.retryInterval.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                      \ || !self.interval.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
+                      \ || duration(self.retryInterval) <= duration(self.interval)"
                 maxItems: 16
                 type: "array"
                 x-kubernetes-list-map-keys:
@@ -1753,6 +1884,11 @@ spec:
                     description: "When the new holder had the address on its interface."
                     format: "date-time"
                     type: "string"
+                  clientOutageMillis:
+                    description: "Milliseconds that clients were without service:\
+                      \ durationMillis plus the time to detect the cause. Absent if\
+                      \ unknown."
+                    type: "integer"
                   detectedAt:
                     description: "When the cause was detected."
                     format: "date-time"

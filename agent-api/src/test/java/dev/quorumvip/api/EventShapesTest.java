@@ -46,6 +46,15 @@ class EventShapesTest {
     }
 
     @Test
+    void theKnownOutageIncludesTheDetectionIfThereIsOne() throws Exception {
+        String written = json.writeValueAsString(new TransitionTimes(0, null, 4, 9, 12L, 400L, 412L));
+        assertThat(written).endsWith("\"detectionMillis\":400,\"clientOutageMillis\":412}");
+        assertThat(json.readValue(written, TransitionTimes.class).knownOutageMillis())
+                .isEqualTo(412);
+        assertThat(new TransitionTimes(0, null, 4, 9, 12L).knownOutageMillis()).isEqualTo(12);
+    }
+
+    @Test
     void outageEndsWithTheAnnouncementOrElseWithTheBinding() {
         assertThat(new TransitionTimes(0, null, 4, 9, 12L).outageMillis()).isEqualTo(12);
         assertThat(new TransitionTimes(0, null, 4, 9, null).outageMillis()).isEqualTo(9);

@@ -87,6 +87,7 @@ class ArchitectureTest {
             "SessionClient",
             "StrayWatch",
             "TakeoverReport",
+            "DowntimeReport",
             "TimingRecorder",
             "LeaseVoter",
             "ObserverMonitor");

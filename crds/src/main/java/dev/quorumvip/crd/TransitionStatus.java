@@ -28,4 +28,21 @@ public record TransitionStatus(
         @JsonPropertyDescription(
                 "Milliseconds from the detection to the first announcement, or to the binding if none could be sent.")
         @Nullable
-        Long durationMillis) {}
+        Long durationMillis,
+
+        @JsonPropertyDescription(
+                "Milliseconds that clients were without service: durationMillis plus the time to detect the cause. Absent if unknown.")
+        @Nullable
+        Long clientOutageMillis) {
+    /** A transition with the fields of 0.2.0. */
+    public TransitionStatus(
+            @Nullable String from,
+            @Nullable String to,
+            @Nullable String reason,
+            @Nullable Instant detectedAt,
+            @Nullable Instant boundAt,
+            @Nullable Instant announcedAt,
+            @Nullable Long durationMillis) {
+        this(from, to, reason, detectedAt, boundAt, announcedAt, durationMillis, null);
+    }
+}

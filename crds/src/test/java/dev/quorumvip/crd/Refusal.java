@@ -135,7 +135,7 @@ record Refusal(String what, String spec, String message) {
                 field(
                         "a label with a blank",
                         "nodeSelector: {\"a b\": x}",
-                        "nodeSelector: Invalid value: each key must be a label value"),
+                        "nodeSelector: Invalid value: each key must be a label key"),
                 field(
                         "a label's value with a blank",
                         "nodeSelector: {zone: \"a b\"}",
@@ -235,11 +235,11 @@ record Refusal(String what, String spec, String message) {
                 check(
                         "no kind of check",
                         "name: web",
-                        ": Invalid value: the check 'web' must have exactly one of http, tcp and exec"),
+                        ": Invalid value: the check 'web' must have exactly one of http, tcp, exec, listening and process"),
                 check(
                         "two kinds of check",
                         "name: web, http: {port: 80}, tcp: {port: 80}",
-                        ": Invalid value: the check 'web' must have exactly one of http, tcp and exec"),
+                        ": Invalid value: the check 'web' must have exactly one of http, tcp, exec, listening and process"),
                 check("no name", "tcp: {port: 80}", ".name: Required value"),
                 check(
                         "a name with a blank",
@@ -253,6 +253,18 @@ record Refusal(String what, String spec, String message) {
                         "a timeout over the usual interval",
                         "name: web, tcp: {port: 80}, timeout: 1001ms",
                         ".timeout: Invalid value: is 1001ms, but must not be longer than the interval of 1s"),
+                check(
+                        "a retry after more than the interval",
+                        "name: web, tcp: {port: 80}, retryInterval: 2s",
+                        ".retryInterval: Invalid value: must not be longer than interval"),
+                check(
+                        "a path for a process name",
+                        "name: web, process: {name: /usr/sbin/nginx}",
+                        ".process.name: Invalid value: \"/usr/sbin/nginx\": must be a process name"),
+                check(
+                        "listening on a host name",
+                        "name: web, listening: {port: 80, address: localhost}",
+                        ".listening.address: Invalid value: \"localhost\": must be the IP address of one machine"),
                 check(
                         "a hurry",
                         "name: web, tcp: {port: 80}, interval: 50ms",

@@ -161,6 +161,8 @@ class VirtualIPIT {
                 "{addresses: [192.0.2.5/24], lockDelay: 0s}",
                 "{addresses: [192.0.2.5/24], healthChecks: [{name: a, interval: 100ms, timeout: 100ms, tcp: {port: 1, host: \"::1\"}}]}",
                 "{addresses: [192.0.2.5/24], healthChecks: [{name: a, exec: {command: [/bin/true, \"\", x]}, startDelay: 1h}]}",
+                "{addresses: [192.0.2.5/24], healthChecks: [{name: a, exec: {command: [/bin/true]}, timeout: 10s, retryInterval: 1s}]}",
+                "{addresses: [192.0.2.5/24], healthChecks: [{name: a, listening: {port: 53, protocol: UDP, address: \"2001:db8::5\"}, interval: 100ms, timeout: 10s}, {name: b, process: {name: Web Content}}]}",
                 "{addresses: [192.0.2.5/24], healthChecks: [{name: a, http: {port: 65535, host: web.example, path: \"/a?b=%20\", method: POST, headers: {X-A: \"b c\", X-B: \"\"}, hostHeader: \"[::1]:80\", statuses: [\"204\", 300-599], body: ok}}]}",
             })
     void takesWhatIsRightAndGivesItBackUnchanged(String spec) {

@@ -36,7 +36,7 @@ final class EventText {
             add(words, explained.equals(reason) ? reason : reason + " (" + explained + ")");
         }
         if (times != null) {
-            words.add("outage " + times.outageMillis() + " ms (" + steps(times) + ")");
+            words.add("outage " + times.knownOutageMillis() + " ms (" + parts(times) + steps(times) + ")");
         }
         add(words, event.detail());
         return String.join("  ", words).stripTrailing();
@@ -44,6 +44,14 @@ final class EventText {
 
     private static String time(@Nullable Instant at) {
         return at == null ? "-" : at.truncatedTo(ChronoUnit.MILLIS).toString();
+    }
+
+    /** The steps count from the detection, so they explain only the second part. */
+    private static String parts(TransitionTimes times) {
+        Long detection = times.detectionMillis();
+        return detection == null || detection == 0
+                ? ""
+                : "detection " + detection + " + failover " + times.outageMillis() + ": ";
     }
 
     private static String steps(TransitionTimes times) {

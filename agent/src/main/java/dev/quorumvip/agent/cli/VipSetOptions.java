@@ -53,7 +53,8 @@ final class VipSetOptions {
             names = "--check",
             paramLabel = "NAME=URL",
             converter = CheckOption.Converter.class,
-            description = "a health check that the holder must pass, such as primary=http://127.0.0.1:8008/primary or "
+            description = "a health check that the holder must pass, such as web=listening:443, proxy=process:haproxy, "
+                    + "primary=http://127.0.0.1:8008/primary or "
                     + "db=tcp://127.0.0.1:5432; may be repeated. A file can say more about checks")
     private @Nullable List<CheckOption> checks;
 

@@ -4,6 +4,7 @@ import dev.quorumvip.api.AddressConflictStatus;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.SightingStatus;
+import dev.quorumvip.api.TransitionTimes;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.api.VipTransition;
@@ -121,8 +122,8 @@ final class VipText {
     /** Of the move to the present holder, as far as the cluster measured it. */
     private static String outage(VipStatus vip) {
         VipTransition moved = vip.holder() == null ? null : vip.lastTransition();
-        Long outage = moved == null ? null : moved.durationMillis();
-        return outage == null ? "" : outage + " ms";
+        TransitionTimes times = moved == null ? null : moved.times();
+        return times == null ? "" : times.knownOutageMillis() + " ms";
     }
 
     private static String since(VipStatus vip, Instant now) {

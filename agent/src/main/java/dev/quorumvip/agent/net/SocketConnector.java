@@ -3,9 +3,11 @@ package dev.quorumvip.agent.net;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -14,17 +16,28 @@ import java.util.concurrent.CompletableFuture;
  * @param source this node's cluster address, because firewalls may admit only that
  */
 public record SocketConnector(InetAddress source) implements PortWatch.Connector {
+    /** Longer than a round trip, and too short for a link to come back and still count. */
+    private static final Duration AT_ONCE = Duration.ofMillis(200);
+
     @Override
     public CompletableFuture<Boolean> connects(ClusterAddress to) {
         return CompletableFuture.supplyAsync(
-                () -> connect(to), Thread.ofVirtual().name("port-test")::start);
+                () -> connect(to, PortWatch.ROUND, false), Thread.ofVirtual().name("port-test")::start);
     }
 
-    private boolean connect(ClusterAddress to) {
+    @Override
+    public CompletableFuture<Boolean> answers(ClusterAddress to) {
+        return CompletableFuture.supplyAsync(
+                () -> connect(to, AT_ONCE, true), Thread.ofVirtual().name("port-test")::start);
+    }
+
+    private boolean connect(ClusterAddress to, Duration timeout, boolean ifRefused) {
         try (Socket socket = new Socket()) {
             socket.bind(new InetSocketAddress(source, 0));
-            socket.connect(to.toSocketAddress(), Math.toIntExact(PortWatch.ROUND.toMillis()));
+            socket.connect(to.toSocketAddress(), Math.toIntExact(timeout.toMillis()));
             return true;
+        } catch (ConnectException e) {
+            return ifRefused;
         } catch (IOException e) {
             return false;
         }

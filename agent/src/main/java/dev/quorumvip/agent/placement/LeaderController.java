@@ -120,7 +120,8 @@ public final class LeaderController implements SessionExpiry.Listener {
         this.membership = new MembershipController(
                 self, loop, outbox, consensus, peers, ownVoter, levels, successors, liveSpan, voterRules, this::tick);
         this.nextLook = new Alarm(loop, this::lookAgain);
-        this.timings = new TimingRecorder(self, loop, consensus, () -> proposing || expiry.busy());
+        this.timings = new TimingRecorder(
+                self, loop, consensus, new SignsOfLife(peers, abilities.segments()), () -> proposing || expiry.busy());
         this.claims = new ClaimRecorder(
                 loop,
                 consensus,
@@ -264,6 +265,7 @@ public final class LeaderController implements SessionExpiry.Listener {
 
     /** Another node's renewal has arrived. */
     public void renewed(Message.Renew renew) {
+        timings.renewed(renew);
         if (leading) {
             losses.renewed(renew.session().node(), renew.session().epoch(), renew.round());
         }

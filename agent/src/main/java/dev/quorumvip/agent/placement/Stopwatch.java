@@ -3,6 +3,7 @@ package dev.quorumvip.agent.placement;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.protocol.Message.Downtime;
 import dev.quorumvip.agent.model.protocol.Message.Timing;
 import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.ClusterState;
@@ -18,12 +19,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how long moves of VIPs take, with the leader's clock. A move has these times:
  *
  * <ul>
+ *   <li>down: the former holder stopped serving clients. For a planned move that is when it is detected;
  *   <li>detected: a session has lapsed in the leader's table, a holder has reported that it gave the VIP back, or the
  *       log says that it did or has to;
  *   <li>closed: a majority of the voters has closed the session;
@@ -39,13 +42,15 @@ public final class Stopwatch {
     private static final Duration LONGEST = Duration.ofHours(1);
 
     private final NodeId self;
+    private final SignsOfLife signs;
     private final Map<SessionId, Cause> lapses = new HashMap<>();
     private final Map<String, Cause> causes = new HashMap<>();
     private final Map<GrantNumber, Move> moves = new HashMap<>();
     private ClusterState former = ClusterState.unfounded();
 
-    public Stopwatch(NodeId self) {
+    Stopwatch(NodeId self, SignsOfLife signs) {
         this.self = self;
+        this.signs = signs;
     }
 
     /**
@@ -55,26 +60,57 @@ public final class Stopwatch {
      */
     public void lapsed(Collection<SessionId> sessions, long now) {
         lapses.keySet().retainAll(sessions);
-        sessions.forEach(session -> lapses.putIfAbsent(session, new Cause(now)));
+        sessions.forEach(session -> lapses.computeIfAbsent(session, lapsed -> lapse(lapsed, now)));
     }
 
-    /** A majority of the voters has closed this session. */
-    public void closed(SessionId session, long now) {
+    private Cause lapse(SessionId session, long now) {
+        Cause cause = new Cause(now, null);
+        cause.silence = signs.silence(session).orElse(null);
+        cause.downAt = cause.silence == null ? null : cause.silence.ifUnreachable();
+        return cause;
+    }
+
+    /**
+     * A majority of the voters has closed this session.
+     *
+     * @return what to run if the session's machine turns out to be reachable; empty if that would change nothing
+     */
+    public Optional<Runnable> closed(SessionId session, long now) {
         Cause lapse = lapses.get(session);
-        if (lapse != null && lapse.closedAt == null) {
-            lapse.closedAt = now;
+        if (lapse == null || lapse.closedAt != null) {
+            return Optional.empty();
         }
+        lapse.closedAt = now;
+        return Optional.ofNullable(lapse.silence).map(silence -> () -> lapse.downAt = silence.ifReachable());
+    }
+
+    /** A former holder reports how long the applications of its revoked VIPs have been down. */
+    public void wereDown(SessionId holder, List<Downtime> downtimes, long now) {
+        Map<GrantNumber, Long> since = new HashMap<>();
+        downtimes.forEach(each -> since.put(each.grant(), now - each.duration().toNanos()));
+        Stream.concat(causes.values().stream(), moves.values().stream().map(move -> move.cause))
+                .forEach(cause -> {
+                    Assignment ended = cause.ended;
+                    Long at = ended != null && ended.session().equals(holder) ? since.get(ended.grant()) : null;
+                    if (at != null && (cause.downAt == null || at - cause.downAt < 0)) {
+                        cause.downAt = at;
+                    }
+                });
+    }
+
+    /** How long clients had been without service when the cause of this move was detected; empty if that is not known. */
+    public Optional<Long> detectionMillis(GrantNumber grant) {
+        Move move = moves.get(grant);
+        Long downAt = move == null ? null : move.cause.downAt;
+        return move == null || downAt == null ? Optional.empty() : Optional.of(Math.max(0, -move.millis(downAt)));
     }
 
     /** A holder reports that it gives this grant back. */
     public void givenBack(String vip, GrantNumber grant, long now) {
-        boolean stands = former.vip(vip)
+        former.vip(vip)
                 .flatMap(Vip::assignment)
                 .filter(a -> a.grant().equals(grant))
-                .isPresent();
-        if (stands) {
-            causes.putIfAbsent(vip, new Cause(now));
-        }
+                .ifPresent(held -> causes.putIfAbsent(vip, new Cause(now, held)));
     }
 
     /**
@@ -102,7 +138,9 @@ public final class Stopwatch {
         if (moved || mustLetGo || holds.isEmpty()) {
             Cause cause = causes.computeIfAbsent(
                     is.name(),
-                    vip -> held.map(Assignment::session).map(lapses::get).orElseGet(() -> new Cause(now)));
+                    vip -> held.map(Assignment::session)
+                            .map(lapses::get)
+                            .orElseGet(() -> causeInLog(is, held, leading, now)));
             if (moved) {
                 causes.remove(is.name());
                 if (leading) {
@@ -114,6 +152,16 @@ public final class Stopwatch {
                 }
             }
         }
+    }
+
+    /** Only the leader knows since when a session was silent or an application down. */
+    private Cause causeInLog(Vip vip, Optional<Assignment> held, boolean leading, long now) {
+        Cause cause = new Cause(now, held.orElse(null));
+        cause.downAt = leading
+                ? held.flatMap(a -> signs.cutOffAt(a.session().node(), vip, now))
+                        .orElse(now)
+                : null;
+        return cause;
     }
 
     /** The leader is sending the node with this session its assignments. */
@@ -180,23 +228,35 @@ public final class Stopwatch {
         private final long detectedAt;
         private @Nullable Long closedAt;
 
-        Cause(long detectedAt) {
+        /** The assignment that ends; null for the lapse of a whole session, and for a new VIP. */
+        private final @Nullable Assignment ended;
+
+        private SignsOfLife.@Nullable Silence silence;
+
+        /** Null if it is not known. Evidence of it may arrive after the move. */
+        private @Nullable Long downAt;
+
+        Cause(long detectedAt, @Nullable Assignment ended) {
             this.detectedAt = detectedAt;
+            this.ended = ended;
+            this.downAt = detectedAt;
         }
     }
 
     private static final class Move {
         private final String vip;
         private final SessionId to;
+        private final Cause cause;
         private final long detectedAt;
         private final @Nullable Long closedAt;
         private final long committedAt;
         private @Nullable Long toldAt;
 
-        /** The cause is copied, because later changes to it do not belong to this move. */
+        /** The steps of the cause are copied, because later ones do not belong to this move. */
         Move(String vip, SessionId to, Cause cause, long committedAt) {
             this.vip = vip;
             this.to = to;
+            this.cause = cause;
             this.detectedAt = cause.detectedAt;
             this.closedAt = cause.closedAt;
             this.committedAt = committedAt;

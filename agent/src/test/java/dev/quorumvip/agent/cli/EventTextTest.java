@@ -34,6 +34,9 @@ class EventTextTest {
                 .endsWith("outage 31 ms (closed 9, committed 14, bound 29, announced 31)");
         assertThat(EventText.of(timing(new TransitionTimes(0, null, 4, 9, null))))
                 .endsWith("outage 9 ms (committed 4, bound 9)");
+        assertThat(EventText.of(timing(new TransitionTimes(0, 9L, 14, 29, 31L, 420L, 451L))))
+                .endsWith(
+                        "outage 451 ms (detection 420 + failover 31: closed 9, committed 14, bound 29, announced 31)");
     }
 
     @Test

@@ -21,6 +21,10 @@ class VipSetOptionsTest {
             --preempt=1m 30s              | /preemption/delay        | "90s"
             --node=n2,n1                  | /nodes                   | ["n1","n2"]
             --check=db=TCP://[::1]:5432   | /healthChecks/0/tcp/host | "::1"
+            --check=web=listening:443     | /healthChecks/0/listening | {"port":443,"protocol":"tcp"}
+            --check=dns=listening:[2001:db8::5]:53/UDP | /healthChecks/0/listening | {"port":53,"protocol":"udp","address":"2001:db8::5"}
+            --check=web=listening://:80   | /healthChecks/0/interval | "100ms"
+            --check=proxy=process:haproxy | /healthChecks/0/process  | {"name":"haproxy"}
             """)
     void takesTheFormsThatAFileTakes(String option, String field, String value) {
         VipSetOptions options = new VipSetOptions();

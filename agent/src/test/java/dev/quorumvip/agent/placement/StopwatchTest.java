@@ -8,11 +8,18 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.protocol.Message.Downtime;
+import dev.quorumvip.agent.model.protocol.Message.Reach;
+import dev.quorumvip.agent.model.protocol.Message.Renew;
+import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
+import dev.quorumvip.agent.model.protocol.Message.Segments;
 import dev.quorumvip.agent.model.protocol.Message.Timing;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.TransitionTiming;
+import dev.quorumvip.agent.placement.eligibility.PeerSegments;
+import dev.quorumvip.agent.quorum.membership.PeerView;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +33,10 @@ class StopwatchTest {
     private static final SessionId TWO = new SessionId(new NodeId(2), 1);
     private static final SessionId THREE = new SessionId(new NodeId(3), 1);
 
-    private final Stopwatch watch = new Stopwatch(ONE.node());
+    private final PeerView peers = new PeerView();
+    private final PeerSegments segments = new PeerSegments();
+    private final SignsOfLife signs = new SignsOfLife(peers, segments);
+    private final Stopwatch watch = new Stopwatch(ONE.node(), signs);
     private ClusterState state = ClusterState.unfounded();
     private boolean leading = true;
 
@@ -200,6 +210,85 @@ class StopwatchTest {
         Timing told = new Timing(new GrantNumber(state.lastGrant()), Duration.ofMillis(1), Optional.empty());
         assertThat(watch.took(THREE, told).map(Command.RecordTiming::timing))
                 .contains(timing(Optional.empty(), 4, 5, Optional.empty()));
+    }
+
+    @Test
+    void anUnreachableHolderWasDownMidwayBetweenTwoRenewals() {
+        expireAfterRenewals(500);
+        assertThat(watch.detectionMillis(grant())).contains(430L);
+    }
+
+    @Test
+    void theKernelOfADeadAgentServedUntilTheLeaseEnded() {
+        expireAfterRenewals(500).run();
+        assertThat(watch.detectionMillis(grant())).contains(0L);
+    }
+
+    @Test
+    void withoutAKernelFenceItServedForTheLifetimeOfTheAddress() {
+        signs.promiseOutlastsAddressesBy(Duration.ofMillis(1_600));
+        expireAfterRenewals(2_600).run();
+        assertThat(watch.detectionMillis(grant())).contains(1_600L);
+    }
+
+    @Test
+    void theDetectionOfASessionThatWasNeverHeardIsUnknown() {
+        watch.lapsed(List.of(TWO), at(2_000));
+        assertThat(watch.closed(TWO, at(2_001))).isEmpty();
+        failOverTo(THREE, 2_005);
+        assertThat(watch.detectionMillis(grant())).isEmpty();
+    }
+
+    @Test
+    void anApplicationWasDownSinceItsHolderSays() {
+        List<Downtime> down = List.of(new Downtime(grant(), Duration.ofMillis(2_575)));
+        revokeAndHandOver(TransitionReason.UNHEALTHY, 5_000);
+        watch.wereDown(ONE, down, at(5_075));
+        assertThat(watch.detectionMillis(grant())).as("only the holder knows").contains(0L);
+        watch.wereDown(TWO, down, at(5_075));
+        assertThat(watch.detectionMillis(grant())).contains(2_500L);
+    }
+
+    @Test
+    void aHolderThatIsCutOffFromItsSegmentWasDownBeforeItNoticed() {
+        String segment =
+                state.vip("web").orElseThrow().definition().interfaceChoice().text();
+        segments.heard(
+                TWO.node(),
+                new Segments(new UUID(1, 2), TWO, List.of(new SegmentReach(segment, Reach.CUT_OFF))),
+                at(5_000));
+        revokeAndHandOver(TransitionReason.INTERFACE_LOST, 5_010);
+        assertThat(watch.detectionMillis(grant())).contains(3_010L);
+    }
+
+    /** Node 2 renews at 1,860 and 2,000, and its session lapses when the promise ends. Returns what its machine's answer runs. */
+    private Runnable expireAfterRenewals(long promise) {
+        for (int round = 0; round < 2; round++) {
+            Renew renew = new Renew(
+                    new UUID(1, 2),
+                    TWO,
+                    round,
+                    state.voters().orElseThrow().version(),
+                    Duration.ofMillis(promise),
+                    true,
+                    1,
+                    1,
+                    List.of());
+            peers.heard(renew, address(2), at(1_860 + 140L * round));
+            signs.renewed(renew);
+        }
+        watch.lapsed(List.of(TWO), at(2_000 + promise));
+        Runnable ifReachable = watch.closed(TWO, at(2_005 + promise)).orElseThrow();
+        failOverTo(THREE, 2_010 + promise);
+        return ifReachable;
+    }
+
+    private void revokeAndHandOver(TransitionReason reason, long millis) {
+        apply(new Command.Revoke("web", grant(), reason));
+        watch.observe(state, true, at(millis));
+        apply(release(TWO));
+        apply(assign(THREE, reason));
+        watch.observe(state, true, at(millis + 10));
     }
 
     /** In one entry. */

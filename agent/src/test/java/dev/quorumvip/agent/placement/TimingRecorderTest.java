@@ -6,6 +6,7 @@ import static dev.quorumvip.agent.testkit.Sample.CLUSTER;
 import static dev.quorumvip.agent.testkit.Sample.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
@@ -18,6 +19,8 @@ import dev.quorumvip.agent.model.state.Transition;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.TransitionTiming;
 import dev.quorumvip.agent.model.state.Vip;
+import dev.quorumvip.agent.placement.eligibility.PeerSegments;
+import dev.quorumvip.agent.quorum.membership.PeerView;
 import dev.quorumvip.agent.testkit.LoopBench;
 import dev.quorumvip.agent.testkit.Sample;
 import dev.quorumvip.agent.testkit.ScriptedConsensus;
@@ -38,7 +41,8 @@ class TimingRecorderTest {
     private final LoopBench bench = new LoopBench();
     private final ScriptedConsensus log = new ScriptedConsensus();
     private final AtomicBoolean busy = new AtomicBoolean();
-    private final TimingRecorder recorder = new TimingRecorder(A, bench.loop, log, busy::get);
+    private final TimingRecorder recorder =
+            new TimingRecorder(A, bench.loop, log, new SignsOfLife(new PeerView(), new PeerSegments()), busy::get);
 
     @BeforeEach
     void giveVips() {
@@ -85,6 +89,17 @@ class TimingRecorderTest {
         tellAll();
         bench.advance(GATHER.multipliedBy(2));
         assertThat(log.takeProposed()).as("it is kept already").isEmpty();
+    }
+
+    @Test
+    void recordsTheDetectionFromLevelThree() {
+        log.append(new Command.RaiseLevel(FeatureLevel.THIRD));
+        tell(B, timing("v1"));
+        bench.advance(GATHER);
+        assertThat(log.takeOnlyProposal()).singleElement().isInstanceOfSatisfying(Command.RecordTiming.class, taken -> {
+            assertThat(taken.timing().detectionMillis()).contains(0L);
+            assertThat(taken.neededLevel()).isEqualTo(FeatureLevel.THIRD);
+        });
     }
 
     @Test

@@ -100,7 +100,7 @@ final class EventTranslator {
         ClusterEvent event = transition.event();
         boolean failover = event.from() != null && UNPLANNED.contains(String.valueOf(event.reason()));
         String took = timing.flatMap(t -> Optional.ofNullable(t.times()))
-                .map(times -> " in " + times.outageMillis() + " ms")
+                .map(times -> " in " + times.knownOutageMillis() + " ms")
                 .orElse("");
         if (failover) {
             return notice(

@@ -13,6 +13,7 @@ import dev.quorumvip.crd.Egress;
 import dev.quorumvip.crd.Failover;
 import dev.quorumvip.crd.HealthCheck;
 import dev.quorumvip.crd.HttpCheck;
+import dev.quorumvip.crd.ListeningCheck;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPSpec;
 import dev.quorumvip.operator.members.NodeConditions;
@@ -155,6 +156,10 @@ final class Definitions {
             if (http.tls() != null && !http.tls().skipVerify()) {
                 request.withObject("/tls").remove("skipVerify");
             }
+        }
+        ListeningCheck listening = check.listening();
+        if (listening != null) {
+            told.withObject("/listening").put("protocol", word(listening.protocol()));
         }
         return told;
     }

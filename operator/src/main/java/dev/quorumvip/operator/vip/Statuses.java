@@ -299,7 +299,8 @@ final class Statuses {
                 detected == null || times == null || times.announcedMillis() == null
                         ? null
                         : detected.plusMillis(times.announcedMillis()),
-                transition.durationMillis());
+                transition.durationMillis(),
+                times == null ? null : times.clientOutageMillis());
     }
 
     static Optional<Condition> condition(@Nullable VirtualIPStatus status, String type) {

@@ -68,6 +68,20 @@ class DefinitionsTest {
     }
 
     @Test
+    void tellsAgentsOfChecksThatAskTheKernel() throws IOException {
+        String spec = """
+                {addresses: [192.0.2.5/24], healthChecks: [
+                  {name: dns, listening: {port: 53, protocol: UDP}, interval: 100ms, failureThreshold: 1},
+                  {name: proxy, process: {name: haproxy}, retryInterval: 50ms}]}""";
+        assertThat(json(Definitions.of(virtualIp("web", spec), 3)).path("healthChecks"))
+                .isEqualTo(new ObjectMapper().readTree("""
+                        [{"name":"dns","listening":{"port":53,"protocol":"udp"},"interval":"100ms","failures":1,
+                          "successes":2,"startDelay":"0s"},
+                         {"name":"proxy","process":{"name":"haproxy"},"interval":"1s","retryInterval":"50ms","failures":3,
+                          "successes":2,"startDelay":"0s"}]"""));
+    }
+
+    @Test
     void agentsThatCannotReadPortsAndEgressAreNotToldOfThem() {
         assertThat(Definitions.of(virtualIp("web", EVERYTHING), 1).ports()).isNull();
         assertThat(Definitions.of(virtualIp("web", EVERYTHING), 1).egress()).isNull();

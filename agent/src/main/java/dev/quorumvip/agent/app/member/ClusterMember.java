@@ -161,7 +161,7 @@ public final class ClusterMember implements SessionClient.Events {
                 leader.membership(),
                 parts.fence().plan().promise());
         this.messenger = new MemberMessenger(
-                clusterId, parts, session, leader, message -> received(self, parts.address(), message));
+                clusterId, parts, session, leader, this::level, message -> received(self, parts.address(), message));
         this.holder = new LocalHolder(parts, session, messenger, owner);
         this.findings = new FindingExchange(clusterId);
         this.definitions = new DefinitionsFeed(
@@ -213,6 +213,13 @@ public final class ClusterMember implements SessionClient.Events {
                 new Links(parts, this, leader.membership(), raftRuns));
         ports = Optional.of(watch);
         leader.membership().use(watch);
+        leader.timings()
+                .use(
+                        connector,
+                        parts.fence()
+                                .plan()
+                                .promise()
+                                .minus(parts.fence().plan().lifetime()));
         watch.start();
     }
 
@@ -286,6 +293,7 @@ public final class ClusterMember implements SessionClient.Events {
             case Message.Timings timings
             when leader.leading() -> leader.timings().took(sender, timings);
             case Message.Timings late -> {}
+            case Message.Downtimes said -> leader.timings().wereDown(sender, said);
             case Message.Conflict conflict -> leader.conflictSeen(sender, conflict);
             case Message.Segments said -> {
                 if (peerAbilities.segments().heard(sender, said, parts.loop().now()) && leader.leading()) {

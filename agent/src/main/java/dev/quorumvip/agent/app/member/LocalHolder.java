@@ -20,6 +20,7 @@ import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter.Defined;
 import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.quorum.session.DowntimeReport;
 import dev.quorumvip.agent.quorum.session.HoldingPages;
 import dev.quorumvip.agent.quorum.session.LateRounds;
 import dev.quorumvip.agent.quorum.session.ReleaseProposer;
@@ -78,6 +79,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     private final SegmentMonitor segment;
     private final DefinitionRules rules = new DefinitionRules();
     private final TakeoverReport takeovers;
+    private final DowntimeReport downtimes;
     private final AmendmentConfirmer amendments;
     private final HeldGauges heldGauges;
     private final ClientConnections connections;
@@ -131,6 +133,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
         this.interfaces = new Alarm(parts.loop(), this::interfacesChanged);
         this.abilities = new EligibilityReporter(
                 parts.loop(), parts.timing(), parts.checks(), keeper::withoutInterface, messenger::tellAbilities);
+        this.downtimes = new DowntimeReport(parts.loop(), abilities::failingSince, messenger::tellDowntimes);
     }
 
     void start() {
@@ -199,7 +202,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
                 .addKeyValue("to", change.after())
                 .addKeyValue("reason", change.reason())
                 .log("this node's health for the VIP changed");
-        abilities.healthChanged(change.vip(), change.after());
+        abilities.healthChanged(change);
         parts.metrics().healths(abilities.passing());
     }
 
@@ -269,6 +272,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     public void bringInLine() {
         List<AssignedVip> revoked = session.book().revoked();
         if (!revoked.isEmpty()) {
+            downtimes.revoked(revoked);
             keeper.letGo(revoked.stream().map(AssignedVip::grant).toList(), "revoked");
             revoked.forEach(vip -> giveBack(vip, TransitionReason.VIP_CHANGED));
         }

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.app.member;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.protocol.Message;
@@ -30,6 +31,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** Addresses this member's messages to the leader, the voters and new holders. One for this node is delivered directly. */
 final class MemberMessenger {
@@ -38,6 +40,7 @@ final class MemberMessenger {
     private final AgentParts parts;
     private final SessionClient session;
     private final LeaderController leader;
+    private final Supplier<FeatureLevel> level;
     private final Consumer<Message.InCluster> toSelf;
     /**
      * Voters that have asked for the feature level. Agents of 0.1.0 never ask, and cannot read all newer
@@ -50,11 +53,13 @@ final class MemberMessenger {
             AgentParts parts,
             SessionClient session,
             LeaderController leader,
+            Supplier<FeatureLevel> level,
             Consumer<Message.InCluster> toSelf) {
         this.clusterId = clusterId;
         this.parts = parts;
         this.session = session;
         this.leader = leader;
+        this.level = level;
         this.toSelf = toSelf;
         this.self = parts.self();
     }
@@ -96,6 +101,12 @@ final class MemberMessenger {
 
     void tellLeader(List<Timing> page) {
         inSession(open -> toLeader(new Message.Timings(clusterId, open, page)));
+    }
+
+    void tellDowntimes(List<Message.Downtime> downtimes) {
+        if (level.get().covers(FeatureLevel.THIRD)) {
+            inSession(open -> MessagePages.downtimes(clusterId, open, downtimes).forEach(this::toLeader));
+        }
     }
 
     /** Sends a message to the leader, which may be this node. Without a known leader it is dropped. */

@@ -29,10 +29,11 @@ final class TransitionMetrics {
                 }
                 boolean known =
                         now == before && former.flatMap(Transition::timing).isPresent();
-                last.timing()
-                        .filter(taken -> !known)
-                        .map(taken -> Duration.ofMillis(taken.outageMillis()))
-                        .ifPresent(outage -> metrics.outage(vip.name(), reason, outage));
+                last.timing().filter(taken -> !known).ifPresent(taken -> {
+                    metrics.outage(vip.name(), reason, Duration.ofMillis(taken.outageMillis()));
+                    metrics.clientOutage(
+                            vip.name(), reason, taken.clientOutageMillis().map(Duration::ofMillis));
+                });
             });
         }
     }

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** A virtual IP as one machine's configuration has it: an instance, or a group of them. To be filled in. */
@@ -31,8 +31,9 @@ final class MachineVip {
      * @param bonus what it adds to the priority while it passes
      */
     record Check(String name, Map<String, Object> fields, int bonus) {
-        Object command() {
-            return Objects.requireNonNull(((Map<?, ?>) fields.getOrDefault("exec", Map.of())).get("command"));
+        /** Empty if the check runs no program. */
+        Optional<Object> command() {
+            return Optional.ofNullable(((Map<?, ?>) fields.getOrDefault("exec", Map.of())).get("command"));
         }
 
         int penalty() {

@@ -2,6 +2,8 @@ package dev.quorumvip.agent.cli.keepalived;
 
 import dev.quorumvip.agent.cli.keepalived.MachineVip.Check;
 import dev.quorumvip.agent.cli.keepalived.Tracker.Kind;
+import dev.quorumvip.agent.model.check.CheckTiming;
+import dev.quorumvip.agent.model.check.ProcessCheck;
 import dev.quorumvip.api.DurationText;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -190,7 +192,7 @@ final class Trackers {
         return Optional.of(quick(command, !tracker.reverse()));
     }
 
-    private static Optional<Map<String, Object>> process(Tracker tracker) {
+    private Optional<Map<String, Object>> process(Tracker tracker) {
         Directive definition = tracker.definition();
         Optional<Directive> process =
                 definition.last("process").filter(line -> line.words().size() == 2);
@@ -202,7 +204,37 @@ final class Trackers {
             return Optional.empty();
         }
         quorum.ifPresent(line -> line.translated(0, 2));
-        return Optional.of(quick(CommandText.processRuns(process.get().takeValue()), tracker.reverse()));
+        String program = process.get().takeValue();
+        String name = program.substring(program.lastIndexOf('/') + 1).strip();
+        if (tracker.reverse() || !ProcessCheck.isName(name)) {
+            return Optional.of(quick(CommandText.processRuns(program), tracker.reverse()));
+        }
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("process", Map.of("name", name));
+        Duration down = delay(definition, "terminate_delay");
+        Duration up = delay(definition, "fork_delay");
+        Duration usual = CheckTiming.KERNEL_DEFAULT.interval();
+        long millis =
+                Math.max(usual.toMillis(), Math.ceilDiv(Math.max(down.toMillis(), up.toMillis()), MOST_IN_A_ROW - 1));
+        if (millis != usual.toMillis()) {
+            fields.put("interval", DurationText.of(Duration.ofMillis(millis)));
+        }
+        // The first result of a row comes at the start of the delay.
+        fields.put("failures", 1 + (int) Math.ceilDiv(down.toMillis(), millis));
+        fields.put("successes", 1 + (int) Math.ceilDiv(up.toMillis(), millis));
+        return Optional.of(fields);
+    }
+
+    /** {@code delay} sets both delays of a tracked process, and the last line counts. */
+    private Duration delay(Directive process, String keyword) {
+        Duration delay = Duration.ZERO;
+        for (Directive line : process.block()) {
+            if (line.keyword().equals(keyword) || line.keyword().equals("delay")) {
+                delay = numbers.seconds(line, Duration.ZERO, Duration.ofHours(1))
+                        .orElse(Duration.ZERO);
+            }
+        }
+        return delay;
     }
 
     /** keepalived sees these changes at once, so one result counts. */

@@ -175,7 +175,7 @@ final class Translation {
         vips.forEach((name, machines) -> {
             MachineVip vip = machines.get(machine);
             if (vip != null) {
-                commands.addAll(vip.checks.stream().map(Check::command).toList());
+                vip.checks.forEach(check -> check.command().ifPresent(commands::add));
                 Map<String, List<String>> programs = hooks(name, vip);
                 if (!programs.isEmpty()) {
                     hooks.put(name, programs);

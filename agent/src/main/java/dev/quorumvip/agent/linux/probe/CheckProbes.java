@@ -1,13 +1,17 @@
 package dev.quorumvip.agent.linux.probe;
 
+import dev.quorumvip.agent.linux.netlink.ListeningSockets;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.check.ExecCheck;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.check.HttpCheck;
+import dev.quorumvip.agent.model.check.ListeningCheck;
+import dev.quorumvip.agent.model.check.ProcessCheck;
 import dev.quorumvip.agent.model.check.TcpCheck;
 import dev.quorumvip.agent.placement.health.Probe;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Path;
 
 /**
  * Creates probes that make real connections and run real programs. Run them on virtual threads, because an interrupt
@@ -18,6 +22,7 @@ public final class CheckProbes implements AutoCloseable {
     private final MonotonicClock clock;
     private final NameLookup names;
     private final TlsContexts contexts = new TlsContexts();
+    private final ListeningSockets sockets = new ListeningSockets();
 
     /**
      * @param node this node's own address, to which checks of the host {@code node.quorumvip} connect
@@ -33,6 +38,8 @@ public final class CheckProbes implements AutoCloseable {
             case HttpCheck http -> network(http, new HttpAttempt(http, names, contexts));
             case TcpCheck tcp -> network(tcp, deadline -> connect(tcp, deadline));
             case ExecCheck exec -> new ExecProbe(exec, clock);
+            case ListeningCheck listening -> network(listening, new ListeningAttempt(listening, sockets));
+            case ProcessCheck process -> network(process, new ProcessAttempt(process, Path.of("/proc"), clock));
         };
     }
 
@@ -51,5 +58,6 @@ public final class CheckProbes implements AutoCloseable {
     @Override
     public void close() {
         names.close();
+        sockets.close();
     }
 }

@@ -6,7 +6,7 @@ import dev.quorumvip.agent.placement.health.ProbeResult;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Runs a check that needs an answer over the network, and turns errors and timeouts into results. */
+/** Runs a check that needs an answer from the network or the kernel, and turns errors and timeouts into results. */
 record NetworkProbe(Attempt attempt, MonotonicClock clock, Duration timeout) implements Probe {
     /** What a type of check does in one run. */
     @FunctionalInterface

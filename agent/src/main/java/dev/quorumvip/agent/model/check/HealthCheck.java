@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * Regularly checks whether a node can serve a VIP. Every node that may get the VIP runs the check for itself. A VIP can
  * have several checks. The package {@code definition} reads and validates them.
  */
-public sealed interface HealthCheck permits HttpCheck, TcpCheck, ExecCheck {
+public sealed interface HealthCheck permits HttpCheck, TcpCheck, ExecCheck, ListeningCheck, ProcessCheck {
     /** Text that was meant as an IPv4 address. If it is mistyped, it must not be treated as a host name. */
     Pattern DIGITS_AND_DOTS = Pattern.compile("[0-9.]+");
 
@@ -26,6 +26,8 @@ public sealed interface HealthCheck permits HttpCheck, TcpCheck, ExecCheck {
             case HttpCheck http -> CheckKind.HTTP;
             case TcpCheck tcp -> CheckKind.TCP;
             case ExecCheck exec -> CheckKind.EXEC;
+            case ListeningCheck listening -> CheckKind.LISTENING;
+            case ProcessCheck process -> CheckKind.PROCESS;
         };
     }
 
@@ -35,6 +37,8 @@ public sealed interface HealthCheck permits HttpCheck, TcpCheck, ExecCheck {
             case HttpCheck http -> http.host();
             case TcpCheck tcp -> tcp.host();
             case ExecCheck exec -> "";
+            case ListeningCheck listening -> "";
+            case ProcessCheck process -> "";
         };
         return isAddress(host) && InetAddress.ofLiteral(host).equals(ip);
     }
@@ -48,7 +52,9 @@ public sealed interface HealthCheck permits HttpCheck, TcpCheck, ExecCheck {
     enum CheckKind {
         HTTP,
         TCP,
-        EXEC
+        EXEC,
+        LISTENING,
+        PROCESS
     }
 
     /** How a run of a check ended. A timeout is a failure, too. */

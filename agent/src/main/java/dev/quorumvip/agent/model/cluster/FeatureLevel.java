@@ -23,6 +23,7 @@ package dev.quorumvip.agent.model.cluster;
  *       Agents report their findings, and the log says why a virtual IP stays ({@code record-stay}).
  *       Holders share the connections and neighbors of their virtual IPs.
  *       With a cluster secret, Raft accepts only TLS.
+ *       Checks may be {@code listening} or {@code process} and have a {@code retryInterval}; timings include the detection.
  * </ul>
  *
  * @param value 1 or more

@@ -7,6 +7,8 @@ import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.check.HttpCheck;
 import dev.quorumvip.agent.model.check.HttpCheck.HttpMethod;
 import dev.quorumvip.agent.model.check.HttpCheck.HttpScheme;
+import dev.quorumvip.agent.model.check.ListeningCheck;
+import dev.quorumvip.agent.model.check.ProcessCheck;
 import dev.quorumvip.agent.model.check.StatusRange;
 import dev.quorumvip.agent.model.check.TcpCheck;
 import dev.quorumvip.agent.model.check.TlsSettings;
@@ -36,6 +38,8 @@ import java.util.stream.Stream;
  * {"name":"primary","http":{"port":8008,"path":"/primary"},"interval":"1s","timeout":"500ms","failures":3}
  * {"name":"database","tcp":{"port":5432}}
  * {"name":"script","exec":{"command":["/usr/local/bin/check","--quick"]},"interval":"5s","timeout":"2s"}
+ * {"name":"web","listening":{"port":443}}
+ * {"name":"proxy","process":{"name":"haproxy"}}
  * </pre>
  */
 final class HealthCheckReader {
@@ -47,7 +51,10 @@ final class HealthCheckReader {
             "http",
             "tcp",
             "exec",
+            "listening",
+            "process",
             "interval",
+            "retryInterval",
             "timeout",
             "failures",
             "successes",
@@ -59,6 +66,8 @@ final class HealthCheckReader {
     private static final Set<String> TLS = DefinitionReader.ordered("ca", "serverName", "skipVerify");
     private static final Set<String> TCP = DefinitionReader.ordered("port", "host");
     private static final Set<String> EXEC = DefinitionReader.ordered("command");
+    private static final Set<String> LISTENING = DefinitionReader.ordered("port", "protocol", "address");
+    private static final Set<String> PROCESS = DefinitionReader.ordered("name");
 
     /** RFC 1123 §2.1: labels of letters, digits and inner hyphens, separated by dots. */
     private static final Pattern HOST_NAME =
@@ -113,9 +122,14 @@ final class HealthCheckReader {
         Map<String, String> named = new HashMap<>();
         for (int i = 0; i < list.size(); i++) {
             String at = path + "[" + i + "]";
-            if (Stream.of("http", "tcp", "exec").filter(list.get(i)::hasNonNull).count() != 1) {
+            if (Stream.of("http", "tcp", "exec", "listening", "process")
+                            .filter(list.get(i)::hasNonNull)
+                            .count()
+                    != 1) {
                 problems.add(new FieldProblem(
-                        at, ProblemReason.INVALID_VALUE, "must be an object with exactly one of http, tcp and exec"));
+                        at,
+                        ProblemReason.INVALID_VALUE,
+                        "must be an object with exactly one of http, tcp, exec, listening and process"));
                 continue;
             }
             ObjectFields fields = ObjectFields.of(list.get(i), at + ".", CHECK, problems);
@@ -139,30 +153,69 @@ final class HealthCheckReader {
                 fields.object("tcp", TCP).map(given -> new TcpCheck(known, host(given), port(given), timing));
         Optional<HealthCheck> exec = fields.object("exec", EXEC)
                 .map(given -> new ExecCheck(known, given.require("command").program("command"), timing));
-        return name.flatMap(text -> http.or(() -> tcp).or(() -> exec));
+        Optional<HealthCheck> listening =
+                fields.object("listening", LISTENING).map(given -> readListening(given, known, timing));
+        Optional<HealthCheck> process =
+                fields.object("process", PROCESS).map(given -> readProcess(given, known, timing));
+        return name.flatMap(
+                text -> http.or(() -> tcp).or(() -> exec).or(() -> listening).or(() -> process));
+    }
+
+    private static ListeningCheck readListening(ObjectFields fields, String name, CheckTiming timing) {
+        Optional<String> address = fields.token("address").map(AddressSyntax::withoutBrackets);
+        address.ifPresent(text -> fields.check(
+                isAddressOfMachine(text),
+                "address",
+                "'" + ObjectFields.shown(text) + "' is not the IP address of one machine; leave it out to accept any"));
+        return new ListeningCheck(
+                name,
+                port(fields),
+                fields.word("protocol", ListeningCheck.Protocol.class).orElse(ListeningCheck.Protocol.TCP),
+                address.filter(HealthCheckReader::isAddressOfMachine).map(InetAddress::ofLiteral),
+                timing);
+    }
+
+    private static ProcessCheck readProcess(ObjectFields fields, String name, CheckTiming timing) {
+        Optional<String> process = fields.require("name").token("name");
+        process.ifPresent(text -> fields.check(
+                ProcessCheck.isName(text),
+                "name",
+                "'" + ObjectFields.shown(text)
+                        + "' is not a process name: give it as 'ps -e' shows it, without a path"));
+        return new ProcessCheck(name, process.orElse(""), timing);
     }
 
     private static CheckTiming readTiming(ObjectFields fields) {
-        CheckTiming usual = CheckTiming.DEFAULT;
+        boolean asksKernel = fields.has("listening") || fields.has("process");
+        CheckTiming usual = asksKernel ? CheckTiming.KERNEL_DEFAULT : CheckTiming.DEFAULT;
         Duration longest = Duration.ofHours(1);
         Duration interval = millis(fields, "interval", Duration.ofMillis(100), longest)
                 // Of an interval that is wrong no more is said.
                 .orElse(fields.has("interval") ? longest : usual.interval());
         // A run takes one of few places, so that one which waits for long makes others late.
         Optional<Duration> timeout = millis(fields, "timeout", Duration.ofMillis(10), Duration.ofMinutes(1));
-        timeout.ifPresent(given -> fields.check(
-                // The next run of a slow program waits for its end.
-                given.compareTo(interval) <= 0 || fields.has("exec"),
-                "timeout",
-                "is " + DurationText.of(given) + ", but must be at most the interval of " + DurationText.of(interval)));
+        // The next run of the other kinds waits for the end of a slow one.
+        if (!asksKernel && !fields.has("exec")) {
+            timeout.ifPresent(given -> checkWithin(interval, fields, "timeout", given));
+        }
+        Optional<Duration> retry = millis(fields, "retryInterval", Duration.ofMillis(10), longest);
+        retry.ifPresent(given -> checkWithin(interval, fields, "retryInterval", given));
         return new CheckTiming(
                 interval,
-                timeout.orElse(interval.compareTo(usual.timeout()) < 0 ? interval : usual.timeout()),
+                timeout.orElse(!asksKernel && interval.compareTo(usual.timeout()) < 0 ? interval : usual.timeout()),
                 fields.integer("failures", 1, 100).orElse(usual.failureThreshold()),
                 fields.integer("successes", 1, 100).orElse(usual.successThreshold()),
                 millis(fields, "startDelay", Duration.ZERO, longest).orElse(usual.startDelay()),
                 fields.integer("weight", -1_000, 0).orElse(usual.weight()),
-                fields.nodeNames("nodes"));
+                fields.nodeNames("nodes"),
+                retry);
+    }
+
+    private static void checkWithin(Duration interval, ObjectFields fields, String name, Duration given) {
+        fields.check(
+                given.compareTo(interval) <= 0,
+                name,
+                "is " + DurationText.of(given) + ", but must be at most the interval of " + DurationText.of(interval));
     }
 
     private static Optional<Duration> millis(ObjectFields fields, String name, Duration least, Duration most) {

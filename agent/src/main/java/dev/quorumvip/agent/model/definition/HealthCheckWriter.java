@@ -7,10 +7,13 @@ import dev.quorumvip.agent.model.check.CheckTiming;
 import dev.quorumvip.agent.model.check.ExecCheck;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.check.HttpCheck;
+import dev.quorumvip.agent.model.check.ListeningCheck;
+import dev.quorumvip.agent.model.check.ProcessCheck;
 import dev.quorumvip.agent.model.check.StatusRange;
 import dev.quorumvip.agent.model.check.TcpCheck;
 import dev.quorumvip.agent.model.check.TlsSettings;
 import dev.quorumvip.api.DurationText;
+import dev.quorumvip.api.IpText;
 import java.util.Collection;
 
 /**
@@ -37,6 +40,8 @@ final class HealthCheckWriter {
             case HttpCheck http -> node.set("http", http(http));
             case TcpCheck tcp -> node.putObject("tcp").put("host", tcp.host()).put("port", tcp.port());
             case ExecCheck exec -> exec.command().forEach(node.putObject("exec").putArray("command")::add);
+            case ListeningCheck listening -> node.set("listening", listening(listening));
+            case ProcessCheck process -> node.putObject("process").put("name", process.process());
         }
         CheckTiming timing = check.timing();
         node.put("interval", DurationText.of(timing.interval()))
@@ -51,6 +56,14 @@ final class HealthCheckWriter {
         if (!timing.nodes().isEmpty()) {
             timing.nodes().forEach(node.putArray("nodes")::add);
         }
+        timing.retryInterval().ifPresent(retry -> node.put("retryInterval", DurationText.of(retry)));
+        return node;
+    }
+
+    private static ObjectNode listening(ListeningCheck check) {
+        ObjectNode node = NODES.objectNode();
+        node.put("port", check.port()).put("protocol", DefinitionWriter.word(check.protocol()));
+        check.address().ifPresent(address -> node.put("address", IpText.of(address)));
         return node;
     }
 

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.model.definition;
 
 import dev.quorumvip.agent.model.check.HealthCheck;
+import dev.quorumvip.agent.model.check.HealthCheck.CheckKind;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.PackedAddresses;
 import dev.quorumvip.agent.model.cluster.Port;
@@ -112,7 +113,17 @@ public record VipDefinition(
         if (healthChecks.stream().anyMatch(check -> !check.timing().nodes().isEmpty())) {
             later.add(new LaterField("healthChecks.nodes", FeatureLevel.THIRD));
         }
+        for (CheckKind kind : List.of(CheckKind.LISTENING, CheckKind.PROCESS)) {
+            if (healthChecks.stream().anyMatch(check -> check.kind() == kind)) {
+                later.add(new LaterField("healthChecks." + DefinitionWriter.word(kind), FeatureLevel.THIRD));
+            }
+        }
         if (healthChecks.stream()
+                .anyMatch(check -> check.timing().retryInterval().isPresent())) {
+            later.add(new LaterField("healthChecks.retryInterval", FeatureLevel.THIRD));
+        }
+        if (healthChecks.stream()
+                .filter(check -> check.kind() == CheckKind.EXEC)
                 .map(HealthCheck::timing)
                 .anyMatch(timing -> timing.timeout().compareTo(timing.interval()) > 0)) {
             later.add(new LaterField("healthChecks.timeout", FeatureLevel.THIRD));

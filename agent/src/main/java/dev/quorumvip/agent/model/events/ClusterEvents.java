@@ -72,7 +72,9 @@ public final class ClusterEvents {
                 timing.closedMillis().orElse(null),
                 timing.committedMillis(),
                 timing.boundMillis(),
-                timing.announcedMillis().orElse(null));
+                timing.announcedMillis().orElse(null),
+                timing.detectionMillis().orElse(null),
+                timing.clientOutageMillis().orElse(null));
     }
 
     private void members() {

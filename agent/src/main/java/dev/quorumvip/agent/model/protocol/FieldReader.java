@@ -287,6 +287,10 @@ final class FieldReader {
         return new GivenBack(name("VIP name"), grant(), code(WireCodes.TRANSITION_REASON));
     }
 
+    Message.Downtime downtime() throws PacketFormatException {
+        return new Message.Downtime(grant(), duration("downtime"));
+    }
+
     Timing timing() throws PacketFormatException {
         return new Timing(grant(), duration("time to bind"), optional("announced", () -> duration("time to announce")));
     }

@@ -234,6 +234,10 @@ final class FieldWriter {
                 .code(WireCodes.TRANSITION_REASON, grant.reason());
     }
 
+    FieldWriter downtime(Message.Downtime downtime) {
+        return i64(downtime.grant().value()).duration(downtime.duration());
+    }
+
     FieldWriter timing(Timing timing) {
         return i64(timing.grant().value()).duration(timing.bound()).optional(timing.announced(), this::duration);
     }

@@ -342,6 +342,19 @@ public sealed interface Message {
     record Timing(GrantNumber grant, Duration bound, Optional<Duration> announced) {}
 
     /**
+     * A former holder tells the leader how long the applications of revoked VIPs have been down. It is for information only.
+     * From feature level 3.
+     */
+    record Downtimes(UUID clusterId, SessionId session, List<Downtime> downtimes) implements InCluster {
+        public Downtimes {
+            downtimes = List.copyOf(downtimes);
+        }
+    }
+
+    /** @param duration from when the application stopped working until the message was sent */
+    record Downtime(GrantNumber grant, Duration duration) {}
+
+    /**
      * A node tells the leader that another machine has an address of a VIP, or that this is over. It is repeated
      * regularly, because it may be lost.
      *
@@ -405,7 +418,10 @@ public sealed interface Message {
         /** None has answered for a moment, or none yet. */
         UNSURE,
         /** None has answered for so long that all nodes which were cut off together with this one have noticed. */
-        CUT_OFF
+        CUT_OFF;
+
+        /** After this time without an answer a node is {@link #CUT_OFF}. */
+        public static final Duration CUT_OFF_AFTER = Duration.ofSeconds(3);
     }
 
     /**

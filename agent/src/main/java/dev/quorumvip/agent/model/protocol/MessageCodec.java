@@ -125,6 +125,7 @@ public final class MessageCodec {
                         .i64(m.upTo())
                         .list(m.inabilities(), out::inability, "inabilities");
             case Message.Timings m -> out.session(m.session()).list(m.timings(), out::timing, "timings");
+            case Message.Downtimes m -> out.session(m.session()).list(m.downtimes(), out::downtime, "downtimes");
             case Message.Conflict m ->
                 out.session(m.session()).name(m.vip(), "VIP name").optional(m.claimant(), out::claimant);
             case Message.AskLevel m -> out.level(m.level());
@@ -230,6 +231,8 @@ public final class MessageCodec {
                 new Message.Segments(in.uuid("cluster id"), in.session(), in.list("segments", in::segment));
             case STRAYS -> new Message.Strays(in.uuid("cluster id"), in.session(), in.list("strays", in::stray));
             case TIMINGS -> new Message.Timings(in.uuid("cluster id"), in.session(), in.list("timings", in::timing));
+            case DOWNTIMES ->
+                new Message.Downtimes(in.uuid("cluster id"), in.session(), in.list("downtimes", in::downtime));
             case ASK_LEVEL -> new Message.AskLevel(in.uuid("cluster id"), in.level());
             case LEVEL_REPLY ->
                 new Message.LevelReply(

@@ -106,6 +106,13 @@ public final class MessagePages {
                 .toList();
     }
 
+    /** How long applications have been down, in as many messages as needed. */
+    public static List<Message.Downtimes> downtimes(UUID clusterId, SessionId session, List<Message.Downtime> all) {
+        return cut(all, FieldWriter::downtime, MessageCodec.MAX_BYTES - LIST_BYTES).stream()
+                .map(page -> new Message.Downtimes(clusterId, session, page))
+                .toList();
+    }
+
     /** VIPs' addresses that no agent has added, in as many messages as needed. */
     public static List<Strays> strays(UUID clusterId, SessionId session, List<Stray> all) {
         return cut(all, FieldWriter::stray, MessageCodec.MAX_BYTES - LIST_BYTES).stream()

@@ -22,6 +22,7 @@ public enum MessageType {
     ASK_LEVEL(16),
     LEVEL_REPLY(17),
     STRAYS(18),
+    DOWNTIMES(22),
     SEGMENTS(23),
     SETTLE_NOTICE(24),
     STOPPING(25),
@@ -69,6 +70,7 @@ public enum MessageType {
             case Message.Released m -> RELEASED;
             case Message.Abilities m -> ABILITIES;
             case Message.Timings m -> TIMINGS;
+            case Message.Downtimes m -> DOWNTIMES;
             case Message.Conflict m -> CONFLICT;
             case Message.AskLevel m -> ASK_LEVEL;
             case Message.LevelReply m -> LEVEL_REPLY;

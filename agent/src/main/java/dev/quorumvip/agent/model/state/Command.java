@@ -187,7 +187,12 @@ public sealed interface Command {
     }
 
     /** Records how long the move with this grant took, for display. It also records that the addresses were bound. */
-    record RecordTiming(String vip, GrantNumber grant, TransitionTiming timing) implements Command {}
+    record RecordTiming(String vip, GrantNumber grant, TransitionTiming timing) implements Command {
+        @Override
+        public FeatureLevel neededLevel() {
+            return timing.detectionMillis().isPresent() ? FeatureLevel.THIRD : FeatureLevel.FIRST;
+        }
+    }
 
     /** Records that the addresses were bound under this grant, so that the next holder need not probe them. */
     record RecordClaim(String vip, GrantNumber grant) implements Command {}

@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.DefinitionNumber;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message.Inability;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
+import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.placement.health.VipHealth;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.runtime.AgentLoop;
@@ -70,6 +71,7 @@ public final class EligibilityReporter {
     private final Alarm again;
     private final Alarm look;
     private final Map<String, VipHealth> health = new HashMap<>();
+    private final Map<String, Long> failingSince = new HashMap<>();
     private SortedMap<String, Defined> definitions = new TreeMap<>();
     private Map<String, List<HealthCheck>> watched = Map.of();
 
@@ -140,6 +142,7 @@ public final class EligibilityReporter {
             defined.definition().weighted().forEach(check -> wanted.put(weighted(name, check), List.of(check)));
         });
         health.keySet().retainAll(wanted.keySet());
+        failingSince.keySet().retainAll(wanted.keySet());
         if (!wanted.equals(watched)) {
             watched = wanted;
             checks.watch(wanted);
@@ -164,6 +167,20 @@ public final class EligibilityReporter {
             unadvertised = now;
             changed();
         }
+    }
+
+    /** The same, and remembers since when the checks fail. */
+    public void healthChanged(VipChange change) {
+        failingSince.remove(change.vip());
+        change.failingSinceNanos()
+                .filter(since -> watched.containsKey(change.vip()))
+                .ifPresent(since -> failingSince.put(change.vip(), since));
+        healthChanged(change.vip(), change.after());
+    }
+
+    /** When the VIP's application stopped working, by the monotonic clock; empty unless its checks fail on this node. */
+    public Optional<Long> failingSince(String vip) {
+        return Optional.ofNullable(failingSince.get(vip));
     }
 
     /** Interfaces of this node or their addresses have changed. Many changes in a row are handled together. */

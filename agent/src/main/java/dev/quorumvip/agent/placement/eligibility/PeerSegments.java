@@ -9,7 +9,9 @@ import dev.quorumvip.agent.model.state.Vip;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * Which nodes reach the segments of VIPs, by their own reports.
@@ -75,6 +77,18 @@ public final class PeerSegments {
             }
         }
         return worst;
+    }
+
+    /** When a node lost a segment of a VIP; empty unless it reports that it is cut off. */
+    public Optional<Long> cutOffAt(NodeId node, Vip vip, long now) {
+        return SegmentReach.segmentsOf(
+                        vip.definition().interfaceChoice(), vip.definition().addresses())
+                .stream()
+                .flatMap(segment -> Stream.ofNullable(
+                        bySegment.getOrDefault(segment, Map.of()).get(node)))
+                .filter(report -> report.reach == Reach.CUT_OFF && report.isCurrent(now))
+                .map(report -> report.sinceNanos - Reach.CUT_OFF_AFTER.toNanos())
+                .findFirst();
     }
 
     /** Nodes that the VIP does not select may have another segment on an interface of the same name. */

@@ -71,4 +71,9 @@ public final class CheckMachine {
     public boolean confirming() {
         return state == CheckState.UNKNOWN && lastPassed;
     }
+
+    /** Whether the last run failed, but not yet often enough for the check to fail. */
+    public boolean retrying() {
+        return state != CheckState.FAILING && inARow > 0 && !lastPassed;
+    }
 }

@@ -35,6 +35,8 @@ import java.util.random.RandomGenerator;
  *   <li>A run without a result at its timeout has failed, whatever its later result is.
  *   <li>A check never runs twice at the same time. If a late run has not ended when the next one is due, that counts as
  *       another failure.
+ *   <li>After a failure, a check with a retry interval runs again that long after the run has ended, until it passes or
+ *       fails for good.
  *   <li>The number of simultaneous runs is limited. If a run has to wait for others, its timeout starts when it does.
  *   <li>The first runs of new checks are spread over up to their interval, and stay spread.
  * </ul>
@@ -149,6 +151,9 @@ public final class CheckScheduler {
         if (watch != null && watch.overdue) {
             watch.overdue = false;
             await(watch);
+        } else if (watch != null) {
+            // Only now: a retry while a late run is still ending would count as another failure.
+            watch.retryAfter().ifPresent(interval -> advance(watch, now.nanos() + interval.toNanos()));
         }
     }
 
@@ -306,10 +311,14 @@ public final class CheckScheduler {
             checkChanges.add(new CheckChange(watch.check, before, watch.state(), watch.verdict()));
             watch.vips.forEach(vip -> judge(vip, now));
         } else if (watch.confirming()) {
-            long soon = now.nanos() + CheckMachine.CONFIRM_AFTER.toNanos();
-            if (soon - watch.dueNanos < 0) {
-                schedule(watch, soon);
-            }
+            advance(watch, now.nanos() + CheckMachine.CONFIRM_AFTER.toNanos());
+        }
+    }
+
+    /** Moves the next run to this time, unless it is due earlier. */
+    private void advance(ScheduledCheck watch, long dueNanos) {
+        if (dueNanos - watch.dueNanos < 0) {
+            schedule(watch, dueNanos);
         }
     }
 
@@ -325,7 +334,7 @@ public final class CheckScheduler {
         VipChange unreported = vipChanges.remove(vip.name);
         VipHealth reported = unreported == null ? before : unreported.before();
         if (reported != after) {
-            vipChanges.put(vip.name, new VipChange(vip.name, reported, after, vip.reason()));
+            vipChanges.put(vip.name, new VipChange(vip.name, reported, after, vip.reason(), vip.failingSinceNanos()));
         }
     }
 
@@ -347,6 +356,13 @@ public final class CheckScheduler {
      * The health of a VIP on this node has changed. Every VIP starts as {@link VipHealth#UNKNOWN}, which is not reported.
      *
      * @param reason a text for users: {@code primary: HTTP 500, 3 times in a row}
+     * @param failingSinceNanos if it fails now: when the application probably stopped working, by the monotonic clock
      */
-    public record VipChange(String vip, VipHealth before, VipHealth after, String reason) {}
+    public record VipChange(
+            String vip, VipHealth before, VipHealth after, String reason, Optional<Long> failingSinceNanos) {
+        /** A change without a time. */
+        public VipChange(String vip, VipHealth before, VipHealth after, String reason) {
+            this(vip, before, after, reason, Optional.empty());
+        }
+    }
 }

@@ -2,11 +2,13 @@ package dev.quorumvip.agent.placement.health;
 
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.api.CheckStatus;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** A check that this node runs regularly, and the VIPs that have it. */
@@ -37,6 +39,8 @@ final class ScheduledCheck {
 
     private @Nullable String lastResult;
     private @Nullable Instant lastAt;
+    private OptionalLong passedAtNanos = OptionalLong.empty();
+    private long failingSinceNanos;
     private long passed;
     private long failed;
 
@@ -46,6 +50,7 @@ final class ScheduledCheck {
         this.machine = new CheckMachine(check.timing(), now);
         this.refusal = refusal;
         this.begun = now;
+        this.failingSinceNanos = now.nanos();
         this.verdict = refusal.orElse("no verdict yet");
     }
 
@@ -64,7 +69,13 @@ final class ScheduledCheck {
         lastAt = now.wall();
         if (result.passed()) {
             passed++;
+            passedAtNanos = OptionalLong.of(now.nanos());
         } else {
+            if (failed == 0 || passedAtNanos.isPresent()) {
+                long began = now.nanos() - result.took().toNanos();
+                failingSinceNanos = began - (began - passedAtNanos.orElse(began)) / 2;
+            }
+            passedAtNanos = OptionalLong.empty();
             failed++;
         }
         boolean changed = machine.step(result.passed(), now);
@@ -83,8 +94,21 @@ final class ScheduledCheck {
         return runs() ? machine.state() : CheckState.FAILING;
     }
 
+    /**
+     * When the application probably stopped working: midway between the last run that passed and the start of the first that
+     * failed. Meaningful only while the check fails.
+     */
+    long failingSinceNanos() {
+        return failingSinceNanos;
+    }
+
     boolean confirming() {
         return machine.confirming();
+    }
+
+    /** How soon to run it again, if it has a retry interval and that applies now. */
+    Optional<Duration> retryAfter() {
+        return check.timing().retryInterval().filter(interval -> machine.retrying());
     }
 
     String verdict() {

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.placement.health;
 
 import java.util.List;
+import java.util.Optional;
 
 /** A VIP with its checks. */
 final class WatchedVip {
@@ -21,6 +22,14 @@ final class WatchedVip {
             case UNKNOWN -> first(CheckState.UNKNOWN);
             case PASSING -> passing();
         };
+    }
+
+    /** The earliest {@link ScheduledCheck#failingSinceNanos}; empty unless a check fails. */
+    Optional<Long> failingSinceNanos() {
+        return checks.stream()
+                .filter(watch -> watch.state() == CheckState.FAILING)
+                .map(ScheduledCheck::failingSinceNanos)
+                .min((a, b) -> Long.signum(a - b));
     }
 
     private String first(CheckState state) {

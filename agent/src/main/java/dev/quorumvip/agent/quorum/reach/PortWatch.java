@@ -49,6 +49,11 @@ public final class PortWatch {
     public interface Connector {
         /** Completes within {@link #ROUND}, with whether the connection was accepted. */
         CompletableFuture<Boolean> connects(ClusterAddress to);
+
+        /** Whether the machine answers at once. A refusal is an answer too: its kernel works. */
+        default CompletableFuture<Boolean> answers(ClusterAddress to) {
+            return connects(to);
+        }
     }
 
     /** What this class needs to know of the cluster. */

@@ -35,6 +35,8 @@ public final class AgentMetrics {
     /** From the detection of its cause, a handover takes a few milliseconds and a failover some tens. */
     private static final Duration[] OUTAGE = millis(2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000);
 
+    private static final Duration[] CLIENT_OUTAGE = millis(10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000, 30_000);
+
     /** On flash it takes tenths of a millisecond. More than 100 ms may delay a failover. */
     private static final Duration[] FSYNC = millis(1, 2, 5, 10, 25, 50, 100, 250, 500, 1000, 2500);
 
@@ -66,6 +68,7 @@ public final class AgentMetrics {
     private final LabelledGauges kept;
     private final LabelledGauges healthy;
     private final LabelledGauges lastOutage;
+    private final LabelledGauges lastClientOutage;
 
     /**
      * @param registry must not be shared with another instance
@@ -113,7 +116,12 @@ public final class AgentMetrics {
                 registry,
                 "vip",
                 "quorumvip.vip.last.outage.seconds",
-                "How long the virtual IP was not served when its holder last changed");
+                "Time from the detection of the cause to the announcement when the holder last changed");
+        lastClientOutage = new LabelledGauges(
+                registry,
+                "vip",
+                "quorumvip.vip.last.client.outage.seconds",
+                "How long clients were without service when the holder last changed, including the detection");
         meters.gauge("quorumvip.build.info", "1, with the agent's version as a label", () -> 1, "version", version);
         new JvmMemoryMetrics().bindTo(registry);
     }
@@ -224,6 +232,7 @@ public final class AgentMetrics {
     public void forget(String vip) {
         holders.remove(vip);
         lastOutage.remove(vip);
+        lastClientOutage.remove(vip);
         Map<String, Counter> byReason = transitions.remove(vip);
         if (byReason != null) {
             byReason.values().forEach(registry::remove);
@@ -272,6 +281,22 @@ public final class AgentMetrics {
                         "reason",
                         reason)
                 .record(span);
+    }
+
+    /** The same from the last sign of life; empty if the log does not say. */
+    public void clientOutage(String vip, String reason, Optional<Duration> span) {
+        if (span.isEmpty()) {
+            lastClientOutage.remove(vip);
+            return;
+        }
+        lastClientOutage.set(vip, span.get().toNanos() / 1e9);
+        meters.timer(
+                        "quorumvip.vip.client.outage",
+                        "Time from the last sign of life to the new holder's announcement",
+                        CLIENT_OUTAGE,
+                        "reason",
+                        reason)
+                .record(span.get());
     }
 
     /** {@code kind} is {@code request} or {@code reply} for ARP, and {@code advertisement} for IPv6. */

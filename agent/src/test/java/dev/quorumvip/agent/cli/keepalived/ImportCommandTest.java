@@ -271,6 +271,29 @@ class ImportCommandTest {
                 .hasToString(value);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
+            process haproxy                               | /process      | {"name":"haproxy"}
+            process haproxy                               | /interval     | "100ms"
+            process haproxy                               | /failures     | 1
+            process haproxy;weight -20                    | /weight       | -20
+            process haproxy;terminate_delay 0.5           | /failures     | 6
+            process haproxy;terminate_delay 5;delay 1     | /failures     | 11
+            process haproxy;fork_delay 2                  | /successes    | 21
+            process haproxy;delay 99                      | /interval     | "1s"
+            process haproxy;weight 0 reverse              | /exec/command | ["/bin/sh","-c","! \\"$@\\"","not","/usr/bin/pgrep","-x","haproxy"]
+            """)
+    void translatesTrackProcess(String process, String field, String value) throws IOException {
+        String text =
+                "vrrp_track_process p {;%s;};vrrp_instance web {;interface eth0;virtual_ipaddress {;192.0.2.5/24;};track_process {;p;};};";
+        JsonNode check = imported("a=" + file("a.conf", text.formatted(process).replace(';', '\n')))
+                .at("/healthChecks/0");
+        assertThat(check.at(field)).hasToString(value);
+        assertThat(Files.exists(directory.resolve("made/a.yaml")))
+                .as("a command to allow")
+                .isEqualTo(check.has("exec"));
+    }
+
     @Test
     void limitsAVirtualIpAndItsChecksToTheMachinesThatHadThem() throws IOException {
         JsonNode vip = imported(

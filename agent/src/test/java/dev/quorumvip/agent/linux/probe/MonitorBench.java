@@ -93,13 +93,13 @@ final class MonitorBench implements AutoCloseable {
         }
     }
 
-    /** The next change that the monitor reports. */
+    /** The next change, without the time of a failure: that differs from run to run. */
     VipChange next() throws InterruptedException {
         VipChange change = changes.poll(30, TimeUnit.SECONDS);
         if (change == null) {
             throw new AssertionError("no change within 30 s; faults: " + faults);
         }
-        return change;
+        return new VipChange(change.vip(), change.before(), change.after(), change.reason());
     }
 
     VipHealthStatus report(String vip) {

@@ -21,6 +21,12 @@ public final class TestChecks {
         return new CheckTiming(interval, timeout, 3, 2, Duration.ZERO);
     }
 
+    /** The default timing with a retry interval. */
+    public static CheckTiming retryingAfter(Duration retry) {
+        return new CheckTiming(
+                Duration.ofSeconds(1), Duration.ofMillis(500), 3, 2, Duration.ZERO, 0, List.of(), Optional.of(retry));
+    }
+
     public static TcpCheck tcp(String name, CheckTiming timing) {
         return new TcpCheck(name, "127.0.0.1", 5432, timing);
     }

@@ -11,8 +11,14 @@ import dev.quorumvip.agent.model.check.ExecCheck;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.check.HttpCheck;
 import dev.quorumvip.agent.model.check.HttpCheck.HttpMethod;
+import dev.quorumvip.agent.model.check.ListeningCheck;
+import dev.quorumvip.agent.model.check.ListeningCheck.Protocol;
+import dev.quorumvip.agent.model.check.ProcessCheck;
 import dev.quorumvip.agent.model.check.TcpCheck;
 import dev.quorumvip.agent.model.check.TestChecks;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +29,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -59,6 +66,14 @@ class HealthCheckJsonTest {
                         .https(true, Optional.empty(), Optional.empty())
                         .build(),
                 TestChecks.tcp("database", CheckTiming.DEFAULT),
+                TestChecks.tcp("retried", TestChecks.retryingAfter(Duration.ofMillis(50))),
+                new ListeningCheck(
+                        "dns",
+                        53,
+                        Protocol.UDP,
+                        Optional.of(InetAddress.ofLiteral("2001:db8::5")),
+                        CheckTiming.KERNEL_DEFAULT),
+                new ProcessCheck("proxy", "haproxy", CheckTiming.DEFAULT),
                 TestChecks.tcp(
                         "cache",
                         new CheckTiming(Duration.ofSeconds(1), Duration.ofMillis(500), 3, 2, Duration.ZERO, -20)),
@@ -104,6 +119,30 @@ class HealthCheckJsonTest {
     }
 
     @Test
+    void checksThatAskTheKernelRunOftenAndFailAtOnce() throws Exception {
+        CheckTiming quick = new CheckTiming(Duration.ofMillis(100), Duration.ofSeconds(10), 1, 2, Duration.ZERO);
+        assertThat(read("""
+                        [{"name":"web","listening":{"port":80}},{"name":"proxy","process":{"name":"haproxy"}}]""").checks())
+                .containsExactly(
+                        new ListeningCheck("web", 80, Protocol.TCP, Optional.empty(), quick),
+                        new ProcessCheck("proxy", "haproxy", quick));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {"name":"a","listening":{"port":80}}                                | healthChecks.listening
+            {"name":"a","process":{"name":"nginx"}}                             | healthChecks.process
+            {"name":"a","tcp":{"port":80},"retryInterval":"50ms"}               | healthChecks.retryInterval
+            {"name":"a","exec":{"command":["/bin/true"]},"timeout":"2s"}        | healthChecks.timeout
+            """)
+    void namesWhatNeedsLevelThree(String check, String field) throws Exception {
+        assertThat(VipDefinition.of(VipAddress.parse("192.0.2.5/24"))
+                        .checked(read("[" + check + "]").checks(), VipDefinition.NoneHealthyPolicy.RELEASE)
+                        .laterFields())
+                .containsExactly(new VipDefinition.LaterField(field, FeatureLevel.THIRD));
+    }
+
+    @Test
     void takesStatusesAsNumbersOrTexts() throws Exception {
         assertThat(read("[{\"name\":\"web\",\"http\":{\"port\":80,\"statuses\":[204,\"301\",\"400-499\"]}}]")
                         .checks())
@@ -121,12 +160,14 @@ class HealthCheckJsonTest {
 
     static Stream<Arguments> badChecks() {
         return Stream.of(
-                arguments("5", ": must be an object with exactly one of http, tcp and exec"),
-                arguments("null", ": must be an object with exactly one of http, tcp and exec"),
-                arguments("{'name':'x'}", ": must be an object with exactly one of http, tcp and exec"),
+                arguments("5", ": must be an object with exactly one of http, tcp, exec, listening and process"),
+                arguments("null", ": must be an object with exactly one of http, tcp, exec, listening and process"),
+                arguments(
+                        "{'name':'x'}",
+                        ": must be an object with exactly one of http, tcp, exec, listening and process"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'http':{'port':1}}",
-                        ": must be an object with exactly one of http, tcp and exec"),
+                        ": must be an object with exactly one of http, tcp, exec, listening and process"),
                 arguments("{'http':{'port':80}}", ".name: 'name' is missing"),
                 arguments("{'name':[],'http':{'port':80}}", ".name: 'name' must be a string"),
                 arguments(
@@ -134,8 +175,22 @@ class HealthCheckJsonTest {
                         ".name: the name must be 1 to 63 of a-z, 0-9 and '-', and begin and end with a letter or digit"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'intervall':'1s'}",
-                        ".intervall: unknown field 'intervall'; there are name, http, tcp, exec, interval, timeout, failures, successes, startDelay, weight, nodes"),
+                        ".intervall: unknown field 'intervall'; there are name, http, tcp, exec, listening, process, interval, retryInterval, timeout, failures, successes, startDelay, weight, nodes"),
                 arguments("{'name':'x','tcp':8080}", ".tcp: 'tcp' must be an object with port, host"),
+                arguments("{'name':'x','listening':{}}", ".listening.port: 'port' is missing"),
+                arguments(
+                        "{'name':'x','listening':{'port':1,'protocol':'sctp'}}",
+                        ".listening.protocol: 'sctp' is unknown; there is tcp, udp"),
+                arguments(
+                        "{'name':'x','listening':{'port':1,'address':'0.0.0.0'}}",
+                        ".listening.address: '0.0.0.0' is not the IP address of one machine; leave it out to accept any"),
+                arguments("{'name':'x','process':{}}", ".process.name: 'name' is missing"),
+                arguments(
+                        "{'name':'x','process':{'name':'/usr/sbin/nginx'}}",
+                        ".process.name: '/usr/sbin/nginx' is not a process name: give it as 'ps -e' shows it, without a path"),
+                arguments(
+                        "{'name':'x','tcp':{'port':1},'retryInterval':'2s'}",
+                        ".retryInterval: is 2s, but must be at most the interval of 1s"),
                 arguments("{'name':'x','http':{}}", ".http.port: 'port' is missing"),
                 arguments("{'name':'x','http':{'port':null}}", ".http.port: 'port' is missing"),
                 arguments("{'name':'x','http':{'port':'http'}}", ".http.port: 'port' must be a whole number"),
@@ -361,6 +416,8 @@ class HealthCheckJsonTest {
         return switch (check) {
             case TcpCheck tcp -> new TcpCheck(name, tcp.host(), tcp.port(), tcp.timing());
             case ExecCheck exec -> new ExecCheck(name, exec.command(), exec.timing());
+            case ListeningCheck on -> new ListeningCheck(name, on.port(), on.protocol(), on.address(), on.timing());
+            case ProcessCheck process -> new ProcessCheck(name, process.process(), process.timing());
             case HttpCheck http ->
                 new HttpCheck(
                         name,

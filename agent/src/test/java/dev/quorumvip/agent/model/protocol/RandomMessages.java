@@ -104,6 +104,12 @@ public final class RandomMessages {
                         some(20, () -> new Message.Stray(vipAddress(), text(3))).toList());
             case TIMINGS ->
                 new Message.Timings(uuid(), session(), some(20, this::timing).toList());
+            case DOWNTIMES ->
+                new Message.Downtimes(
+                        uuid(),
+                        session(),
+                        some(20, () -> new Message.Downtime(timing().grant(), duration()))
+                                .toList());
             case ASK_LEVEL -> new Message.AskLevel(uuid(), level());
             case LEVEL_REPLY -> new Message.LevelReply(uuid(), anyLong(), level(), level(), random.nextBoolean());
             case SETTLE_NOTICE -> new Message.SettleNotice(uuid(), version(), duration());

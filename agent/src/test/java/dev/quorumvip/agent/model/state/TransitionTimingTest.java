@@ -3,10 +3,23 @@ package dev.quorumvip.agent.model.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TransitionTimingTest {
+    @Test
+    void theClientsOutageIncludesTheDetectionAndSurvivesTheLog() throws Exception {
+        TransitionTiming timing = new TransitionTiming(Optional.of(3L), 5, 9, Optional.of(12L));
+        assertThat(timing.clientOutageMillis()).isEmpty();
+        TransitionTiming detected = timing.withDetection(Optional.of(400L));
+        assertThat(detected.clientOutageMillis()).contains(412L);
+        assertThat(detected.outageMillis()).isEqualTo(12);
+        List<Command> entry = List.of(new Command.RecordTiming("web", new GrantNumber(7), detected));
+        assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(entry))).isEqualTo(entry);
+    }
+
     @Test
     void outageEndsWithTheAnnouncementOrElseWithTheBinding() {
         assertThat(new TransitionTiming(Optional.of(3L), 5, 9, Optional.of(12L)).outageMillis())

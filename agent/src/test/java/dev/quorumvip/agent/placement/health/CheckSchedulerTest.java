@@ -53,6 +53,38 @@ class CheckSchedulerTest {
     }
 
     @Test
+    void retriesSoonAfterAFailureUntilTheCheckFails() {
+        HealthCheck retried = TestChecks.tcp("primary", TestChecks.retryingAfter(millis(50)));
+        bench.answers.put(retried, GOOD);
+        bench.update(Map.of("db", List.of(retried)));
+        bench.advance(SECOND);
+        bench.answers.put(retried, BAD);
+        bench.advance(millis(1500));
+        assertThat(bench.begun.get(retried))
+                .containsExactly(millis(0), millis(200), millis(1200), millis(1250), millis(1300), millis(2300));
+        assertThat(bench.vipChanges).endsWith("1300 db PASSING FAILING (primary: HTTP 500, 3 times in a row)");
+    }
+
+    @Test
+    void oneLateRunIsOneFailureDespiteRetries() {
+        HealthCheck retried = TestChecks.tcp("primary", TestChecks.retryingAfter(millis(10)));
+        bench.update(Map.of("db", List.of(retried)));
+        bench.advance(millis(900));
+        assertThat(bench.report("db").checks().getFirst().failed()).isEqualTo(1);
+        bench.answer(retried, GOOD);
+        bench.advance(millis(10));
+        assertThat(bench.begun.get(retried)).containsExactly(millis(0), millis(910));
+    }
+
+    @Test
+    void datesAFailureMidwayBetweenTheLastSuccessAndTheFirstFailure() {
+        passing();
+        bench.answers.put(check, ProbeResult.failed("HTTP 500", Duration.ZERO));
+        bench.advance(Duration.ofSeconds(20));
+        assertThat(bench.downFor).containsExactly(millis(2_500));
+    }
+
+    @Test
     void reportsEachChangeOnce() {
         passing();
         bench.answers.put(check, BAD);

@@ -30,6 +30,10 @@ final class SchedulerBench implements HealthMetrics {
     final Map<HealthCheck, List<Duration>> begun = new HashMap<>();
 
     final List<String> vipChanges = new ArrayList<>();
+
+    /** For each change to failing, how long the application had been down by then. */
+    final List<Duration> downFor = new ArrayList<>();
+
     final List<String> checkChanges = new ArrayList<>();
     final List<String> counted = new ArrayList<>();
     private Duration now = Duration.ZERO;
@@ -115,10 +119,11 @@ final class SchedulerBench implements HealthMetrics {
                 }
             }
         }
-        scheduler
-                .takeVipChanges()
-                .forEach(change -> vipChanges.add(now.toMillis() + " " + change.vip() + " " + change.before() + " "
-                        + change.after() + " (" + change.reason() + ")"));
+        scheduler.takeVipChanges().forEach(change -> {
+            vipChanges.add(now.toMillis() + " " + change.vip() + " " + change.before() + " " + change.after() + " ("
+                    + change.reason() + ")");
+            change.failingSinceNanos().ifPresent(since -> downFor.add(Duration.ofNanos(now().nanos() - since)));
+        });
         scheduler
                 .takeCheckChanges()
                 .forEach(change -> checkChanges.add(change.check().name() + " " + change.before() + " " + change.after()

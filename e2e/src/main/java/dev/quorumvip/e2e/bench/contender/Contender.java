@@ -21,6 +21,11 @@ public interface Contender {
         return ours();
     }
 
+    /** Whether it implements {@link Standing#trackApplication}. */
+    default boolean tracksApplication() {
+        return false;
+    }
+
     /** How long a fault has to last for the VIP to have moved, if it moves, and to have been looked at afterwards. */
     Duration faultLasts();
 

@@ -2,12 +2,14 @@ package dev.quorumvip.e2e.bench.contender;
 
 import dev.quorumvip.e2e.agent.AgentRest;
 import dev.quorumvip.e2e.agent.Cluster;
+import dev.quorumvip.e2e.agent.HttpReply;
 import dev.quorumvip.e2e.fault.Services;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -42,6 +44,11 @@ public enum QuorumVip implements Contender {
 
     @Override
     public boolean ours() {
+        return true;
+    }
+
+    @Override
+    public boolean tracksApplication() {
         return true;
     }
 
@@ -132,6 +139,29 @@ public enum QuorumVip implements Contender {
                 leader().ifPresent(node ->
                         rest.request("POST", "/v1/vips/default/move", "{\"to\":\"" + node.name() + "\"}"));
             }
+        }
+
+        /** With the check that the manual recommends. */
+        @Override
+        public void trackApplication() {
+            HttpReply reply = cluster.rest(cluster.nodes().getFirst())
+                    .request("PUT", "/v1/vips/default", """
+                    {"address":"%s/24","healthChecks":[{"name":"app","listening":{"port":%d}}]}""".formatted(VIP, Application.PORT));
+            if (reply.status() != 202) {
+                throw new IllegalStateException("the health check was refused: " + reply.body());
+            }
+        }
+
+        /** What {@code status} shows as OUTAGE. */
+        @Override
+        public Optional<Duration> reportedOutage(Node holder, Instant since) {
+            return cluster.rest(holder)
+                    .tryGet("/v1/vips/default")
+                    .map(reply -> reply.json().path("lastTransition"))
+                    .filter(move -> move.hasNonNull("times")
+                            && Instant.parse(move.path("at").asText()).isAfter(since))
+                    .map(move -> Duration.ofMillis(move.at("/times/clientOutageMillis")
+                            .asLong(move.path("durationMillis").asLong())));
         }
 
         @Override

@@ -2,6 +2,8 @@ package dev.quorumvip.e2e.bench.contender;
 
 import dev.quorumvip.e2e.fault.Services;
 import dev.quorumvip.e2e.net.Node;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 
 /** A contender at work. */
@@ -26,6 +28,21 @@ public interface Standing extends AutoCloseable {
 
     /** What is beside the nodes and goes away before each mishap; empty when there is nothing, or it stays. */
     default Optional<Companion> companion() {
+        return Optional.empty();
+    }
+
+    /** From now on keeps the VIP on a node whose {@link Application} runs. */
+    default void trackApplication() {
+        throw new UnsupportedOperationException("this system tracks no application");
+    }
+
+    /**
+     * The outage that the system itself reports.
+     *
+     * @param holder the node to ask
+     * @param since moves before this moment do not count
+     */
+    default Optional<Duration> reportedOutage(Node holder, Instant since) {
         return Optional.empty();
     }
 

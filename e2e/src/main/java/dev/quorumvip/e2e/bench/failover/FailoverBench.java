@@ -10,6 +10,7 @@ import dev.quorumvip.e2e.bench.report.MachineFacts;
 import dev.quorumvip.e2e.bench.report.MarkdownReport;
 import dev.quorumvip.e2e.bench.report.Measured;
 import dev.quorumvip.e2e.bench.report.RawResults;
+import dev.quorumvip.e2e.bench.report.ReportedTable;
 import dev.quorumvip.e2e.bench.report.ResultTable;
 import dev.quorumvip.e2e.bench.report.StatusTable;
 import dev.quorumvip.e2e.bench.report.StripPlot;
@@ -170,6 +171,10 @@ public final class FailoverBench extends BenchProgram {
     private String tables(List<Measured> measured, List<Summary> summaries, List<String> references) {
         String tables = table(summaries, references, false) + "\nAfterwards, when that was mended:\n\n"
                 + table(summaries, references, true);
+        ReportedTable reported = new ReportedTable(measured);
+        if (!reported.isEmpty()) {
+            tables += "\nThe outage that `status` reported, beside the client's:\n\n" + reported.markdown();
+        }
         StatusTable status = new StatusTable(measured);
         return status.isEmpty()
                 ? tables

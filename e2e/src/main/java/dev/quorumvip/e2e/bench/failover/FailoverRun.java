@@ -79,6 +79,8 @@ final class FailoverRun {
             }
             left -= inARow;
             Collections.shuffle(order, random);
+            // The application stays once it runs, and the other faults are measured without it.
+            order.sort(Comparator.comparing(Mishap::befallsApplication));
             for (int i = 0; i < contenders.size(); i++) {
                 Contender contender = contenders.get((round + i) % contenders.size());
                 List<Mishap> its = new ArrayList<>(order);
@@ -92,6 +94,7 @@ final class FailoverRun {
     private List<Mishap> mishapsOf(Contender contender) {
         return mishaps.stream()
                 .filter(mishap -> contender.hasLeader() || !(mishap.befallsLeader() || mishap.befallsLeadingHolder()))
+                .filter(mishap -> contender.tracksApplication() || !mishap.befallsApplication())
                 .toList();
     }
 
@@ -116,6 +119,9 @@ final class FailoverRun {
     }
 
     private void perform(int round, Contender contender, Mishap mishap, Stage stage) throws Exception {
+        if (mishap.befallsApplication()) {
+            stage.runApplication();
+        }
         Duration wait = Duration.ofMillis(random.nextInt(PHASE_MILLIS));
         Duration more = Duration.ofMillis(random.nextInt(LENGTH_MILLIS));
         Trial.Outcome outcome = outcome(new Trial(stage, contender, mishap), wait, more);
@@ -128,7 +134,8 @@ final class FailoverRun {
         Trial.Seen seen = outcome.seen().get();
         Line line = new Line(round, contender, mishap, outcome);
         List<Measured> parts = new ArrayList<>();
-        parts.add(line.measured(seen.at(), mishap.key(), seen.mishap(), Optional.empty()));
+        parts.add(line.measured(seen.at(), mishap.key(), seen.mishap(), Optional.empty())
+                .withReported(seen.reported()));
         seen.comeBack()
                 .ifPresent(back -> parts.add(line.measured(
                         back.at(), mishap.key() + ": " + back.companion() + " back", back.sight(), back.shown())));
@@ -172,7 +179,8 @@ final class FailoverRun {
                     outcome.target(),
                     outcome.successor(),
                     sight,
-                    statusRight);
+                    statusRight,
+                    Optional.empty());
         }
     }
 
@@ -205,7 +213,7 @@ final class FailoverRun {
         Sight sight = part.sight();
         return String.format(
                 Locale.ROOT,
-                "%5.0f ms out, %4d lost, two for %d ms, %d served out of turn, %d GARPs, sender %.1f ms late%s%s",
+                "%5.0f ms out, %4d lost, two for %d ms, %d served out of turn, %d GARPs, sender %.1f ms late%s%s%s",
                 sight.outage().toNanos() / 1e6,
                 sight.lost(),
                 sight.doubleAnswer().toMillis(),
@@ -213,6 +221,9 @@ final class FailoverRun {
                 sight.announcements(),
                 sight.senderLateness().toNanos() / 1e6,
                 sight.servedAtEnd() ? "" : ", NOT BACK",
+                part.reported()
+                        .map(time -> ", reported %d ms".formatted(time.toMillis()))
+                        .orElse(""),
                 part.statusRight()
                         .map(time -> ", status right after %d ms".formatted(time.toMillis()))
                         .orElse(""));

@@ -1,11 +1,14 @@
 package dev.quorumvip.e2e.bench.failover;
 
 import dev.quorumvip.e2e.fault.Fault;
+import dev.quorumvip.e2e.net.Node;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** What is done to a node, and undone after a while. Both are measured. */
 enum Mishap {
@@ -26,23 +29,27 @@ enum Mishap {
     /** kill -9 of the holder's process, which leads as well. */
     LEADER_HOLDER_KILL(Fault.KILL, "started again"),
     /** The link lost of a holder that leads as well. */
-    LEADER_HOLDER_LINK_DOWN(Fault.UNPLUG, "link back");
+    LEADER_HOLDER_LINK_DOWN(Fault.UNPLUG, "link back"),
+    /** kill -9 of the holder's application. The outage is that of a TCP client. */
+    APPLICATION_KILL(null, "started again");
 
     /**
      * Those that say who is fastest. The others must be asked for: {@link #CUT_OFF} leaves the holder with its clients, and a
      * holder leads only where no node is without a VIP.
      */
-    static final List<Mishap> USUAL = List.of(KILL, STOP, LINK_DOWN, PARTITION, TERM, LEADER_KILL);
+    static final List<Mishap> USUAL = List.of(KILL, STOP, LINK_DOWN, PARTITION, TERM, LEADER_KILL, APPLICATION_KILL);
 
     /** A neighbour entry that is wrong is found out after 5 s at the latest (delay_first_probe_time), and a probe or two. */
     private static final Duration CLIENTS_HAVE_NOTICED = Duration.ofSeconds(7);
 
     private static final Duration STARTED = Duration.ofSeconds(3);
 
-    private final Fault fault;
+    /** Null if it befalls the application. */
+    private final @Nullable Fault fault;
+
     private final String mendingWords;
 
-    Mishap(Fault fault, String mendingWords) {
+    Mishap(@Nullable Fault fault, String mendingWords) {
         this.fault = fault;
         this.mendingWords = mendingWords;
     }
@@ -56,8 +63,29 @@ enum Mishap {
         return Arrays.stream(values()).map(Mishap::key).collect(Collectors.joining(", "));
     }
 
+    /** What is done to the node; not for a mishap that {@link #befallsApplication}. */
     Fault fault() {
-        return fault;
+        return Objects.requireNonNull(fault);
+    }
+
+    void inject(Stage stage, Node node) {
+        if (fault == null) {
+            stage.application().kill(node);
+        } else {
+            fault.inject(stage.standing().services(), node);
+        }
+    }
+
+    void mend(Stage stage, Node node) {
+        if (fault == null) {
+            stage.application().start(node);
+        } else {
+            fault.mend(stage.standing().services(), node);
+        }
+    }
+
+    boolean befallsApplication() {
+        return fault == null;
     }
 
     /** How it is undone, in a few words. */
@@ -78,7 +106,7 @@ enum Mishap {
     Duration mendingLookedAt() {
         return switch (this) {
             case LINK_DOWN, PARTITION, CUT_OFF, LEADER_HOLDER_LINK_DOWN -> CLIENTS_HAVE_NOTICED;
-            case KILL, STOP, TERM, LEADER_KILL, LEADER_HOLDER_KILL -> STARTED;
+            case KILL, STOP, TERM, LEADER_KILL, LEADER_HOLDER_KILL, APPLICATION_KILL -> STARTED;
         };
     }
 }

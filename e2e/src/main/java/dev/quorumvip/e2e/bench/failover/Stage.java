@@ -1,12 +1,14 @@
 package dev.quorumvip.e2e.bench.failover;
 
 import dev.quorumvip.e2e.agent.Cluster;
+import dev.quorumvip.e2e.bench.contender.Application;
 import dev.quorumvip.e2e.bench.contender.Contender;
 import dev.quorumvip.e2e.bench.contender.Standing;
 import dev.quorumvip.e2e.bench.watch.Eyes;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,6 +27,8 @@ public final class Stage implements AutoCloseable {
     private final Standing standing;
     private final Eyes eyes;
     private final Path directory;
+    private final Application application;
+    private boolean applicationRuns;
     private boolean spoilt;
     private boolean keepsLogs;
 
@@ -32,6 +36,7 @@ public final class Stage implements AutoCloseable {
         this.standing = standing;
         this.eyes = eyes;
         this.directory = directory;
+        this.application = new Application(directory);
     }
 
     /**
@@ -61,6 +66,20 @@ public final class Stage implements AutoCloseable {
 
     public Eyes eyes() {
         return eyes;
+    }
+
+    Application application() {
+        return application;
+    }
+
+    /** Starts the application on all nodes, its client, and the contender's check of it, unless that was done before. */
+    void runApplication() throws Exception {
+        if (!applicationRuns) {
+            applicationRuns = true;
+            standing.services().network().nodes().forEach(application::start);
+            standing.trackApplication();
+            eyes.watch(new InetSocketAddress(Contender.VIP, Application.PORT));
+        }
     }
 
     /**
@@ -111,6 +130,7 @@ public final class Stage implements AutoCloseable {
     @Override
     public void close() throws IOException {
         eyes.close();
+        application.close();
         standing.close();
         if (!keepsLogs) {
             Cluster.deleteTree(directory);

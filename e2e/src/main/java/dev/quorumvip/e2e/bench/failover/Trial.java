@@ -35,8 +35,15 @@ final class Trial {
      * What the mishap did to the clients, and what its mending did.
      *
      * @param comeBack of what had gone before the mishap, and came back before it was mended
+     * @param reported the outage that the contender itself reported
      */
-    record Seen(Instant at, Sight mishap, Optional<ComeBack> comeBack, Instant mended, Sight mending) {}
+    record Seen(
+            Instant at,
+            Sight mishap,
+            Optional<Duration> reported,
+            Optional<ComeBack> comeBack,
+            Instant mended,
+            Sight mending) {}
 
     /**
      * What a companion's coming back did to the clients.
@@ -72,16 +79,17 @@ final class Trial {
             return Outcome.failed("the holder does not lead");
         }
         Instant at = Instant.now();
-        mishap.fault().inject(stage.standing().services(), target);
+        mishap.inject(stage, target);
         Eyes.sleepUntil(at.plus(contender.faultLasts()).plus(more));
         Optional<Node> successor = stage.eyes().holder();
         Instant passed = Instant.now();
+        Optional<Duration> reported = successor.flatMap(node -> stage.standing().reportedOutage(node, at));
         Optional<Duration> shown = Optional.empty();
         if (companion.isPresent()) {
             shown = Optional.of(companion.get().comeBack(stage.eyes()::holder));
         }
         Instant mended = Instant.now();
-        mishap.fault().mend(stage.standing().services(), target);
+        mishap.mend(stage, target);
         Instant end = mended.plus(mishap.mendingLookedAt());
         Sight during = stage.eyes().between(at, passed);
         Sight after = stage.eyes().between(mended, end);
@@ -94,7 +102,7 @@ final class Trial {
                     stage.eyes().between(passed, mended),
                     shown.filter(time -> moved)));
         }
-        Seen seen = new Seen(at, during, comeBack, mended, after);
+        Seen seen = new Seen(at, during, reported, comeBack, mended, after);
         return new Outcome(target.name(), successor.map(Node::name).orElse("nobody"), Optional.of(seen), "");
     }
 }

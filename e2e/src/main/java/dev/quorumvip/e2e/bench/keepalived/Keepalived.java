@@ -39,6 +39,11 @@ public record Keepalived(Duration advertisement) implements Contender {
     }
 
     @Override
+    public boolean tracksApplication() {
+        return true;
+    }
+
+    @Override
     public Duration faultLasts() {
         return advertisement.multipliedBy(WAITED_FOR).plus(AFTERWARDS);
     }

@@ -1,7 +1,9 @@
 package dev.quorumvip.e2e.bench.keepalived;
 
+import dev.quorumvip.e2e.bench.contender.Application;
 import dev.quorumvip.e2e.bench.contender.Contender;
 import dev.quorumvip.e2e.bench.contender.Standing;
+import dev.quorumvip.e2e.fault.Fault;
 import dev.quorumvip.e2e.fault.Services;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
@@ -19,6 +21,7 @@ final class KeepalivedCluster implements Standing, Services {
     private final TestNetwork network;
     private final Path directory;
     private final Map<Node, KeepalivedProcess> processes = new LinkedHashMap<>();
+    private boolean tracking;
 
     private KeepalivedCluster(TestNetwork network, Path directory) {
         this.network = network;
@@ -60,6 +63,22 @@ final class KeepalivedCluster implements Standing, Services {
     }
 
     @Override
+    public void trackApplication() {
+        tracking = true;
+        network.nodes().forEach(this::terminate);
+        for (Node node : network.nodes()) {
+            try {
+                String text = Files.readString(config(node));
+                Files.writeString(config(node), KeepalivedConfig.tracking(text, Application.processName(node)));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            // Waits for the end of the former process, and starts the next.
+            Fault.TERMINATE.mend(this, node);
+        }
+    }
+
+    @Override
     public String condition() {
         StringBuilder text = new StringBuilder();
         processes.forEach((node, process) -> {
@@ -80,7 +99,7 @@ final class KeepalivedCluster implements Standing, Services {
 
     @Override
     public void restart(Node node) {
-        processes.put(node, KeepalivedProcess.start(node, config(node), directory));
+        processes.put(node, KeepalivedProcess.start(node, config(node), directory, tracking));
     }
 
     @Override

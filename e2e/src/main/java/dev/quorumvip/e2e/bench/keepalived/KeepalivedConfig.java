@@ -57,6 +57,12 @@ final class KeepalivedConfig {
                         Node.INTERFACE);
     }
 
+    /** The same text, with {@code track_process} for a process of this name. */
+    static String tracking(String text, String process) {
+        return "vrrp_track_process app {\n    process " + process + "\n}\n"
+                + text.replace("    nopreempt\n", "    nopreempt\n    track_process {\n        app\n    }\n");
+    }
+
     static String seconds(Duration duration) {
         return duration.toMillis() % 1000 == 0
                 ? Long.toString(duration.toSeconds())

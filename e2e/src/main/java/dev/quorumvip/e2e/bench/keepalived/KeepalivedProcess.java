@@ -9,8 +9,10 @@ import dev.quorumvip.e2e.net.Libc;
 import dev.quorumvip.e2e.net.Node;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -24,8 +26,12 @@ final class KeepalivedProcess implements Service {
         this.parent = parent;
     }
 
-    /** @param directory for its process id files and its log */
-    static KeepalivedProcess start(Node node, Path config, Path directory) {
+    /**
+     * @param directory for its process id files and its log
+     * @param tracksProcesses the kernel reports process events only to the initial network namespace, so keepalived then
+     *     subscribes there and enters the node's namespace itself
+     */
+    static KeepalivedProcess start(Node node, Path config, Path directory, boolean tracksProcesses) {
         List<String> command = List.of(
                 "keepalived",
                 "--use-file=" + config,
@@ -37,6 +43,13 @@ final class KeepalivedProcess implements Service {
                 "--vrrp_pid=" + directory.resolve(node.name() + ".vrrp.pid"));
         try {
             Path log = directory.resolve(node.name() + ".log");
+            if (tracksProcesses) {
+                ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(command))
+                        .redirectErrorStream(true)
+                        .redirectOutput(Redirect.appendTo(log.toFile()));
+                builder.command().add("--namespace=" + node.namespace().name());
+                return new KeepalivedProcess(builder.start());
+            }
             return new KeepalivedProcess(node.namespace().start(command, log));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot start keepalived on " + node, e);

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param successor who answered at the mishap's end
  * @param statusRight how long after something was back status named the holder; empty where nothing was away, or where
  *     the holder is who it was
+ * @param reported the outage that the system itself reported; empty if it reported none
  */
 public record Measured(
         int round,
@@ -27,7 +28,12 @@ public record Measured(
         String target,
         String successor,
         Sight sight,
-        Optional<Duration> statusRight) {
+        Optional<Duration> statusRight,
+        Optional<Duration> reported) {
+
+    public Measured withReported(Optional<Duration> outage) {
+        return new Measured(round, at, fault, event, system, ours, target, successor, sight, statusRight, outage);
+    }
 
     /** Whether it is as quorum-vip promises: never two, and served in the end. */
     public boolean sound() {

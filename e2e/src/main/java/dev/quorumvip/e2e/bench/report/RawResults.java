@@ -13,7 +13,7 @@ import java.util.Locale;
 public final class RawResults implements Closeable {
     private static final String HEAD = "round,at,fault,event,system,target,successor,outage_ms,double_answer_ms,"
             + "double_answers,replies_lost,garps,served_at_end,sender_late_ms,observer_blind_ms,"
-            + "status_right_ms,served_out_of_turn";
+            + "status_right_ms,served_out_of_turn,reported_outage_ms";
 
     private final BufferedWriter file;
 
@@ -47,7 +47,8 @@ public final class RawResults implements Closeable {
                 millis(sight.senderLateness()),
                 millis(sight.observerBlindness()),
                 measured.statusRight().map(RawResults::millis).orElse(""),
-                Integer.toString(sight.servedOutOfTurn()));
+                Integer.toString(sight.servedOutOfTurn()),
+                measured.reported().map(RawResults::millis).orElse(""));
     }
 
     /** RFC 4180: a field with a comma stands in quotes. */

@@ -3,6 +3,7 @@ package dev.quorumvip.e2e.bench.watch;
 import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
+import dev.quorumvip.e2e.probe.ConnectingClient;
 import dev.quorumvip.e2e.probe.EchoStream;
 import dev.quorumvip.e2e.probe.EchoTrain;
 import dev.quorumvip.e2e.probe.PublishedService;
@@ -10,6 +11,7 @@ import dev.quorumvip.e2e.probe.Recording;
 import dev.quorumvip.e2e.probe.Verdict;
 import dev.quorumvip.e2e.probe.Verdict.DoubleAnswer;
 import dev.quorumvip.e2e.probe.WireProbe;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -40,6 +42,7 @@ public final class Eyes implements AutoCloseable {
     private final WireProbe observer;
     private final EchoStream client;
     private final PublishedService service;
+    private Optional<ConnectingClient> application = Optional.empty();
 
     private Eyes(TestNetwork network, WireProbe observer, EchoStream client, PublishedService service) {
         this.network = network;
@@ -63,6 +66,19 @@ public final class Eyes implements AutoCloseable {
         }
     }
 
+    /** From now on the outage is that of a client of this server, not that of the pings. */
+    public void watch(InetSocketAddress server) throws Exception {
+        application = Optional.of(ConnectingClient.start(network.client(), server));
+    }
+
+    private boolean applicationServes(Instant at) {
+        return application
+                .map(client -> client.lastAccepted(at)
+                        .filter(last -> last.isAfter(at.minus(PATIENCE)))
+                        .isPresent())
+                .orElse(true);
+    }
+
     /** The only node that has answered of late, if the client has got all its replies meanwhile. */
     public Optional<Node> settledHolder() {
         Instant now = Instant.now();
@@ -71,7 +87,7 @@ public final class Eyes implements AutoCloseable {
         EchoTrain train = client.train(now.minus(SETTLED), now.minus(PATIENCE));
         boolean allReplied =
                 train.sent().length > 0 && train.lost(now.minus(SETTLED), now.minus(PATIENCE), PATIENCE) == 0;
-        return answered.size() == 1 && allReplied ? holder() : Optional.empty();
+        return answered.size() == 1 && allReplied && applicationServes(now) ? holder() : Optional.empty();
     }
 
     /** The node that answered last, if that was just now. */
@@ -87,13 +103,15 @@ public final class Eyes implements AutoCloseable {
         List<DoubleAnswer> doubles = verdict.doubleAnswers();
         EchoTrain train = client.train(from.minus(SETTLED), to);
         return new Sight(
-                train.longestGapSince(from, to).duration(),
+                application
+                        .map(each -> each.longestGap(from, to))
+                        .orElse(train.longestGapSince(from, to).duration()),
                 doubles.stream().map(DoubleAnswer::duration).reduce(Duration.ZERO, Duration::plus),
                 doubles.size(),
                 service.served().outOfTurn(from, to).size(),
                 train.lost(from, to, PATIENCE),
                 recording.announcements().size(),
-                train.lastReplyAt(to).filter(at -> at.isAfter(to.minus(RECENT))).isPresent(),
+                train.lastReplyAt(to).filter(at -> at.isAfter(to.minus(RECENT))).isPresent() && applicationServes(to),
                 train.senderLateness(from, to),
                 recording.longestBlindness());
     }
@@ -127,6 +145,7 @@ public final class Eyes implements AutoCloseable {
 
     @Override
     public void close() {
+        application.ifPresent(ConnectingClient::close);
         client.close();
         service.close();
         observer.close();

@@ -47,7 +47,7 @@ class FailoverBenchTest {
     void everyMishapHasAKeyThatIsItsName() {
         assertThat(Mishap.keys())
                 .isEqualTo(
-                        "kill, stop, link-down, partition, cut-off, term, leader-kill, leader-holder-kill, leader-holder-link-down");
+                        "kill, stop, link-down, partition, cut-off, term, leader-kill, leader-holder-kill, leader-holder-link-down, application-kill");
         assertThat(Mishap.USUAL).doesNotContain(Mishap.CUT_OFF);
     }
 }

@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,7 +126,20 @@ class ReportTest {
         assertThat(table.lines().map(String::length).distinct()).hasSize(1);
         assertThat(row(table, "kill: back", "a")).containsExactly("kill: back", "a", "3", "200", "900", "900");
         assertThat(row(table, "kill: back", "b")).containsExactly("kill: back", "b", "1", "50", "50", "50");
-        assertThat(RawResults.line(back("kill: back", "a", 0, 100))).endsWith(",100.000,0");
+        assertThat(RawResults.line(back("kill: back", "a", 0, 100))).endsWith(",100.000,0,");
+    }
+
+    @Test
+    void reportedTableCountsTheReportsThatAreCloseToTheClients() {
+        Measured unreported = measured("stop", "a", 1000, 0);
+        assertThat(new ReportedTable(List.of(unreported)).isEmpty()).isTrue();
+        String table = new ReportedTable(List.of(
+                        unreported,
+                        measured("stop", "a", 30, 0).withReported(Optional.of(Duration.ofMillis(130))),
+                        unreported.withReported(Optional.of(Duration.ofMillis(800))),
+                        unreported.withReported(Optional.of(Duration.ofMillis(1201)))))
+                .markdown();
+        assertThat(row(table, "stop", "a")).containsExactly("stop", "a", "1000", "800", "201", "2 of 4");
     }
 
     @Test

@@ -21,7 +21,8 @@ final class Samples {
                 "n1",
                 "n2",
                 without.sight(),
-                Optional.of(Duration.ofMillis(statusMillis)));
+                Optional.of(Duration.ofMillis(statusMillis)),
+                Optional.empty());
     }
 
     static Measured measured(String event, String system, int outageMillis, int doubleMillis) {
@@ -45,6 +46,7 @@ final class Samples {
                 "n1",
                 "n2",
                 sight,
+                Optional.empty(),
                 Optional.empty());
     }
 }

@@ -32,7 +32,7 @@ final class RollCall {
      * Agents that lose each other at the same moment are all unsure before the first one is cut off: that takes at most {@link
      * #HEARD_FOR}, {@link #UNSURE_AFTER} and two rounds.
      */
-    static final Duration CUT_OFF_AFTER = Duration.ofSeconds(3);
+    static final Duration CUT_OFF_AFTER = Reach.CUT_OFF_AFTER;
 
     /** Two rounds. */
     private static final Duration HEARD_FOR = Duration.ofMillis(800);

@@ -1,0 +1,40 @@
+package dev.quorumvip.crd;
+
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
+import io.fabric8.generator.annotation.Required;
+import io.fabric8.generator.annotation.Size;
+import io.fabric8.generator.annotation.ValidationRule;
+import org.jspecify.annotations.Nullable;
+
+/** Passes while a socket in the node's network listens on a port. */
+@Tolerant
+public record ListeningCheck(
+        @JsonPropertyDescription("1 to 65535.") @Required @Min(1) @Max(65535)
+        Integer port,
+
+        @JsonPropertyDescription("TCP or UDP.") @Default("TCP")
+        Protocol protocol,
+
+        @JsonPropertyDescription(
+                "The socket must be bound to this IP address or to all. Default: any address but a loopback address.")
+        @Nullable
+        @Size(max = 45)
+        @ValidationRule(
+                value =
+                        "isIP(self) && !ip(self).isUnspecified() && !self.matches('^(2(2[4-9]|3[0-9])[.]|[fF][fF][0-9a-fA-F]{2}:)')",
+                message = "must be the IP address of one machine")
+        String address) {
+    /** What is left out, or null, is the default. */
+    public ListeningCheck {
+        protocol = protocol == null ? Protocol.TCP : protocol;
+    }
+
+    /** The protocols whose sockets can be checked. */
+    public enum Protocol {
+        TCP,
+        UDP
+    }
+}
