@@ -58,6 +58,7 @@
               <skip>false</skip>
               <includes>
                 <include>dev/quorumvip/tls/testing/**</include>
+                <include>dev/quorumvip/testing/**</include>
               </includes>
             </configuration>
           </execution>

@@ -1790,7 +1790,7 @@ spec:
                 x-kubernetes-list-type: "atomic"
               conditions:
                 description: "Accepted, Programmed, Ready, QuorumAvailable, HolderHealthy,\
-                  \ AddressConflict and FaultTolerant."
+                  \ AddressConflict, FaultTolerant and Healthy."
                 items:
                   description: "One aspect of the virtual IP's state."
                   properties:

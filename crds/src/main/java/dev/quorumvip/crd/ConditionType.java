@@ -23,6 +23,9 @@ public final class ConditionType {
     /** Whether the cluster survives the failure of any one node. */
     public static final String FAULT_TOLERANT = "FaultTolerant";
 
+    /** Whether the agents have no warning or critical finding about the virtual IP, the nodes or the cluster. */
+    public static final String HEALTHY = "Healthy";
+
     /** Whether a pool has addresses that another pool has too. */
     public static final String OVERLAPPING = "Overlapping";
 

@@ -48,7 +48,7 @@ public record VirtualIPStatus(
         LastSeen lastSeen,
 
         @JsonPropertyDescription(
-                "Accepted, Programmed, Ready, QuorumAvailable, HolderHealthy, AddressConflict and FaultTolerant.")
+                "Accepted, Programmed, Ready, QuorumAvailable, HolderHealthy, AddressConflict, FaultTolerant and Healthy.")
         List<Condition> conditions,
 
         @JsonPropertyDescription("When the virtual IP last moved from one node to another. Absent until it has.")

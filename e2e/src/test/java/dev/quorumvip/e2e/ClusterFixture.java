@@ -26,6 +26,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -382,9 +383,14 @@ abstract class ClusterFixture implements RepeatOnBusyMachine.Repeatable {
         return rest(node(1)).get("/v1/vips/default").json();
     }
 
-    /** Has a VIP moved by hand. */
+    /** Moves a VIP by hand. A node that has just started or recovered is refused until the cluster knows that. */
     void move(String vip, Node to) {
-        HttpReply reply = rest(node(1)).request("POST", "/v1/vips/" + vip + "/move", "{\"to\":\"" + to + "\"}");
+        Supplier<HttpReply> request =
+                () -> rest(node(1)).request("POST", "/v1/vips/" + vip + "/move", "{\"to\":\"" + to + "\"}");
+        HttpReply reply = request.get();
+        for (int again = 0; again < 10 && reply.status() == 409; again++) {
+            reply = request.get();
+        }
         assertThat(reply.status()).as(reply.body()).isEqualTo(202);
     }
 

@@ -62,7 +62,7 @@ class KernelFenceIT extends ClusterFixture {
                     .isTrue();
             assertThat(rest(node).metric("quorumvip_fence_layer_armed", "layer=\"nftables\""))
                     .isEqualTo(1);
-            assertThat(cluster.cli(node, "status").output()).contains("nftables armed");
+            assertThat(cluster.cli(node, "status", "--verbose").output()).contains("nftables armed");
             JsonNode timing = rest(node).status().path("timing");
             assertThat(timing.path("promiseMillis").asLong())
                     .as("the voters wait for the lease alone")

@@ -61,7 +61,9 @@ class ThirdMachineIT extends ClusterFixture {
         List<String> warnings = List.of(
                 "n1 cannot reach n3 at " + joiner + " by TCP: open TCP port 8800",
                 "n1 cannot reach n3 at " + joiner + " by UDP: open UDP port 8800");
-        assertThat(cluster.cli(node(2), "status").output()).contains(warnings).contains("survives 0 failures");
+        assertThat(cluster.cli(node(2), "status").output().replaceAll("\n +→ ", ": "))
+                .contains(warnings)
+                .contains("survives 0 failures");
         List<String> doctor = new ArrayList<>(options(node(3)).arguments());
         doctor.remove("start");
         doctor.addFirst("doctor");

@@ -67,7 +67,7 @@ class VoteHandoverIT extends ClusterFixture {
                 .isEqualTo(202);
         awaitTrue("the metric says 0", READY, () -> rest(second).metric("quorumvip_failure_tolerance", "") == 0);
         assertThat(cluster.cli(second, "status").output())
-                .contains("survives 0 failures: " + second + " is the only voter; add a third machine");
+                .contains("survives 0 failures", second + " is the only voter; add a third machine");
 
         stop(List.of(second));
         assertServesAlone(first);

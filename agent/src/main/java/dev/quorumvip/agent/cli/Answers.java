@@ -3,7 +3,6 @@ package dev.quorumvip.agent.cli;
 import dev.quorumvip.api.EventList;
 import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.MemberList;
-import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.client.AgentCallException;
@@ -26,10 +25,6 @@ final class Answers {
     /** What it answers there, as it sent it. */
     static String json(AgentClient agent, String path) throws AgentCallException {
         return new String(agent.get(path), StandardCharsets.UTF_8);
-    }
-
-    static String status(AgentClient agent, Instant now) throws AgentCallException {
-        return StatusText.of(agent.get(STATUS, NodeStatus.class), now);
     }
 
     static String vips(AgentClient agent, Instant now) throws AgentCallException {

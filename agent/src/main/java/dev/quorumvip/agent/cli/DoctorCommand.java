@@ -18,9 +18,10 @@ import picocli.CommandLine.Spec;
 /** {@code quorumvip doctor}: looks for whatever would keep an agent from working on this machine, one line each. */
 @Command(
         name = "doctor",
-        description = "Check whether an agent can work on this machine. Takes the options of start, reads the "
-                + "same environment and file, and skips checks for which a setting is missing. Run it as "
-                + "root, or with the agent's user and capabilities.",
+        description =
+                "Check whether an agent can work on this machine, and show the findings of the running one. Takes the options of start, reads the "
+                        + "same environment and file, and skips checks for which a setting is missing. Run it as "
+                        + "root, or with the agent's user and capabilities.",
         mixinStandardHelpOptions = true,
         modelTransformer = AgentOptions.class,
         sortOptions = false,

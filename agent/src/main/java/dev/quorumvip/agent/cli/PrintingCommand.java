@@ -17,6 +17,11 @@ abstract class PrintingCommand implements Callable<Integer> {
     @Override
     public final Integer call() throws AgentCallException, IOException, InterruptedException {
         run();
+        return exitCode();
+    }
+
+    /** Of a command that has run to its end. */
+    int exitCode() {
         return ExitCode.OK;
     }
 

@@ -1,19 +1,30 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.app.findings.Diagnosis;
+import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code quorumvip status}. */
-@Command(name = "status", description = "Show what the agent knows of the quorum, the virtual IPs and the members.")
+@Command(
+        name = "status",
+        description = "Show whether all is well, where the virtual IPs are, and what to do about problems.")
 final class StatusCommand extends PrintingCommand {
     /** A person sees no more, and the agent has better to do. */
     private static final Duration OFTEN_ENOUGH = Duration.ofMillis(100);
+
+    /** The exit codes of monitoring plugins. */
+    private static final int WARNING = 1;
+
+    private static final int CRITICAL = 2;
 
     private final Screen screen;
     private final InstantSource wallClock;
@@ -33,6 +44,19 @@ final class StatusCommand extends PrintingCommand {
             description = "refresh every second, or every INTERVAL such as 200ms or 5s, until Ctrl-C")
     private @Nullable Duration watch;
 
+    @Option(
+            names = {"-v", "--verbose"},
+            description = "also show version, lease, fence, balance, feature level and owners")
+    private boolean verbose;
+
+    @Option(
+            names = "--check",
+            description =
+                    "for monitoring: show only the verdict and the findings, and exit with 0 (OK), 1 (WARNING) or 2 (CRITICAL, or the agent does not answer)")
+    private boolean check;
+
+    private int exitCode;
+
     StatusCommand() {
         this(Screen.terminal(), InstantSource.system());
     }
@@ -49,11 +73,47 @@ final class StatusCommand extends PrintingCommand {
         if (interval != null && interval.compareTo(OFTEN_ENOUGH) < 0) {
             throw wrongUsage("--watch: at least " + OFTEN_ENOUGH.toMillis() + "ms");
         }
-        if (interval != null) {
+        if (interval != null && check) {
+            throw wrongUsage("--check exits after one answer, so it cannot be used with --watch");
+        }
+        if (check) {
+            check(client);
+        } else if (interval != null) {
             watch(client, interval);
         } else {
             print(shown(client));
         }
+    }
+
+    @Override
+    int exitCode() {
+        return exitCode;
+    }
+
+    private void check(AgentClient client) {
+        try {
+            byte[] body = client.get(Answers.STATUS);
+            NodeStatus status = Diagnosis.ensured(client.read(body, NodeStatus.class));
+            exitCode = switch (Objects.requireNonNull(status.verdict()).severity()) {
+                case OK, INFO -> 0;
+                case WARNING -> WARNING;
+                case CRITICAL -> CRITICAL;
+            };
+            print(output.json() ? new String(body, StandardCharsets.UTF_8) : text(status));
+        } catch (AgentCallException e) {
+            exitCode = CRITICAL;
+            String line = "CRITICAL: " + Answers.failure(e);
+            if (output.json()) {
+                printError(line);
+            } else {
+                print(line);
+            }
+        }
+    }
+
+    private String text(NodeStatus status) {
+        return Terminal.coloured(
+                check && !verbose ? StatusText.check(status) : StatusText.of(status, verbose, wallClock.instant()));
     }
 
     /** An agent that is away is shown as such and asked again: it may be the very restart that one wants to watch. */
@@ -72,6 +132,6 @@ final class StatusCommand extends PrintingCommand {
     private String shown(AgentClient client) throws AgentCallException {
         return output.json()
                 ? Answers.json(client, Answers.STATUS)
-                : Terminal.coloured(Answers.status(client, wallClock.instant()));
+                : text(client.get(Answers.STATUS, NodeStatus.class));
     }
 }

@@ -1,58 +1,89 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.app.findings.Diagnosis;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.FenceLayer;
 import dev.quorumvip.api.LeaderStatus;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.NodeStatus;
+import dev.quorumvip.api.QuorumState;
 import dev.quorumvip.api.QuorumStatus;
 import dev.quorumvip.api.RebalanceStatus;
 import dev.quorumvip.api.SessionStatus;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** All of a node's status on one screen: the node, the virtual IPs, the members, the warnings. */
+/** A node's status on one screen: the verdict, the virtual IPs, the findings, the members, the node. */
 final class StatusText {
     private StatusText() {}
 
-    static String of(NodeStatus status, Instant now) {
-        List<String> blocks = new ArrayList<>();
-        blocks.add(node(status).toString());
-        blocks.add(VipText.of(status.vips(), status.members(), now));
-        blocks.add(MemberText.of(status.members()));
-        List<String> warnings = new ArrayList<>(status.warnings());
-        FailureTolerance tolerance = status.failureTolerance();
-        if (tolerance != null && tolerance.failures() == 0) {
-            warnings.add(tolerance(tolerance));
-        }
-        if (!warnings.isEmpty()) {
-            TextTable table = new TextTable();
-            warnings.forEach(warning -> table.row("WARNING", warning));
-            blocks.add(table.toString());
-        }
-        return String.join("\n\n", blocks);
+    /** @param verbose whether to show details also where nothing is wrong with them */
+    static String of(NodeStatus told, boolean verbose, Instant now) {
+        NodeStatus status = Diagnosis.ensured(told);
+        // A node without a quorum may never have heard of the virtual IPs and the members.
+        boolean confirmed = status.quorum().state() == QuorumState.CONFIRMED;
+        return blocks(Stream.of(
+                Optional.of(FindingText.of(Objects.requireNonNull(status.verdict()))),
+                Optional.of(VipText.table(status.vips(), now))
+                        .filter(any -> confirmed || !status.vips().isEmpty()),
+                FindingText.of(Objects.requireNonNull(status.findings())),
+                VipText.conflicts(status.vips(), now),
+                VipText.sightings(status.vips(), verbose, now),
+                VipText.owners(status.vips()).filter(any -> verbose),
+                Optional.of(MemberText.of(status.members()))
+                        .filter(any -> !status.members().isEmpty()),
+                Optional.of(node(status, verbose).toString())));
     }
 
-    private static TextTable node(NodeStatus status) {
-        return new TextTable()
+    /** The verdict and the findings alone, for monitoring. */
+    static String check(NodeStatus told) {
+        NodeStatus status = Diagnosis.ensured(told);
+        return blocks(Stream.of(
+                Optional.of(FindingText.of(Objects.requireNonNull(status.verdict()))),
+                FindingText.of(Objects.requireNonNull(status.findings()))));
+    }
+
+    private static String blocks(Stream<Optional<String>> blocks) {
+        return blocks.flatMap(Optional::stream).collect(Collectors.joining("\n\n"));
+    }
+
+    private static TextTable node(NodeStatus status, boolean verbose) {
+        TextTable table = new TextTable()
                 .row(
                         "Node",
                         status.node().name() + " (" + status.node().id() + ") at "
-                                + status.node().clusterAddress())
-                .row("Version", status.node().version())
-                .row("Cluster", Objects.requireNonNullElse(status.clusterId(), "none"))
-                .row("State", state(status))
-                .row("Quorum", quorum(status.quorum(), status.failureTolerance()))
-                .row("Leader", leader(status.leader()))
-                .row("Lease", lease(status))
-                .row("Fence", fence(status.fence()))
-                .row("Balance", rebalancing(status.rebalancing()))
-                .row("Level", level(status.featureLevel()));
+                                + status.node().clusterAddress());
+        if (verbose) {
+            table.row("Version", status.node().version())
+                    .row("Cluster", Objects.requireNonNullElse(status.clusterId(), "none"))
+                    .row("State", state(status));
+        }
+        boolean confirmed = status.quorum().state() == QuorumState.CONFIRMED;
+        table.row("Quorum", quorum(status.quorum(), status.failureTolerance()))
+                .row("Leader", leader(confirmed ? status.leader() : null));
+        if (verbose) {
+            table.row("Lease", lease(status));
+        }
+        if (verbose || !status.fence().stream().allMatch(FenceLayer::armed)) {
+            table.row("Fence", fence(status.fence()));
+        }
+        if (verbose || status.rebalancing().once() > 0) {
+            table.row("Balance", rebalancing(status.rebalancing()));
+        }
+        FeatureLevelStatus level = status.featureLevel();
+        if (verbose
+                || (level != null
+                        && (level.level() < level.newest()
+                                || !level.keptDownBy().isEmpty()))) {
+            table.row("Level", level(level));
+        }
+        return table;
     }
 
     /** Such as {@code the cluster survives 0 failures: a is the only voter; add …}. */

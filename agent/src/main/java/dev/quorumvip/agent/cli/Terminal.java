@@ -7,10 +7,11 @@ import java.util.regex.Pattern;
 /** Where a person reads what commands print, and types. */
 final class Terminal {
     private static final Pattern HEADINGS = Pattern.compile("(?m)^[A-Z][A-Z ]+ {2,}[A-Z][A-Z ]+.*$");
-    private static final Pattern WELL = Pattern.compile("(?<= )(HELD|CONFIRMED|OPEN|yes)(?= |$|,)", Pattern.MULTILINE);
-    private static final Pattern BAD =
-            Pattern.compile("(?<= )(UNASSIGNED|UNKNOWN|LOST|no|NOT armed)(?= {2}|$|,|:)", Pattern.MULTILINE);
-    private static final Pattern WARNING = Pattern.compile("(?m)^(WARNING|NOWHERE|ADDRESSCONFLICT)\\b");
+    private static final Pattern WELL =
+            Pattern.compile("((?<= )(?:HELD|CONFIRMED|OPEN|yes)(?= |$|,)|^OK(?=:))", Pattern.MULTILINE);
+    private static final Pattern BAD = Pattern.compile(
+            "((?<= )(?:UNASSIGNED|UNKNOWN|LOST|no|NOT armed)(?= {2}|$|,|:)|^CRITICAL)", Pattern.MULTILINE);
+    private static final Pattern WARNING = Pattern.compile("(?m)^(WARNING|ADDRESSCONFLICT)\\b");
 
     private Terminal() {}
 

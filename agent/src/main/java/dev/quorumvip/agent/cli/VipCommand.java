@@ -241,7 +241,7 @@ final class VipCommand extends PrintingCommand {
                 });
     }
 
-    @Command(name = "move", description = "Move a virtual IP to a node, as soon as that node can have it.")
+    @Command(name = "move", description = "Move a virtual IP to a node. Fails if that node cannot have it now.")
     void move(
             @Parameters(paramLabel = "NAME", description = "its name") String name,
             @Option(

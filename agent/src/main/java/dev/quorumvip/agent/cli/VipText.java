@@ -1,29 +1,41 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.app.findings.VipFindings;
 import dev.quorumvip.api.AddressConflictStatus;
 import dev.quorumvip.api.HolderStatus;
-import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.SightingStatus;
 import dev.quorumvip.api.TransitionTimes;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.api.VipTransition;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Virtual IPs as a table. */
 final class VipText {
     private VipText() {}
 
+    /** The table with all that belongs to it, as {@code vip list} and {@code vip show} print it. */
     static String of(List<VipStatus> vips, Instant now) {
-        return of(vips, List.of(), now);
+        Optional<String> unconfirmed = Optional.of("This node has no quorum; 'quorumvip status' says more.")
+                .filter(any -> !vips.stream().allMatch(VipStatus::confirmed));
+        return Stream.of(
+                        Optional.of(table(vips, now)),
+                        unconfirmed,
+                        FindingText.of(VipFindings.of(vips, List.of(), Set.of())),
+                        conflicts(vips, now),
+                        sightings(vips, true, now),
+                        owners(vips))
+                .flatMap(Optional::stream)
+                .collect(Collectors.joining("\n\n"));
     }
 
-    /** @param members whom to ask why a virtual IP is nowhere */
-    static String of(List<VipStatus> vips, List<MemberStatus> members, Instant now) {
+    static String table(List<VipStatus> vips, Instant now) {
         if (vips.isEmpty()) {
             return "No virtual IP is set; 'quorumvip vip set NAME ADDRESS/PREFIX' sets one.";
         }
@@ -38,23 +50,12 @@ final class VipText {
                     outage(vip),
                     since(vip, now));
         }
-        List<String> blocks = new ArrayList<>(List.of(table.toString()));
-        TextTable nowhere = new TextTable();
-        List<String> why = Reasons.whyNowhere(vips, members);
-        why.forEach(sentence -> nowhere.row("NOWHERE", sentence));
-        if (!why.isEmpty()) {
-            blocks.add(nowhere.toString());
-        }
-        conflicts(vips, now).ifPresent(blocks::add);
-        sightings(vips, now).ifPresent(blocks::add);
-        owners(vips).ifPresent(blocks::add);
-        return String.join("\n\n", blocks);
+        return table.toString();
     }
 
-    private static Optional<String> conflicts(List<VipStatus> vips, Instant now) {
+    static Optional<String> conflicts(List<VipStatus> vips, Instant now) {
         TextTable table =
                 new TextTable().row("ADDRESSCONFLICT", "ADDRESS", "ALSO AT", "OCCASION", "NOTICED BY", "SINCE");
-        TextTable remedies = new TextTable();
         for (VipStatus vip : vips) {
             AddressConflictStatus conflict = vip.addressConflict();
             if (conflict != null) {
@@ -65,19 +66,19 @@ final class VipText {
                         conflict.occasion(),
                         conflict.node(),
                         Ago.text(conflict.since(), now));
-                if (conflict.remedy() != null) {
-                    remedies.row("To remove it, on " + conflict.member() + ":", conflict.remedy());
-                }
             }
         }
-        return table.ifFilled().map(conflicts -> (conflicts + "\n" + remedies).strip());
+        return table.ifFilled();
     }
 
-    /** Who answers, seen from the node that was asked. */
-    private static Optional<String> sightings(List<VipStatus> vips, Instant now) {
+    /** Who answers, seen from the node that was asked. Unless {@code all}, only where that is not the holder alone. */
+    static Optional<String> sightings(List<VipStatus> vips, boolean all, Instant now) {
         TextTable table = new TextTable().row("SEEN FROM HERE", "ADDRESS", "ANSWERED BY", "WHO", "SINCE");
         for (VipStatus vip : vips) {
             for (SightingStatus seen : vip.seen()) {
+                if (!all && seen.verdict().equals("HOLDER")) {
+                    continue;
+                }
                 table.row(
                         vip.name(),
                         seen.address(),
@@ -90,7 +91,7 @@ final class VipText {
     }
 
     /** Who would undo what is changed by hand. */
-    private static Optional<String> owners(List<VipStatus> vips) {
+    static Optional<String> owners(List<VipStatus> vips) {
         TextTable table = new TextTable().row("OWNED", "OWNER", "GENERATION");
         for (VipStatus vip : vips) {
             String owner = vip.spec().owner();

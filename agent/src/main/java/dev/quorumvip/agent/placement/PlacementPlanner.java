@@ -200,6 +200,8 @@ public final class PlacementPlanner {
         Ability ability = outlook.doubts().ability(holder.id(), vip);
         if (ability == Ability.UNABLE) {
             return Optional.of(TransitionReason.UNHEALTHY);
+        } else if (ability == Ability.UNADVERTISED) {
+            return Optional.of(TransitionReason.ADVERTISE_FAILED);
         } else if (reach(holder.id(), vip) == Reach.CUT_OFF) {
             return Optional.of(TransitionReason.INTERFACE_LOST);
         } else if (ability == Ability.UNSUITED || !isSelected(vip, holder.id())) {

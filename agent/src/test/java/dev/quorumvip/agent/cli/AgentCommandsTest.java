@@ -317,10 +317,33 @@ class AgentCommandsTest {
     void showsStatusAsATable() {
         on("vip", "set", "web", "10.0.0.5/24");
 
-        Execution status = Execution.run(statusOnly(new Rounds(1)), "--http", server.hostPort());
+        Execution status = Execution.run(statusOnly(new Rounds(1)), "--verbose", "--http", server.hostPort());
 
         status.succeeded();
         assertThat(status.out()).isEqualTo("""
+                        CRITICAL: web has an address conflict (and 2 more)
+                        1 virtual IP held. 2 of 3 machines answer.
+
+                        VIP  ADDRESS      STATE  HOLDER  INTERFACE  OUTAGE  SINCE
+                        web  10.0.0.5/24  HELD   node-2  eth0       31 ms   2026-01-01T10:00:00Z (3m 12s ago)
+
+                        CRITICAL  web     web has an address conflict: 192.0.2.5 is also at node-3 on eth0 (02:00:00:00:00:03), noticed by node-3
+                                          → on node-3, run 'ip address del 192.0.2.5/24 dev eth0'
+                        WARNING   web     web cannot fail over to node-3: a health check fails
+                                          → run 'quorumvip health' on node-3, and repair the service
+                        WARNING   node-1  no cluster secret is set; give --cluster-secret-file
+
+                        ADDRESSCONFLICT  ADDRESS    ALSO AT                             OCCASION         NOTICED BY  SINCE
+                        web              192.0.2.5  node-3 on eth0 (02:00:00:00:00:03)  SEEN_BY_WITNESS  node-3      2026-01-01T10:00:00Z (3m 12s ago)
+
+                        SEEN FROM HERE  ADDRESS    ANSWERED BY                           WHO      SINCE
+                        web             192.0.2.5  02:00:00:00:00:0c, 02:00:00:00:00:99  SEVERAL  2026-01-01T10:00:00Z (3m 12s ago)
+
+                        MEMBER    ID  ADDRESS          ROLE   SESSION  LIVE
+                        node-1 *  11  192.0.2.11:8800  voter  OPEN     yes
+                        node-2    12  192.0.2.12:8800  voter  OPEN     yes
+                        node-3    13  192.0.2.13:8800  spare  UNKNOWN  unknown
+
                         Node     node-1 (11) at 192.0.2.11:8800
                         Version  1.2.3
                         Cluster  c1
@@ -331,23 +354,6 @@ class AgentCommandsTest {
                         Fence    timer armed; nftables NOT armed: no nf_tables in this kernel
                         Balance  always, at most 2 at once
                         Level    1, kept from 2 by node-3 (does not answer)
-
-                        VIP  ADDRESS      STATE  HOLDER  INTERFACE  OUTAGE  SINCE
-                        web  10.0.0.5/24  HELD   node-2  eth0       31 ms   2026-01-01T10:00:00Z (3m 12s ago)
-
-                        ADDRESSCONFLICT  ADDRESS    ALSO AT                             OCCASION         NOTICED BY  SINCE
-                        web              192.0.2.5  node-3 on eth0 (02:00:00:00:00:03)  SEEN_BY_WITNESS  node-3      2026-01-01T10:00:00Z (3m 12s ago)
-                        To remove it, on node-3:  ip address del 192.0.2.5/24 dev eth0
-
-                        SEEN FROM HERE  ADDRESS    ANSWERED BY                           WHO      SINCE
-                        web             192.0.2.5  02:00:00:00:00:0c, 02:00:00:00:00:99  SEVERAL  2026-01-01T10:00:00Z (3m 12s ago)
-
-                        MEMBER    ID  ADDRESS          ROLE   SESSION  LIVE
-                        node-1 *  11  192.0.2.11:8800  voter  OPEN     yes
-                        node-2    12  192.0.2.12:8800  voter  OPEN     yes
-                        node-3    13  192.0.2.13:8800  spare  UNKNOWN  unknown
-
-                        WARNING  no cluster secret is set; give --cluster-secret-file
                         """);
     }
 
@@ -387,7 +393,8 @@ class AgentCommandsTest {
         on("vip", "set", "web", "10.0.0.5/24");
         server.plane.mood = Mood.NO_QUORUM;
 
-        assertThat(on("status").out())
+        assertThat(on("status", "--verbose").out())
+                .startsWith("CRITICAL: node-1 has no quorum")
                 .contains("Quorum   LOST (last confirmed 60000 ms ago)", "Leader   unknown", "Lease    no session;")
                 .containsPattern("web  10.0.0.5/24  UNKNOWN  unknown  -          -       -\n");
     }
@@ -416,9 +423,9 @@ class AgentCommandsTest {
         watch.succeeded();
         assertThat(Stream.of(watch.out().split("<clear>")).skip(1))
                 .satisfiesExactly(
-                        first -> assertThat(first).startsWith("Node     node-1"),
+                        first -> assertThat(first).contains("node-1 (11) at"),
                         second -> assertThat(second).isEqualTo("error: the agent failed to answer; its log has more\n"),
-                        third -> assertThat(third).startsWith("Node     node-1"));
+                        third -> assertThat(third).contains("node-1 (11) at"));
     }
 
     @Test

@@ -21,7 +21,7 @@ class CompletionCommandTest {
         assertThat(Execution.of("completion", "fish").out())
                 .contains(
                         "complete -c quorumvip -n '__fish_seen_subcommand_from vip; and not __fish_seen_subcommand_from ")
-                .contains("-a move -d 'Move a virtual IP to a node, as soon as that node can have it'");
+                .contains("-a move -d 'Move a virtual IP to a node'");
     }
 
     @Test

@@ -7,6 +7,11 @@ import dev.quorumvip.agent.cli.doctor.Check;
 import dev.quorumvip.agent.cli.doctor.Checks;
 import dev.quorumvip.agent.cli.doctor.Finding;
 import dev.quorumvip.agent.cli.doctor.Finding.Level;
+import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
+import dev.quorumvip.agent.net.rest.RunningServer;
+import dev.quorumvip.agent.testkit.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -43,7 +48,7 @@ class DoctorCommandTest {
         CommandLineRun run = onThisMachine();
 
         assertThat(run.out().lines())
-                .allMatch(line -> line.matches("(OK  |WARN|FAIL)  .*"))
+                .allMatch(line -> line.matches("(OK  |INFO|WARN|FAIL)  .*"))
                 .anyMatch(line -> line.startsWith("WARN  configuration")
                         && line.contains("nothing known of data-dir, bind-cluster, iface"))
                 .anyMatch(line -> line.contains("CAP_NET_ADMIN"))
@@ -72,6 +77,35 @@ class DoctorCommandTest {
         assertThat(Arrays.asList(temp.toFile().list())).isEmpty();
     }
 
+    @Test
+    void beforeInitItNamesInitAndNoInterface(@TempDir Path temp) throws IOException {
+        Path file = Files.writeString(
+                temp.resolve("quorumvip.yaml"),
+                "data-dir: %s\niface: auto\ncluster-secret-file: %s".formatted(temp, temp.resolve("secret")));
+
+        assertThat(onThisMachine("--config=" + file).out())
+                .containsPattern("WARN +configuration .*not set up yet: run 'quorumvip init")
+                .doesNotContain("interface auto", "FAIL  configuration");
+    }
+
+    @Test
+    void anotherUserIsSentToSudoAndStillSeesTheAgentsFindings(@TempDir Path temp) {
+        try (RunningServer agent = new RunningServer()) {
+            agent.plane.mood = Mood.NO_QUORUM;
+
+            CommandLineRun run = CommandLineRun.of(
+                    new DoctorCommand(loader(), config -> Checks.ofThisMachine(config, directory -> false)),
+                    "--data-dir=" + temp,
+                    "--bind-http=" + agent.hostPort());
+
+            assertThat(run.exitCode()).isEqualTo(1);
+            assertThat(run.out())
+                    .contains("run 'sudo quorumvip doctor'", "is served by the running agent")
+                    .containsPattern("FAIL +node-1 +node-1 has no quorum")
+                    .doesNotContain("writable", "CAP_NET_ADMIN");
+        }
+    }
+
     private static CommandLineRun doctor(List<Check> checks) {
         return CommandLineRun.of(new DoctorCommand(loader(), config -> checks));
     }
@@ -80,7 +114,8 @@ class DoctorCommandTest {
         return CommandLineRun.of(new DoctorCommand(loader(), Checks::ofThisMachine), args);
     }
 
+    /** With a port of its own, so that no agent of this machine is asked. */
     private static AgentConfigLoader loader() {
-        return new AgentConfigLoader(Map.of(), () -> "node1");
+        return new AgentConfigLoader(Map.of("QUORUMVIP_BIND_HTTP", "127.0.0.1:" + Ports.free()), () -> "node1");
     }
 }

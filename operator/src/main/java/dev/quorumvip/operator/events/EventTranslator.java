@@ -75,6 +75,9 @@ final class EventTranslator {
                         "ConflictOver",
                         "Watch",
                         "no other machine is known to have its addresses"));
+            case VIP_STAYS ->
+                notices.add(
+                        notice(cluster, event, true, "Stays", "Place", "stays on " + event.member() + detail(event)));
             default -> {
                 // Not about a VIP.
             }

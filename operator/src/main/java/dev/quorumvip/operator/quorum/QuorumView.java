@@ -1,7 +1,10 @@
 package dev.quorumvip.operator.quorum;
 
+import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.Severity;
 import dev.quorumvip.api.TimingStatus;
+import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
 import java.time.Instant;
 import java.util.Collections;
@@ -22,6 +25,7 @@ import java.util.TreeMap;
  * @param timings the failover timings that agents run with, each once
  * @param featureLevel what the cluster's agents can read of each other
  * @param agents what each agent said
+ * @param findings the agents' findings, worst first; empty without a quorum, and from agents before 0.3.0
  */
 public record QuorumView(
         Reach reach,
@@ -32,7 +36,8 @@ public record QuorumView(
         Optional<Roster> roster,
         List<TimingStatus> timings,
         int featureLevel,
-        List<AgentSight> agents) {
+        List<AgentSight> agents,
+        Optional<List<Finding>> findings) {
     /** Before the agents had time to answer. Nothing follows from it, not even that they cannot be reached. */
     public static final QuorumView NOTHING = new QuorumView(
             Reach.UNREACHABLE,
@@ -52,6 +57,35 @@ public record QuorumView(
         agents = List.copyOf(agents);
     }
 
+    /** A view without findings. */
+    public QuorumView(
+            Reach reach,
+            String detail,
+            Optional<Instant> confirmedAt,
+            Map<String, VipStatus> vips,
+            Map<String, MemberStatus> members,
+            Optional<Roster> roster,
+            List<TimingStatus> timings,
+            int featureLevel,
+            List<AgentSight> agents) {
+        this(reach, detail, confirmedAt, vips, members, roster, timings, featureLevel, agents, Optional.empty());
+    }
+
+    /**
+     * The warnings and critical findings about a VIP, and those about no VIP in particular. Single VIPs are read more often than
+     * the findings, so those about a state that soon passes count only while the VIP is in it.
+     */
+    public List<Finding> findingsOf(String name) {
+        boolean unassigned =
+                vip(name).filter(vip -> vip.state() == VipState.UNASSIGNED).isPresent();
+        return findings.orElse(List.of()).stream()
+                .filter(finding ->
+                        finding.severity() != Severity.INFO && !finding.code().equals("VIP_MOVING"))
+                .filter(finding -> unassigned || !finding.code().equals("VIP_UNASSIGNED"))
+                .filter(finding -> finding.vips().isEmpty() || finding.vips().contains(name))
+                .toList();
+    }
+
     /** Whether what it says of VIPs holds now. */
     public boolean confirmed() {
         return reach == Reach.CONFIRMED;
@@ -64,7 +98,7 @@ public record QuorumView(
 
     /** Whether it says the same as another view, but for when that was confirmed. */
     boolean sameAs(QuorumView other) {
-        return saysTheSameOfAll(other) && vips.equals(other.vips);
+        return saysTheSameOfAll(other) && vips.equals(other.vips) && findings.equals(other.findings);
     }
 
     /** Whether what concerns every VIP is the same. */
@@ -73,6 +107,7 @@ public record QuorumView(
                 && detail.equals(other.detail)
                 && members.equals(other.members)
                 && roster.equals(other.roster)
+                && findings.isPresent() == other.findings.isPresent()
                 && timings.equals(other.timings)
                 && featureLevel == other.featureLevel;
     }

@@ -1,6 +1,7 @@
 package dev.quorumvip.operator.quorum;
 
 import dev.quorumvip.api.ClusterEvent;
+import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.MembershipState;
 import dev.quorumvip.api.NodeStatus;
@@ -65,6 +66,7 @@ public final class QuorumWatch extends Loop.Worker {
     private Map<String, VipStatus> vips = Map.of();
     private Map<String, MemberStatus> members = Map.of();
     private Optional<Roster> roster = Optional.empty();
+    private Optional<List<Finding>> findings = Optional.empty();
     private Optional<Instant> confirmedAt = Optional.empty();
     private long startedAt;
     private boolean settled;
@@ -264,6 +266,7 @@ public final class QuorumWatch extends Loop.Worker {
         vips = status.vips().stream().map(QuorumWatch::quiet).collect(Collectors.toMap(VipStatus::name, v -> v));
         members = status.members().stream().collect(Collectors.toMap(MemberStatus::name, m -> m, (a, b) -> b));
         roster = Optional.of(Roster.of(status));
+        findings = Optional.ofNullable(status.findings());
         fresh(now);
     }
 
@@ -320,7 +323,8 @@ public final class QuorumWatch extends Loop.Worker {
                 confirmed ? roster : Optional.empty(),
                 sightings.timings(),
                 sightings.featureLevel(),
-                sightings.all());
+                sightings.all(),
+                confirmed ? findings : Optional.empty());
         view = after;
         if (!after.sameAs(before)) {
             if (before.reach() != after.reach()) {

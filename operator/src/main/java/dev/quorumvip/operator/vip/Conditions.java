@@ -3,6 +3,7 @@ package dev.quorumvip.operator.vip;
 import static dev.quorumvip.crd.ConditionType.ACCEPTED;
 import static dev.quorumvip.crd.ConditionType.ADDRESS_CONFLICT;
 import static dev.quorumvip.crd.ConditionType.FAULT_TOLERANT;
+import static dev.quorumvip.crd.ConditionType.HEALTHY;
 import static dev.quorumvip.crd.ConditionType.HOLDER_HEALTHY;
 import static dev.quorumvip.crd.ConditionType.PROGRAMMED;
 import static dev.quorumvip.crd.ConditionType.QUORUM_AVAILABLE;
@@ -28,8 +29,8 @@ public final class Conditions {
     static final String UNKNOWN = "Unknown";
 
     /** All types that a VirtualIP has, in the order of its status. */
-    static final List<String> TYPES =
-            List.of(ACCEPTED, PROGRAMMED, READY, QUORUM_AVAILABLE, HOLDER_HEALTHY, ADDRESS_CONFLICT, FAULT_TOLERANT);
+    static final List<String> TYPES = List.of(
+            ACCEPTED, PROGRAMMED, READY, QUORUM_AVAILABLE, HOLDER_HEALTHY, ADDRESS_CONFLICT, FAULT_TOLERANT, HEALTHY);
 
     /**
      * The content of a condition.

@@ -50,6 +50,7 @@ final class Statuses {
                 .map(NodeStatus::name)
                 .toList();
         Map<String, Word> words = words(view, told, acceptance, programmed, nodes);
+        words.putIfAbsent(ConditionType.HEALTHY, Findings.of(vip.getMetadata().getName(), view));
         List<String> addresses =
                 told.map(VipStatus::addresses).orElse(vip.getSpec().addresses());
         long generation = vip.getMetadata().getGeneration();

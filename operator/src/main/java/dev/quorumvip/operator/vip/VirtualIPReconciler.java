@@ -219,7 +219,8 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         Set<String> names = new HashSet<>(now.vips().keySet());
         names.addAll(before.vips().keySet());
         names.stream()
-                .filter(name -> !now.vip(name).equals(before.vip(name)))
+                .filter(name -> !now.vip(name).equals(before.vip(name))
+                        || !now.findingsOf(name).equals(before.findingsOf(name)))
                 .map(ResourceID::new)
                 .filter(id -> all.get(id).isPresent())
                 .forEach(told::propagateEvent);

@@ -8,8 +8,10 @@ import static dev.quorumvip.operator.Samples.unconfirmed;
 import static dev.quorumvip.operator.Samples.virtualIp;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.InabilityStatus;
 import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.Severity;
 import dev.quorumvip.api.TransitionTimes;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
@@ -25,6 +27,7 @@ import dev.quorumvip.operator.quorum.Reach;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -171,6 +174,44 @@ class StatusesTest {
                         .orElseThrow()
                         .getLastTransitionTime())
                 .isEqualTo("2026-01-01T12:01:00Z");
+    }
+
+    @Test
+    void showsTheAgentsFindingsAboutTheVipAndTheNodes() {
+        Finding stays =
+                new Finding(Severity.CRITICAL, "VIP_STAYS", "web", List.of("web"), "web stays on n1", "repair it");
+        Finding ofAnother = stays.forVips(List.of("db"));
+        Finding outdated = new Finding(Severity.CRITICAL, "VIP_UNASSIGNED", "web", List.of("web"), "nowhere", "");
+        Finding note =
+                Finding.of(Severity.INFO, "MEMBER_DRAINED", "n2 is drained", "").about("n2");
+        Finding ofNode = Finding.of(Severity.WARNING, "INTERFACE_DOWN", "eth0 is down", "")
+                .about("n2");
+
+        VirtualIPStatus troubled = found(List.of(stays, ofAnother, outdated, ofNode, note));
+        assertThat(said(troubled, ConditionType.HEALTHY)).isEqualTo("False VipStays");
+        assertThat(Conditions.find(troubled.conditions(), ConditionType.HEALTHY)
+                        .orElseThrow()
+                        .getMessage())
+                .isEqualTo("CRITICAL [web] web stays on n1. Next step: repair it\nWARNING [n2] eth0 is down");
+        assertThat(said(found(List.of(ofAnother, note)), ConditionType.HEALTHY)).isEqualTo("True NoFindings");
+        assertThat(said(of(confirmed(TWO), ACCEPTED), ConditionType.HEALTHY)).isEqualTo("Unknown OlderAgents");
+    }
+
+    private static VirtualIPStatus found(List<Finding> findings) {
+        QuorumView v = confirmed(TWO, told("web", VipState.HELD, "n1"));
+        return of(
+                new QuorumView(
+                        v.reach(),
+                        v.detail(),
+                        v.confirmedAt(),
+                        v.vips(),
+                        v.members(),
+                        v.roster(),
+                        v.timings(),
+                        v.featureLevel(),
+                        v.agents(),
+                        Optional.of(findings)),
+                ACCEPTED);
     }
 
     @Test

@@ -25,6 +25,7 @@ import dev.quorumvip.api.AddressConflictStatus;
 import dev.quorumvip.api.BlockedPort;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
+import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.InabilityStatus;
 import dev.quorumvip.api.IpText;
@@ -33,6 +34,7 @@ import dev.quorumvip.api.RebalanceStatus;
 import dev.quorumvip.api.Role;
 import dev.quorumvip.api.SessionState;
 import dev.quorumvip.api.SightingStatus;
+import dev.quorumvip.api.StayStatus;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.api.VipTransition;
@@ -59,6 +61,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
      * @param logIndex the last entry of the log that it contains; 0 from a leader of 0.1.0
      * @param failureTolerance null without a quorum, and from a leader before 0.3.0
      * @param blockedPorts null while a new member is being tested, and from a leader before 0.3.0
+     * @param reported the findings of the members that answer, each with the member as its subject; null from a leader before 0.3.0
      */
     public record View(
             List<VipStatus> vips,
@@ -67,7 +70,8 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
             @Nullable FeatureLevelStatus featureLevel,
             long logIndex,
             @Nullable FailureTolerance failureTolerance,
-            @Nullable List<BlockedPort> blockedPorts) {
+            @Nullable List<BlockedPort> blockedPorts,
+            @Nullable List<Finding> reported) {
         /** A view that says nothing about the health of the quorum. */
         public View(
                 List<VipStatus> vips,
@@ -75,7 +79,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 RebalanceStatus rebalancing,
                 @Nullable FeatureLevelStatus featureLevel,
                 long logIndex) {
-            this(vips, members, rebalancing, featureLevel, logIndex, null, null);
+            this(vips, members, rebalancing, featureLevel, logIndex, null, null, null);
         }
 
         /** The leader's view, as the node with this id reports it. */
@@ -83,13 +87,14 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
             return new View(
                     vips.stream().map(VipStatus::withoutSightings).toList(),
                     members.stream()
-                            .map(m -> with(m, m.session(), m.live(), m.id() == node))
+                            .map(m -> with(m, m.session(), m.live(), m.id() == node, m.eligible()))
                             .toList(),
                     rebalancing,
                     featureLevel,
                     logIndex,
                     failureTolerance,
-                    blockedPorts);
+                    blockedPorts,
+                    reported);
         }
 
         public View withVips(List<VipStatus> others) {
@@ -109,7 +114,8 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                             featureLevel,
                             logIndex,
                             failureTolerance,
-                            blockedPorts);
+                            blockedPorts,
+                            reported);
         }
     }
 
@@ -141,7 +147,17 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 cluster.featureLevel(),
                 applied.index(),
                 cluster.failureTolerance().orElse(null),
-                PortReport.of(cluster, members));
+                PortReport.of(cluster, members),
+                confirmed ? reported(state, cluster, now) : List.of());
+    }
+
+    private List<Finding> reported(ClusterState state, ClusterMember cluster, long now) {
+        return state.members().values().stream()
+                .filter(member -> cluster.peers().heardWithin(member.id(), heardSpan, now))
+                .flatMap(member -> member.session().stream()
+                        .flatMap(session -> cluster.findings().of(session, now).stream())
+                        .map(finding -> finding.about(member.name())))
+                .toList();
     }
 
     /** The view's members alone, which are few. */
@@ -179,16 +195,27 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                                 v.transitions()))
                         .toList(),
                 former.members.stream()
-                        .map(m -> with(m, SessionState.UNKNOWN, null, m.self()))
+                        .map(m -> with(m, SessionState.UNKNOWN, null, m.self(), null))
                         .toList(),
                 former.rebalancing,
                 former.featureLevel,
                 former.logIndex);
     }
 
-    private static MemberStatus with(MemberStatus m, SessionState session, @Nullable Boolean live, boolean self) {
+    private static MemberStatus with(
+            MemberStatus m, SessionState session, @Nullable Boolean live, boolean self, @Nullable Boolean eligible) {
         return new MemberStatus(
-                m.id(), m.name(), m.address(), m.role(), m.labels(), m.macs(), m.drained(), session, live, self);
+                m.id(),
+                m.name(),
+                m.address(),
+                m.role(),
+                m.labels(),
+                m.macs(),
+                m.drained(),
+                session,
+                live,
+                self,
+                eligible);
     }
 
     /** Whether a majority answers this node and its log keeps up with theirs. */
@@ -224,7 +251,13 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                         .orElse(null),
                 seen(vip, state, cluster, now),
                 vip.lastTransition().map(t -> transition(t, state)).orElse(null),
-                vip.transitions());
+                vip.transitions(),
+                vip.assignment()
+                        .flatMap(Assignment::stay)
+                        .filter(stay -> confirmed)
+                        .map(stay -> new StayStatus(
+                                stay.despite().name(), stay.reason().name()))
+                        .orElse(null));
     }
 
     private static List<InabilityStatus> unable(Vip vip, ClusterState state, ClusterMember cluster, long now) {
@@ -342,7 +375,12 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 member.drained(),
                 !confirmed ? SessionState.UNKNOWN : member.open() ? SessionState.OPEN : SessionState.NONE,
                 confirmed ? (Boolean) live : null,
-                isSelf);
+                isSelf,
+                cluster.peers()
+                        .recent(member.id(), heardSpan, now)
+                        .filter(heard -> confirmed)
+                        .map(PeerView.Heard::eligible)
+                        .orElse(null));
     }
 
     private static String name(NodeId node, ClusterState state) {

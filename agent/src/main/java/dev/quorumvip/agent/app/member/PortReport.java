@@ -1,14 +1,15 @@
 package dev.quorumvip.agent.app.member;
 
+import dev.quorumvip.agent.app.findings.Diagnosis;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.api.BlockedPort;
+import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.MemberStatus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,19 +53,6 @@ public final class PortReport {
 
     /** One sentence for each port, with what to do. */
     public static List<String> sentences(List<BlockedPort> blocked) {
-        return blocked.stream()
-                .map(port -> {
-                    String from = blocked.stream()
-                            .filter(other -> other.address().equals(port.address())
-                                    && other.protocol().equals(port.protocol()))
-                            .map(BlockedPort::from)
-                            .sorted()
-                            .collect(Collectors.joining(", "));
-                    return from + " cannot reach " + port.to() + " at " + port.address() + " by " + port.protocol()
-                            + ": open " + port.protocol() + " port "
-                            + ClusterAddress.parse(port.address()).port() + " in the firewalls between them";
-                })
-                .distinct()
-                .toList();
+        return Diagnosis.ofPorts(blocked).stream().map(Finding::sentence).toList();
     }
 }

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.app.node;
 
+import dev.quorumvip.agent.app.findings.Obstacle;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
@@ -43,6 +44,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +55,9 @@ abstract class AgentControlPlane implements ControlPlane {
 
     /** A little less than the server's time limit for a request, so that the client gets an answer with the reason. */
     private static final Duration PATIENCE = Duration.ofMillis(2_800);
+
+    private static final int MOVE_LOOKS = 10;
+    private static final Duration BETWEEN_MOVE_LOOKS = Duration.ofMillis(100);
 
     private final Consensus consensus;
     private final GatheredProposals proposals;
@@ -216,6 +221,7 @@ abstract class AgentControlPlane implements ControlPlane {
     public void moveVip(String name, String idOrName)
             throws UnknownNameException, NoQuorumException, ConflictException {
         MemberStatus member = MemberLookup.find(members(), idOrName);
+        checkMove(name, member);
         Optional<RefusalCause> refusal = propose(new Command.MoveVip(name, new NodeId(member.id())));
         if (refusal.isEmpty()) {
             return;
@@ -229,6 +235,23 @@ abstract class AgentControlPlane implements ControlPlane {
                 throw refused("'" + idOrName
                         + "' lacks a label that the virtual IP's nodeSelector asks for, or is not among its nodes");
             default -> throw new NoQuorumException("the cluster is not founded yet");
+        }
+    }
+
+    /** Refuses a move that would not happen now. A member that has just recovered gets a moment to report that. */
+    private void checkMove(String name, MemberStatus asked) throws NoQuorumException, ConflictException {
+        for (int look = 1; ; look++) {
+            MemberStatus to = members().stream()
+                    .filter(member -> member.id() == asked.id())
+                    .findFirst()
+                    .orElse(asked);
+            Optional<String> obstacle = vip(name).filter(VipStatus::confirmed).flatMap(vip -> Obstacle.ofMove(vip, to));
+            if (obstacle.isEmpty()) {
+                return;
+            } else if (look == MOVE_LOOKS) {
+                throw refused(obstacle.get());
+            }
+            LockSupport.parkNanos(BETWEEN_MOVE_LOOKS.toNanos());
         }
     }
 

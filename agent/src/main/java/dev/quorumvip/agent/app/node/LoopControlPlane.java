@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.app.node;
 
+import dev.quorumvip.agent.app.findings.Diagnosis;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterStatusReport;
 import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
@@ -13,6 +14,7 @@ import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.FeatureLevelStatus;
+import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.HolderProbe;
 import dev.quorumvip.api.MemberStatus;
@@ -38,6 +40,7 @@ final class LoopControlPlane extends AgentControlPlane {
     private final AgentLoop loop;
     private final LoopRecoveryPlane recovery;
     private final NodeStatusReport report;
+    private final MachineWatch machine;
     private final Views views;
     private final Supplier<HealthReport> health;
     private final EventLog events;
@@ -59,12 +62,16 @@ final class LoopControlPlane extends AgentControlPlane {
         this.residence = residence;
         this.subnets = () -> LocalSubnets.read(parts.links(), parts.addresses());
         this.views = new Views(parts.self().value(), parts.consensus(), loop);
+        this.machine = report.machineWatch(health);
+        machine.start();
     }
 
     @Override
     public NodeStatus status() {
         View view = recovery.withNewest(this::known, LASTING).orElse(ClusterStatusReport.NOTHING);
-        return answer(() -> report.status(view));
+        List<Finding> examined = machine.examine();
+        NodeStatusReport.Facts facts = answer(() -> report.status(view, examined));
+        return Diagnosis.of(facts.status(), facts.reported());
     }
 
     @Override

@@ -1,7 +1,8 @@
 package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
-import dev.quorumvip.agent.app.config.HttpAccess;
+import dev.quorumvip.agent.app.findings.Diagnosis;
+import dev.quorumvip.agent.app.findings.MachineFindings;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.member.ClusterStatusReport;
@@ -17,6 +18,8 @@ import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import dev.quorumvip.api.BlockedPort;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.FeatureLevelStatus;
+import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.LeaderStatus;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.MembershipState;
@@ -27,6 +30,7 @@ import dev.quorumvip.api.QuorumStatus;
 import dev.quorumvip.api.Readiness;
 import dev.quorumvip.api.SessionState;
 import dev.quorumvip.api.SessionStatus;
+import dev.quorumvip.api.Severity;
 import dev.quorumvip.api.TimingStatus;
 import dev.quorumvip.api.VipStatus;
 import java.time.Duration;
@@ -39,17 +43,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reports this node's own status. Call it on the agent's loop. */
 final class NodeStatusReport {
+    /** After this long without a quorum, the leader that this node knew may be long gone. */
+    private static final Duration LEADER_UNKNOWN_AFTER = Duration.ofSeconds(2);
+
     private final AgentParts parts;
     private final AgentConfig config;
     private final Instant startedAt;
     private final NodeLifecycle residence;
     private final ClusterStatusReport report;
+    private final OwnFindings own;
 
     NodeStatusReport(AgentParts parts, AgentConfig config, Instant startedAt, NodeLifecycle residence) {
         this.parts = parts;
@@ -59,6 +68,12 @@ final class NodeStatusReport {
         // A node counts as alive if its last renewal is not older than two leases.
         Duration heardSpan = parts.timing().leaseDuration().multipliedBy(2);
         this.report = new ClusterStatusReport(parts.self(), parts.consensus(), heardSpan);
+        this.own = new OwnFindings(parts, config, residence);
+    }
+
+    /** The watch over this machine, not started yet. */
+    MachineWatch machineWatch(Supplier<HealthReport> health) {
+        return new MachineWatch(parts.loop(), residence::cluster, health, own);
     }
 
     /** What this node's own replica says, current or not, for nodes that ask the leader. */
@@ -133,14 +148,30 @@ final class NodeStatusReport {
                 cluster.flatMap(ClusterMember::failureTolerance).orElse(null));
     }
 
-    NodeStatus status(View view) {
+    /** A status without its verdict, and the members' findings from which {@link Diagnosis} makes that off the loop. */
+    record Facts(NodeStatus status, List<Finding> reported) {}
+
+    /** @param examined the findings of {@link MachineWatch} */
+    Facts status(View view, List<Finding> examined) {
         Optional<ClusterMember> cluster = residence.cluster();
         List<BlockedPort> blocked = blockedPorts(cluster, view);
-        return new NodeStatus(
+        String name = view.members().stream()
+                .filter(MemberStatus::self)
+                .map(MemberStatus::name)
+                .findFirst()
+                .orElse(config.nodeName());
+        QuorumStatus quorum = quorum(cluster);
+        List<Finding> here = new ArrayList<>();
+        own.standing(quorum.state() == QuorumState.CONFIRMED, view.members()).ifPresent(here::add);
+        if (residence.state() != MembershipState.REMOVED) {
+            here.addAll(own.shared(examined));
+            here.addAll(unshared(view, name));
+        }
+        NodeStatus status = new NodeStatus(
                 identity(),
                 residence.clusterId().map(Object::toString).orElse(null),
                 residence.state(),
-                quorum(cluster),
+                quorum,
                 leader(cluster, view.members()),
                 cluster.map(c -> c.session().voters().version().value()).orElse(0L),
                 session(cluster),
@@ -149,10 +180,17 @@ final class NodeStatusReport {
                 view.rebalancing(),
                 view.vips(),
                 view.members(),
-                warnings(cluster, view, blocked == null ? List.of() : blocked),
+                warnings(here, view, blocked == null ? List.of() : blocked),
                 view.featureLevel(),
                 view.failureTolerance(),
                 blocked);
+        Stream<Finding> elsewhere = Stream.ofNullable(view.reported())
+                .flatMap(List::stream)
+                .filter(finding -> !finding.subject().equals(name));
+        return new Facts(
+                status,
+                Stream.concat(here.stream().map(finding -> finding.about(name)), elsewhere)
+                        .toList());
     }
 
     /** Those of the view, which may be the leader's, and this node's own. Null if there are none, but one of them cannot tell. */
@@ -215,6 +253,11 @@ final class NodeStatusReport {
     }
 
     private @Nullable LeaderStatus leader(Optional<ClusterMember> cluster, List<MemberStatus> members) {
+        QuorumStatus quorum = quorum(cluster);
+        Long age = quorum.lastConfirmedMillisAgo();
+        if (quorum.state() == QuorumState.LOST && age != null && age > LEADER_UNKNOWN_AFTER.toMillis()) {
+            return null;
+        }
         Leadership leadership = parts.consensus().leadership();
         Optional<NodeId> leader = Optional.ofNullable(leadership.leader())
                 .or(() -> cluster.flatMap(c -> c.session().leader()));
@@ -255,61 +298,42 @@ final class NodeStatusReport {
                         ClockRate.stretch(parts.fence().plan().promise().toNanos())));
     }
 
-    private List<String> warnings(Optional<ClusterMember> cluster, View view, List<BlockedPort> blocked) {
-        if (residence.recoveryAdvice().isPresent()) {
-            return List.of(residence.recoveryAdvice().get());
+    /** This node's findings that need the view, and that only its own status has. */
+    private List<Finding> unshared(View view, String name) {
+        List<Finding> findings = new ArrayList<>();
+        if (!name.equals(config.nodeName())) {
+            findings.add(Finding.of(
+                    Severity.WARNING,
+                    "NAME_NOT_CHANGED",
+                    "the cluster calls this node '" + name + "', and not '" + config.nodeName()
+                            + "' as its configuration does: another member has that name, or runs an older release",
+                    "choose another node-name, or remove or upgrade that member"));
         }
-        List<String> warnings = new ArrayList<>(PortReport.sentences(blocked));
-        cluster.map(ClusterMember::joinWarnings).ifPresent(warnings::addAll);
-        if (config.clusterSecret().isEmpty()) {
-            warnings.add("there is no cluster secret, so anyone who reaches the cluster port can change the cluster:"
-                    + " give every node the same --cluster-secret-file");
+        for (String vip : kept()) {
+            findings.add(Finding.of(
+                            Severity.WARNING,
+                            "KEPT_WITHOUT_QUORUM",
+                            "virtual IP " + vip
+                                    + " is kept though no majority of the voters answers (onQuorumLoss: keep): another node may have it too",
+                            "restore the quorum")
+                    .forVips(List.of(vip)));
         }
-        warnings.addAll(residence.portWarnings());
-        warnings.addAll(ExecWarnings.of(residence.live().checkPolicy(), view.vips()));
-        if (config.restIsOpen()) {
-            warnings.add(HttpAccess.OPEN + ": " + HttpAccess.REMEDY);
-        }
-        view.members().stream()
-                .filter(member -> member.self() && !member.name().equals(config.nodeName()))
-                .forEach(member -> warnings.add("the cluster calls this node '" + member.name() + "', and not '"
-                        + config.nodeName()
-                        + "' as its configuration does: another member has that name, or runs an older"
-                        + " release"));
-        if (cluster.isPresent() && misses(cluster.get())) {
-            warnings.add(
-                    "interface " + config.iface() + " is missing, down or without carrier: this node can hold no VIP");
-        }
-        cluster.map(ClusterMember::answersAstray).ifPresent(warnings::addAll);
-        cluster.map(member -> member.segment().warnings()).ifPresent(warnings::addAll);
-        parts.ports()
-                .problem()
-                .ifPresent(why ->
-                        warnings.add("other machines reach all ports of virtual IPs on this node, because limiting them"
-                                + " failed: " + why));
-        parts.sourceNat()
-                .problem()
-                .ifPresent(why ->
-                        warnings.add("connections through this node do not leave with virtual IPs as their source,"
-                                + " because translating failed: " + why));
-        kept().forEach(
-                        vip -> warnings.add(
-                                "virtual IP " + vip
-                                        + " is kept though no majority of the voters answers (onQuorumLoss: keep): another node may have it too"));
-        warnings.addAll(strangeSubnets(
-                view.vips().stream()
-                        .filter(vip -> vip.spec().advertise() == null)
-                        .collect(Collectors.toMap(VipStatus::name, NodeStatusReport::addresses)),
-                view.members()));
-        if (cluster.isEmpty() && residence.state() != MembershipState.REMOVED) {
-            warnings.add("this node is in no cluster yet: it " + residence.waitingFor());
-        }
-        view.members().stream()
-                .filter(m -> Boolean.FALSE.equals(m.live()))
-                .forEach(m -> warnings.add("member " + m.name() + " at " + m.address()
-                        + " does not answer: start it again, or remove it with 'quorumvip members remove " + m.name()
-                        + "'"));
-        return warnings;
+        strangeSubnets(
+                        view.vips().stream()
+                                .filter(vip -> vip.spec().advertise() == null)
+                                .collect(Collectors.toMap(VipStatus::name, NodeStatusReport::addresses)),
+                        view.members())
+                .forEach(sentence -> findings.add(OwnFindings.split(Severity.INFO, "FOREIGN_SUBNET", sentence)));
+        return findings;
+    }
+
+    /** What clients before 0.3.0 show. {@code join} reads the end of the one about a node in no cluster. */
+    private static List<String> warnings(List<Finding> own, View view, List<BlockedPort> blocked) {
+        return Stream.of(Diagnosis.ofPorts(blocked), own, Diagnosis.ofSilent(view.members()))
+                .flatMap(List::stream)
+                .map(finding ->
+                        finding.code().equals(MachineFindings.NO_CLUSTER) ? finding.cause() : finding.sentence())
+                .toList();
     }
 
     private static List<VipAddress> addresses(VipStatus vip) {

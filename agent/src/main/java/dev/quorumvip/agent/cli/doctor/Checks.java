@@ -6,99 +6,159 @@ import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.app.config.ConfigProblem;
 import dev.quorumvip.agent.app.config.HostPort;
 import dev.quorumvip.agent.app.config.HttpAccess;
+import dev.quorumvip.agent.app.findings.KernelSettings;
 import dev.quorumvip.agent.app.node.ClusterPort;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Which checks a configuration calls for, in the order in which they are printed. */
 public final class Checks {
     private static final Duration PEER_PATIENCE = Duration.ofSeconds(1);
 
+    private static final Pattern DENIED = Pattern.compile("AccessDenied|[Pp]ermission denied");
+
     private Checks() {}
 
     /** The checks for an agent with that configuration on this machine. */
     public static List<Check> ofThisMachine(ConfigInspection config) {
-        return of(config, new HostFiles(Path.of("/")));
+        return ofThisMachine(config, Checks::isOfThisUser);
     }
 
-    static List<Check> of(ConfigInspection config, HostFiles host) {
+    /** @param isOwn whether a data directory is this user's. Other users skip the checks that need the agent's rights */
+    public static List<Check> ofThisMachine(ConfigInspection config, Predicate<Path> isOwn) {
+        HostFiles host = new HostFiles(Path.of("/"));
+        boolean privileged = config.dataDir().map(isOwn::test).orElse(true);
+        RunningAgent agent = RunningAgent.ask(config, privileged);
         List<Check> checks = new ArrayList<>();
-        addConfiguration(config, checks);
+        if (!privileged) {
+            checks.add(() -> Finding.warn(
+                    "user",
+                    "doctor runs neither as root nor as the agent's user, and skips capabilities, fence, data directory, programs and secrets",
+                    "run 'sudo quorumvip doctor'"));
+        }
+        addConfiguration(config, privileged, agent.status().isPresent(), checks);
         KernelChecks kernel = new KernelChecks(host);
         checks.add(() -> ProcessChecks.java(Runtime.version()));
         TranslationChecks translations = new TranslationChecks(host);
         if (!config.witness()) {
-            for (KernelChecks.Capability capability : KernelChecks.Capability.values()) {
-                checks.add(() -> kernel.capability(capability));
+            if (privileged) {
+                for (KernelChecks.Capability capability : KernelChecks.Capability.values()) {
+                    checks.add(() -> kernel.capability(capability));
+                }
             }
             checks.add(kernel::version);
             checks.add(kernel::nfTables);
-            checks.add(ProcessChecks::kernelFence);
-            checks.add(translations::rules);
-            checks.add(translations::flowOffload);
+            if (privileged) {
+                checks.add(ProcessChecks::kernelFence);
+                checks.add(translations::rules);
+                checks.add(translations::flowOffload);
+            }
             checks.add(() -> ProcessChecks.libpcap(ProcessChecks.LIBPCAP));
         }
         checks.add(kernel::clocksource);
         checks.add(() -> ProcessChecks.monotonicClock(System::nanoTime));
-        config.iface().ifPresent(iface -> {
-            InterfaceChecks network = new InterfaceChecks(host, iface);
-            checks.add(network::state);
-            checks.add(network::arpIgnore);
-            checks.add(network::reversePathFilter);
-            checks.add(() -> translations.proxyArp(iface));
-            checks.add(AnswerRouteCheck.ofThisMachine(iface));
-        });
+        // Without a cluster address, 'auto' names no interface yet.
+        config.iface()
+                .filter(iface -> config.bindCluster().isPresent() || !iface.equalsIgnoreCase("auto"))
+                .ifPresent(iface -> {
+                    InterfaceChecks network = new InterfaceChecks(host, iface);
+                    checks.add(network::state);
+                    checks.add(network::arpIgnore);
+                    if (agent.status().isEmpty()) {
+                        KernelSettings.ofThisMachine()
+                                .examine(iface, List.of(KernelSettings.Use.ANY))
+                                .forEach(found -> checks.add(() -> Finding.of("kernel setting", found)));
+                    }
+                    checks.add(() -> translations.proxyArp(iface));
+                    checks.add(AnswerRouteCheck.ofThisMachine(iface));
+                });
+        if (privileged) {
+            addFiles(config, checks);
+        }
+        addPorts(config, agent.status().isPresent(), checks);
+        config.peers().forEach(peer -> checks.add(new PeerCheck(peer, PEER_PATIENCE)));
+        agent.findings().forEach(finding -> checks.add(() -> finding));
+        return checks;
+    }
+
+    /** Whether this user is root, or owns or may write the directory, or the one in which it will be created. */
+    private static boolean isOfThisUser(Path dataDir) {
+        Path directory = dataDir.toAbsolutePath();
+        while (!Files.exists(directory) && directory.getParent() != null) {
+            directory = directory.getParent();
+        }
+        String user = System.getProperty("user.name");
+        try {
+            return user.equals("root")
+                    || Files.isWritable(directory)
+                    || Files.getOwner(directory).getName().equals(user);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    private static void addFiles(ConfigInspection config, List<Check> checks) {
         config.dataDir().ifPresent(dataDir -> checks.add(new DataDirectoryCheck(dataDir, System::nanoTime)));
         config.hooks()
                 .forEach((vip, hook) ->
                         hook.files().forEach(file -> checks.add(new HookCheck(vip, file, config.dataDir()))));
         checks.addAll(CommandChecks.of(config));
         config.tls().ifPresent(files -> checks.add(new CertificateCheck(files, InstantSource.system())));
-        addPorts(config, checks);
-        config.peers().forEach(peer -> checks.add(new PeerCheck(peer, PEER_PATIENCE)));
-        config.dataDir()
-                .ifPresent(dataDir -> config.bindHttp()
-                        .ifPresent(http -> checks.add(new ClusterPortsCheck(dataDir, http, config.tls()))));
-        return checks;
     }
 
-    private static void addConfiguration(ConfigInspection config, List<Check> checks) {
+    private static void addConfiguration(
+            ConfigInspection config, boolean privileged, boolean running, List<Check> checks) {
+        boolean beforeInit = config.isNotSetUp() && !running;
         for (ConfigProblem problem : config.problems()) {
+            boolean madeByInit = problem.key().equals(ConfigKey.CLUSTER_SECRET_FILE.yaml())
+                    && problem.reason().contains("does not exist");
+            if ((beforeInit && madeByInit)
+                    || (!privileged && DENIED.matcher(problem.reason()).find())) {
+                continue;
+            }
             checks.add(() ->
                     Finding.fail("configuration", problem.toString(), "correct it: the agent does not start with it"));
         }
         for (ConfigProblem warning : config.warnings()) {
             checks.add(() -> Finding.warn("configuration", warning.toString(), ""));
         }
-        if (config.complete().filter(AgentConfig::restIsOpen).isPresent()) {
+        // A running agent reports this itself.
+        if (!running && config.complete().filter(AgentConfig::restIsOpen).isPresent()) {
             checks.add(() -> Finding.warn("REST access", HttpAccess.OPEN, HttpAccess.REMEDY));
         }
         if (config.complete().filter(ClusterPort::acceptsPlaintext).isPresent()) {
             checks.add(() -> Finding.warn("cluster port", ClusterPort.OPEN, ClusterPort.REMEDY));
         }
-        if (!config.missing().isEmpty()) {
+        if (beforeInit) {
+            checks.add(() -> Finding.warn("configuration", ConfigInspection.NOT_SET_UP, ""));
+        } else if (!config.missing().isEmpty()) {
             String keys = config.missing().stream().map(ConfigKey::yaml).collect(Collectors.joining(", "));
             checks.add(() -> Finding.warn(
                     "configuration", "nothing known of " + keys, "give doctor the options of start for all checks"));
         }
     }
 
-    private static void addPorts(ConfigInspection config, List<Check> checks) {
+    private static void addPorts(ConfigInspection config, boolean running, List<Check> checks) {
         config.bindCluster().ifPresent(cluster -> {
             for (PortCheck.Protocol protocol : PortCheck.Protocol.values()) {
                 checks.add(new PortCheck(
                         protocol,
                         ConfigKey.BIND_CLUSTER.yaml(),
                         new HostPort(cluster.ip().getHostAddress(), cluster.port()),
-                        config.dataDir()));
+                        config.dataDir(),
+                        running));
             }
         });
         config.bindHttp()
-                .ifPresent(http -> checks.add(
-                        new PortCheck(PortCheck.Protocol.TCP, ConfigKey.BIND_HTTP.yaml(), http, config.dataDir())));
+                .ifPresent(http -> checks.add(new PortCheck(
+                        PortCheck.Protocol.TCP, ConfigKey.BIND_HTTP.yaml(), http, config.dataDir(), running)));
     }
 }

@@ -1,5 +1,7 @@
 package dev.quorumvip.agent.cli.doctor;
 
+import dev.quorumvip.api.Severity;
+
 /**
  * What a check found.
  *
@@ -14,10 +16,26 @@ public record Finding(Level level, String what, String detail, String mend) {
     public enum Level {
         /** As it should be. */
         OK,
+        /** Worth knowing, and possibly intended. */
+        INFO,
         /** The agent works, but less well. */
         WARN,
-        /** The agent does not work. */
-        FAIL
+        /** The agent does not work, or clients are not served. */
+        FAIL;
+
+        static Level of(Severity severity) {
+            return switch (severity) {
+                case OK -> OK;
+                case INFO -> INFO;
+                case WARNING -> WARN;
+                case CRITICAL -> FAIL;
+            };
+        }
+    }
+
+    /** A finding of the agent. */
+    static Finding of(String what, dev.quorumvip.api.Finding found) {
+        return new Finding(Level.of(found.severity()), what, found.cause(), found.nextStep());
     }
 
     static Finding ok(String what, String detail) {
@@ -36,6 +54,7 @@ public record Finding(Level level, String what, String detail, String mend) {
     @Override
     public String toString() {
         String line = String.format("%-4s  %-24s  %s", level, what, detail);
-        return mend.isEmpty() ? line : line + "  → " + mend;
+        // Texts come from other machines too: no control sequence of theirs reaches this terminal.
+        return (mend.isEmpty() ? line : line + "  → " + mend).replaceAll("\\p{Cntrl}", "?");
     }
 }

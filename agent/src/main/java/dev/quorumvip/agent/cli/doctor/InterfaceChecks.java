@@ -14,9 +14,6 @@ record InterfaceChecks(HostFiles host, String iface) {
     private static final int IFF_LOOPBACK = 0x8;
     private static final int IFF_NOARP = 0x80;
 
-    /** Strict mode of rp_filter. */
-    private static final int STRICT = 1;
-
     /** Whether it exists, is up, has carrier, and speaks ARP. */
     Finding state() {
         String what = "interface " + iface;
@@ -58,19 +55,6 @@ record InterfaceChecks(HostFiles host, String iface) {
                 "arp_ignore",
                 String.join(", ", talkative) + " would answer ARP for a VIP on " + iface + " if on the same segment",
                 "sysctl -w net.ipv4.conf.all.arp_ignore=1");
-    }
-
-    /** Whether the strict reverse path filter (RFC 3704 §2.2) could drop packets to a VIP that have another way back. */
-    Finding reversePathFilter() {
-        boolean strict = effective(iface, "rp_filter") == STRICT;
-        if (!strict || othersUp().isEmpty()) {
-            return Finding.ok(
-                    "rp_filter", strict ? "strict, but " + iface + " is the only way" : "not strict on " + iface);
-        }
-        return Finding.warn(
-                "rp_filter",
-                "strict on " + iface + ": drops packets to a VIP from clients that are routed by another interface",
-                "sysctl -w net.ipv4.conf." + iface + ".rp_filter=2");
     }
 
     /** All in this network namespace: proc_pid_net(5), dev, which has two lines of headings. */

@@ -22,8 +22,10 @@ import java.util.OptionalLong;
  * @param key the setting that the address comes from
  * @param endpoint where the port is
  * @param dataDir of an agent that may run already, and have the port; empty if it is not known
+ * @param agentAnswers whether an agent with this configuration is known to run, also without its data directory
  */
-record PortCheck(Protocol protocol, String key, HostPort endpoint, Optional<Path> dataDir) implements Check {
+record PortCheck(Protocol protocol, String key, HostPort endpoint, Optional<Path> dataDir, boolean agentAnswers)
+        implements Check {
 
     /** What is bound to the port. */
     enum Protocol {
@@ -57,6 +59,8 @@ record PortCheck(Protocol protocol, String key, HostPort endpoint, Optional<Path
         OptionalLong agent = runningAgent();
         if (agent.isPresent()) {
             return Finding.ok(what, endpoint + " is served by the running agent, process " + agent.getAsLong());
+        } else if (agentAnswers) {
+            return Finding.ok(what, endpoint + " is served by the running agent");
         }
         return Finding.fail(
                 what,

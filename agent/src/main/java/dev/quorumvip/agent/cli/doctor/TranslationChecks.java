@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Looks for ways in which this machine could answer for a VIP that it does not hold. */
 record TranslationChecks(HostFiles host) {
@@ -132,27 +131,20 @@ record TranslationChecks(HostFiles host) {
                         "exclude VIPs from the rule with 'flow add': ct original ip daddr != VIP");
     }
 
-    /** Whether the kernel answers ARP or neighbour discovery on the interface for addresses that it does not have. */
+    /** Whether the kernel answers ARP on the interface for single addresses that it does not have. */
     Finding proxyArp(String iface) {
-        List<String> on = Stream.of("all", iface)
-                .flatMap(name -> Stream.of(
-                        "ipv4/conf/" + name + "/proxy_arp",
-                        "ipv4/conf/" + name + "/proxy_arp_pvlan",
-                        "ipv6/conf/" + name + "/proxy_ndp"))
-                .filter(setting -> host.number("/proc/sys/net/" + setting).orElse(0) != 0)
-                .map(setting -> "net/" + setting)
-                .collect(Collectors.toCollection(ArrayList::new));
         // proc_pid_net(5), arp: the flag ATF_PUBL marks a proxy entry.
-        host.lines("/proc/net/arp").stream()
+        List<String> proxied = host.lines("/proc/net/arp").stream()
                 .map(line -> line.split(" +", -1))
                 .filter(entry -> entry.length == 6 && entry[2].equals("0xc") && entry[5].equals(iface))
-                .forEach(entry -> on.add("a proxy entry for " + entry[0]));
-        return on.isEmpty()
-                ? Finding.ok(PROXY, "off on " + iface)
+                .map(entry -> entry[0])
+                .toList();
+        return proxied.isEmpty()
+                ? Finding.ok(PROXY, "no entry on " + iface)
                 : Finding.warn(
                         PROXY,
-                        "on by " + String.join(", ", on) + ": this machine may attract the clients of a VIP that it"
-                                + " does not hold",
-                        "turn it off, or make sure that no proxy entry and no route by another interface covers a VIP");
+                        "entries for " + String.join(", ", proxied)
+                                + ": this machine may attract the clients of a VIP that it" + " does not hold",
+                        "remove those for VIPs with 'ip neigh del proxy'");
     }
 }

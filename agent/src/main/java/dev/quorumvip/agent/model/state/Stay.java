@@ -25,6 +25,7 @@ public record Stay(TransitionReason despite, Reason reason) {
     public String problem() {
         return switch (despite) {
             case UNHEALTHY -> "a health check fails there";
+            case ADVERTISE_FAILED -> "that node cannot advertise it";
             case DRAINED -> "that node is drained";
             case INTERFACE_LOST -> "no other machine on the segment answers that node";
             case NOT_SELECTED -> "its definition excludes that node";

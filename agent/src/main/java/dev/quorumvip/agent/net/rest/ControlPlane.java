@@ -63,9 +63,9 @@ public interface ControlPlane extends Probes {
     List<String> apply(VipChangeSet changes, boolean dryRun) throws ControlPlaneException;
 
     /**
-     * Moves a VIP to a member, as soon as that can hold it.
+     * Moves a VIP to a member.
      *
-     * @throws ConflictException if that member may not have it
+     * @throws ConflictException if that member may not have it, or cannot have it now
      */
     void moveVip(String name, String idOrName) throws UnknownNameException, NoQuorumException, ConflictException;
 

@@ -14,7 +14,7 @@ import java.util.Set;
 final class FileRoutes {
     /** The files of the page. No others are served. */
     private static final Set<String> PAGE =
-            Set.of("index.html", "style.css", "page.js", "feed.js", "findings.js", "moves.js", "words.js");
+            Set.of("index.html", "style.css", "page.js", "feed.js", "moves.js", "words.js");
 
     /** The browser runs no code but that of these files, whatever text users put into names and messages. */
     private static final Map<String, String> HEADERS = Map.of(

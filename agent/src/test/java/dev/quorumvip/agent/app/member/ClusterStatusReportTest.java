@@ -218,6 +218,7 @@ class ClusterStatusReportTest {
                         false,
                         SessionState.OPEN,
                         true,
+                        true,
                         true));
         assertThat(member(B).live()).isTrue();
         assertThat(member(C).live()).isFalse();

@@ -157,22 +157,6 @@ class HostChecksTest {
         assertThat(check.run().level()).isEqualTo(Level.OK);
     }
 
-    @Test
-    void strictReversePathFilterMattersWithTwoInterfaces() {
-        host.interfaces("lo", "eth0", "eth1").flags("eth0", "0x1003").flags("eth1", "0x1002");
-        Check check = new InterfaceChecks(host.files(), "eth0")::reversePathFilter;
-        assertThat(check.run().level()).isEqualTo(Level.OK);
-
-        host.ipv4("all", "rp_filter", 1);
-        assertThat(check.run().level()).isEqualTo(Level.OK);
-
-        host.flags("eth1", "0x1003");
-        assertThat(check.run().level()).isEqualTo(Level.WARN);
-
-        host.ipv4("eth0", "rp_filter", 2);
-        assertThat(check.run().level()).isEqualTo(Level.OK);
-    }
-
     private Finding nfTables() {
         return new KernelChecks(host.files()).nfTables();
     }

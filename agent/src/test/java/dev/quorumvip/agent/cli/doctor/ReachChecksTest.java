@@ -161,7 +161,7 @@ class ReachChecksTest {
     }
 
     private static Finding port(Protocol protocol, String host, int port, Optional<Path> agent) {
-        return new PortCheck(protocol, "bind-cluster", new HostPort(host, port), agent).run();
+        return new PortCheck(protocol, "bind-cluster", new HostPort(host, port), agent, false).run();
     }
 
     private static Finding peer(ClusterAddress peer) {

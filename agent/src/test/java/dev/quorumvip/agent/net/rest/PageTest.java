@@ -3,6 +3,7 @@ package dev.quorumvip.agent.net.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.quorumvip.agent.app.findings.Diagnosis;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
 import dev.quorumvip.agent.model.definition.VipDefinition;
@@ -29,6 +30,7 @@ import dev.quorumvip.api.TransitionTimes;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.api.VipTransition;
+import dev.quorumvip.testing.Browser;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -81,7 +83,7 @@ class PageTest {
     void open() throws Exception {
         browser = Objects.requireNonNull(started);
         server = serve(Ports.free());
-        plane.told = Optional.of(status(vips(1, i -> 1)));
+        tell(status(vips(1, i -> 1)));
         browser.width(1200);
         assertThat(browser.complaints()).isNotNull();
         browser.open("http://127.0.0.1:" + server.address().getPort() + "/");
@@ -98,23 +100,22 @@ class PageTest {
     void showsHoldersAndWhetherAllIsWell() throws Exception {
         assertThat(machine(1)).contains("node-1", "answers", "shows this page", "vip-0", "10.0.0.0");
         assertThat(machine(2)).contains("node-2", "leads", "no virtual IP");
-        assertThat(text("summary")).isEqualTo("1 virtual IP served. 3 of 3 machines answer.");
+        assertThat(text("summary")).isEqualTo("1 virtual IP held. 3 of 3 machines answer.");
         assertThat(text("moves")).contains("node-3 → node-1", "dead, cut off or paused", "31 ms");
 
-        plane.told = Optional.of(status(List.of(vip(0, 0))));
+        tell(status(List.of(vip(0, 0))));
         browser.await(HEADLINE + " === 'vip-0 is on no machine'");
-        assertThat(text("findings")).contains("no live machine may have it");
+        assertThat(text("findings")).contains("no live member has taken it yet");
         assertThat(browser.complaints()).as("errors in the browser").isEmpty();
     }
 
     @Test
     void showsHowManyFailuresAreSurvivedAndAtNoneWhatToDo() throws Exception {
-        plane.told = Optional.of(surviving(new FailureTolerance(1, false, null)));
+        tell(surviving(new FailureTolerance(1, false, null)));
         browser.await("document.getElementById('summary').innerText.includes('The cluster survives 1 failure.')");
         assertThat(text("headline")).isEqualTo("All is well");
 
-        plane.told =
-                Optional.of(surviving(new FailureTolerance(0, false, "node-1 is the only voter; add a third machine")));
+        tell(surviving(new FailureTolerance(0, false, "node-1 is the only voter; add a third machine")));
         browser.await(HEADLINE + " === 'The cluster survives 0 failures'");
         assertThat(text("findings")).contains("node-1 is the only voter; add a third machine");
     }
@@ -168,7 +169,7 @@ class PageTest {
 
     @Test
     void showsNewEventsImmediately() throws Exception {
-        plane.told = Optional.of(status(vips(1, i -> 2)));
+        tell(status(vips(1, i -> 2)));
         plane.events.append(
                 7,
                 List.of(new ClusterEvent(
@@ -191,7 +192,7 @@ class PageTest {
     void showsHtmlInNamesAsText() throws Exception {
         String hostile = "<img src=x onerror=\"document.title='broken'\">";
         NodeStatus well = status(vips(1, i -> 1));
-        plane.told = Optional.of(new NodeStatus(
+        tell(new NodeStatus(
                 well.node(),
                 well.clusterId(),
                 well.state(),
@@ -233,14 +234,14 @@ class PageTest {
     /** Only what has changed is drawn again. */
     @Test
     void redrawsOnlyChangesAmongAThousandVips() throws Exception {
-        plane.told = Optional.of(status(vips(1000, i -> 1 + i % 3)));
+        tell(status(vips(1000, i -> 1 + i % 3)));
         browser.await("document.querySelectorAll('#vips li').length === 1000");
         browser.run("""
                 window.touched = 0;
                 new MutationObserver(changes => window.touched += changes.length)
                     .observe(document.getElementById('vips'), {subtree: true, childList: true, characterData: true});
                 """);
-        plane.told = Optional.of(status(vips(1000, i -> i == 500 ? 2 : 1 + i % 3)));
+        tell(status(vips(1000, i -> i == 500 ? 2 : 1 + i % 3)));
         browser.await("window.touched > 0");
         assertThat(browser.run("return window.touched").asInt()).isLessThan(10);
 
@@ -261,6 +262,10 @@ class PageTest {
         String day = browser.run(background).asText();
         browser.colours("dark");
         assertThat(browser.run(background).asText()).isNotEqualTo(day);
+    }
+
+    private void tell(NodeStatus status) {
+        plane.told = Optional.of(Diagnosis.ensured(status));
     }
 
     private RestServer serve(int port) throws IOException {

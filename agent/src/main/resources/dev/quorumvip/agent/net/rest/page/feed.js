@@ -20,6 +20,8 @@ const EVENTS = [
     'session-expired',
     'address-conflict',
     'address-conflict-over',
+    'vip-stays',
+    'vip-stay-over',
     'member-joined',
     'member-leaving',
     'member-drained',

@@ -1,9 +1,8 @@
 // What one agent says of its cluster, as a page. Texts go in as texts: some of them come from users.
 
 import { follow } from './feed.js';
-import { findingsOf } from './findings.js';
 import { lastMoves, noteEvent, noteStatus } from './moves.js';
-import { count, listed, moment, virtualIps } from './words.js';
+import { listed, moment } from './words.js';
 
 /** So many virtual IPs are shown on a machine by name; all of them are in the list below. */
 const CHIPS = 12;
@@ -13,6 +12,7 @@ const WORTH_A_FILTER = 12;
 
 const COLOURS = { well: '#2c9a62', notice: '#d18a15', moving: '#3b82c4', trouble: '#d2453d', unknown: '#8a939c' };
 const SIGNS = { well: '✓', notice: '!', moving: '→', trouble: '!', unknown: '?' };
+const LEVELS = { OK: 'well', INFO: 'unknown', WARNING: 'notice', CRITICAL: 'trouble' };
 const STEPS = ['closed', 'committed', 'bound', 'announced'];
 
 const byId = (id) => document.getElementById(id);
@@ -50,43 +50,33 @@ function drawVerdict(level, headline, summary, findings = []) {
     show(byId('headline'), headline);
     show(byId('summary'), summary);
     document.title = `${SIGNS[level]} ${headline}`;
-    const told = findings.filter((finding) => finding.detail);
-    byId('findings').hidden = told.length === 0;
-    const text = JSON.stringify([headline, told]);
+    byId('findings').hidden = findings.length === 0;
+    const text = JSON.stringify(findings);
     if (byId('findings').drawn !== text) {
         byId('findings').drawn = text;
-        byId('findings').replaceChildren(
-            ...told.map((finding) => {
-                const said = finding.headline === headline;
-                const item = make(
-                    'li',
-                    '',
-                    !said && make('b', '', finding.headline),
-                    finding.detail,
-                    finding.remedy && make('code', '', finding.remedy),
-                );
-                item.dataset.level = finding.level;
-                return item;
-            }),
-        );
+        byId('findings').replaceChildren(...findings.map(drawFinding));
     }
 }
 
-function summaryOf(status) {
-    const served = status.vips.filter((vip) => vip.state === 'HELD').length;
-    const live = status.members.filter((member) => member.live).length;
-    const machines = `${live} of ${count(status.members.length, 'machine answers', 'machines answer')}`;
-    if (status.vips.length === 0) {
-        return `No virtual IP is set. ${machines}.`;
-    }
-    const all = served === status.vips.length;
-    return `${all ? virtualIps(served) : `${served} of ${virtualIps(status.vips.length)}`} served. ${machines}.`;
+function drawFinding(finding) {
+    const next = finding.nextStep && make('code', '', `→ ${finding.nextStep}`);
+    const item = make('li', '', make('b', '', finding.subject), finding.cause, next);
+    item.dataset.level = levelOf(finding);
+    return item;
+}
+
+const levelOf = (finding) => (finding.code === 'VIP_MOVING' ? 'moving' : LEVELS[finding.severity]);
+
+/** The worst severity of each virtual IP's findings. They come worst first. */
+function severitiesOf(findings) {
+    return new Map(findings.toReversed().flatMap((finding) => finding.vips.map((vip) => [vip, finding.severity])));
 }
 
 // Machines, with the virtual IPs that they have
 
 const machines = new Map();
 const chips = new Map();
+let severities = new Map();
 
 /** Where a virtual IP is shown: at its holder, or at one of the places that are none. */
 const placeOf = (vip) => vip.holder?.id ?? (vip.state === 'UNKNOWN' ? 'Not known here' : 'On no machine');
@@ -94,7 +84,7 @@ const placeOf = (vip) => vip.holder?.id ?? (vip.state === 'UNKNOWN' ? 'Not known
 function conditionOf(member) {
     if (member.live === false) {
         return ['away', 'does not answer'];
-    } else if (member.live !== true) {
+    } else if (member.live !== true && !member.self) {
         return ['unknown', 'not known here'];
     }
     return member.drained ? ['drained', 'drained'] : ['live', 'answers'];
@@ -108,7 +98,7 @@ function drawMachines(status) {
         ...status.members.toSorted(byName).map((member) => {
             const [state, condition] = conditionOf(member);
             const tags = [
-                status.leader?.id === member.id && 'leads',
+                status.quorum.state === 'CONFIRMED' && status.leader?.id === member.id && 'leads',
                 member.role !== 'voter' && member.role,
                 member.self && 'shows this page',
             ];
@@ -149,6 +139,7 @@ function drawChip(vip) {
     }
     const chip = chips.get(vip.name);
     chip.dataset.state = vip.state;
+    chip.dataset.severity = severities.get(vip.name) ?? 'OK';
     show(chip.firstChild, vip.name);
     show(chip.lastChild, vip.addresses.map((address) => address.split('/')[0]).join(' '));
     return chip;
@@ -196,7 +187,8 @@ function drawVip(vip, self) {
     const since = holder?.since ? `since ${moment(holder.since)}` : '';
     const state = vip.addressConflict ? 'CONFLICT' : vip.spec.paused && !holder ? 'PAUSED' : vip.state;
     const texts = [vip.name, addresses, where, healthOf(vip), since];
-    const text = [state, ...texts].join('\n');
+    const severity = severities.get(vip.name) ?? 'OK';
+    const text = [state, severity, ...texts].join('\n');
     if (!rows.has(vip.name)) {
         rows.set(vip.name, make('li', '', ...['name', 'address', 'where', 'checks', 'since'].map((part) => make('span', part))));
     }
@@ -204,6 +196,7 @@ function drawVip(vip, self) {
     if (row.drawn !== text) {
         row.drawn = text;
         row.dataset.state = state;
+        row.dataset.severity = severity;
         texts.forEach((one, i) => show(row.children[i], one));
     }
     return row;
@@ -274,20 +267,18 @@ function drawMove(move, longest) {
 
 // All of it
 
-function survives(tolerance) {
-    return tolerance ? ` The cluster survives ${tolerance.failures} ${tolerance.failures === 1 ? 'failure' : 'failures'}.` : '';
-}
-
 function draw(status) {
-    const findings = findingsOf(status);
-    const inCluster = status.state === 'MEMBER';
-    const worst = findings[0];
+    const { verdict, findings } = status;
+    // A name stays as it is.
+    const first = verdict.headline.split(/[ ,]/)[0];
+    const named = [status.node, ...status.members, ...status.vips].some((one) => one.name === first);
     drawVerdict(
-        worst?.level ?? 'well',
-        worst?.headline ?? (inCluster && status.vips.length === 0 ? 'Ready' : 'All is well'),
-        inCluster ? summaryOf(status) + survives(status.failureTolerance) : '',
+        verdict.severity === 'OK' ? LEVELS.OK : levelOf(findings[0]),
+        named ? verdict.headline : verdict.headline.charAt(0).toUpperCase() + verdict.headline.slice(1),
+        verdict.summary,
         findings,
     );
+    severities = severitiesOf(findings);
     drawMachines(status);
     drawVips(status);
     drawMoves();

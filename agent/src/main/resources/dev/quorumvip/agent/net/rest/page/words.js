@@ -20,22 +20,8 @@ const OF_MOVE = {
     ADVERTISE_FAILED: 'its machine could not advertise it',
 };
 
-const OF_INABILITY = {
-    UNCHECKED: 'no health check result yet',
-    UNHEALTHY: 'a health check fails',
-    OTHER_TIMING: 'it runs with a different failover profile',
-    CUT_OFF: 'no other machine on the segment answers it',
-    NO_INTERFACE: 'the interface is missing, down or without carrier',
-    BIND_FAILED: 'it could not be added to the interface, see the log there',
-    NO_BGP_SESSION: 'it has no established BGP session',
-    NO_PROVIDER: 'no provider program is configured on it',
-    ADVERTISE_FAILED: 'it could not advertise the address, see its log',
-};
-
 /** A newer agent may have words that this page does not know. */
 export const whyMoved = (reason) => OF_MOVE[reason] ?? reason;
-
-export const whyUnable = (reason) => OF_INABILITY[reason] ?? reason;
 
 export const count = (number, one, many) => `${number.toLocaleString('en')} ${number === 1 ? one : many}`;
 

@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.net.rest;
+package dev.quorumvip.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.api.Json;
@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A real Chromium without a window, controlled by ChromeDriver (W3C WebDriver). */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
     private static final Pattern PORT = Pattern.compile("started successfully on port (\\d+)");
 
     /** These keep it from looking for updates and the like. */
@@ -44,7 +44,7 @@ final class Browser implements AutoCloseable {
     private final String session;
 
     /** ChromeDriver: {@code $CHROMEDRIVER}, or {@code chromedriver} on the PATH. It finds Chromium itself. */
-    static Optional<Path> driver() {
+    public static Optional<Path> driver() {
         String named = System.getenv("CHROMEDRIVER");
         Stream<Path> places = named != null
                 ? Stream.of(Path.of(named))
@@ -53,7 +53,7 @@ final class Browser implements AutoCloseable {
         return places.filter(Files::isExecutable).findFirst();
     }
 
-    Browser(Path program) throws IOException, InterruptedException {
+    public Browser(Path program) throws IOException, InterruptedException {
         driver = new ProcessBuilder(program.toString(), "--port=0")
                 .redirectErrorStream(true)
                 .start();
@@ -83,17 +83,17 @@ final class Browser implements AutoCloseable {
         throw new IOException("chromedriver did not start: " + said);
     }
 
-    void open(String url) throws IOException, InterruptedException {
+    public void open(String url) throws IOException, InterruptedException {
         command("url", Map.of("url", url));
     }
 
     /** Runs a function with this body in the page, and returns its result. */
-    JsonNode run(String script) throws IOException, InterruptedException {
+    public JsonNode run(String script) throws IOException, InterruptedException {
         return command("execute/sync", Map.of("script", script, "args", List.of()));
     }
 
     /** Waits until an expression is true in the page. */
-    void await(String expression) throws IOException, InterruptedException {
+    public void await(String expression) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
         while (!run("return Boolean(" + expression + ")").asBoolean()) {
             if (System.nanoTime() > deadline) {
@@ -105,21 +105,21 @@ final class Browser implements AutoCloseable {
     }
 
     /** Sets the width of the screen. Less than 600 pixels is a phone. */
-    void width(int pixels) throws IOException, InterruptedException {
+    public void width(int pixels) throws IOException, InterruptedException {
         developer(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", pixels, "height", 800, "deviceScaleFactor", 1, "mobile", pixels < 600));
     }
 
     /** Sets the preferred colour scheme, {@code dark} or {@code light}. */
-    void colours(String scheme) throws IOException, InterruptedException {
+    public void colours(String scheme) throws IOException, InterruptedException {
         developer(
                 "Emulation.setEmulatedMedia",
                 Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
     }
 
     /** Errors since the last call, such as refusals by the Content-Security-Policy. */
-    List<String> complaints() throws IOException, InterruptedException {
+    public List<String> complaints() throws IOException, InterruptedException {
         List<String> complaints = new ArrayList<>();
         command("se/log", Map.of("type", "browser")).forEach(entry -> {
             if (entry.path("level").asText().equals("SEVERE")) {

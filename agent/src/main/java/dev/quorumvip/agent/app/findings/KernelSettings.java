@@ -1,0 +1,319 @@
+package dev.quorumvip.agent.app.findings;
+
+import static dev.quorumvip.api.Severity.INFO;
+import static dev.quorumvip.api.Severity.WARNING;
+
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.Severity;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Finds sysctls that let this machine answer for a VIP that it does not hold, or keep it from serving one that it holds. The
+ * rules are those of the kernel's Documentation/networking/ip-sysctl.rst.
+ *
+ * @param root {@code /}, or a directory of a test that looks like it
+ * @param ownAddresses by interface, the machine's IPv4 addresses that have a subnet
+ */
+public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>> ownAddresses) {
+    /** The code of a setting with which clients get no answer from a holder. */
+    static final String BLOCKS_VIP = "SYSCTL_BLOCKS_VIP";
+
+    private static final String ANSWERS = "SYSCTL_ANSWERS_FOR_VIP";
+    private static final String LIMITS = "SYSCTL_LIMITS_VIP";
+    private static final String IPV4 = "ipv4";
+    private static final String IPV6 = "ipv6";
+
+    // Values of arp_ignore and rp_filter.
+    private static final int SAME_SUBNET_ONLY = 2;
+    private static final int NEVER = 8;
+    private static final int STRICT = 1;
+
+    /** Default routes come first in /proc/net/route, which is huge on a router. */
+    private static final int ROUTES_READ = 20;
+
+    /**
+     * An address of a VIP that is advertised on an interface.
+     *
+     * @param inSubnet whether another address is in its subnet
+     * @param mayHold whether the VIP's definition selects this machine
+     * @param hasGateway whether its replies have a route of their own
+     */
+    public record Use(String vip, boolean ipv6, Predicate<InetAddress> inSubnet, boolean mayHold, boolean hasGateway) {
+        /** Stands for any IPv4 VIP, where the real ones are not known. */
+        public static final Use ANY = new Use("a virtual IP", false, ip -> true, true, false);
+
+        public static Use of(String vip, VipAddress address, boolean mayHold, boolean hasGateway) {
+            boolean ipv6 = !(address.ip() instanceof Inet4Address);
+            return new Use(
+                    vip,
+                    ipv6,
+                    ip -> !ipv6
+                            && new VipAddress(ip, address.prefixLength())
+                                    .subnet()
+                                    .equals(address.subnet()),
+                    mayHold,
+                    hasGateway);
+        }
+    }
+
+    /** A sysctl with its value. */
+    private record Setting(List<String> path, int value) {
+        /** As sysctl(8) writes it, which has a slash for a dot in the name of an interface. */
+        String name() {
+            return "net."
+                    + String.join(
+                            ".",
+                            path.stream().map(part -> part.replace('.', '/')).toList());
+        }
+    }
+
+    /** The settings of the machine on which this runs. */
+    public static KernelSettings ofThisMachine() {
+        return new KernelSettings(Path.of("/"), KernelSettings::addressesOfThisMachine);
+    }
+
+    /** The findings for these addresses on an interface. It reads files, so do not call it on the agent's loop. */
+    public List<Finding> examine(String iface, List<Use> uses) {
+        List<Finding> findings = new ArrayList<>();
+        if (Files.isDirectory(root.resolve("proc/sys/net/ipv4/conf").resolve(iface))) {
+            List<Use> ipv4 = uses.stream().filter(use -> !use.ipv6).toList();
+            List<Use> ipv6 = uses.stream().filter(Use::ipv6).toList();
+            if (!ipv4.isEmpty()) {
+                asNeighbour(iface, ipv4, findings);
+                asHolder(iface, only(ipv4, Use::mayHold), findings);
+            }
+            if (!ipv6.isEmpty()) {
+                ofIpv6(iface, ipv6, findings);
+            }
+        }
+        return findings;
+    }
+
+    private void asNeighbour(String iface, List<Use> uses, List<Finding> to) {
+        on(IPV4, iface, "proxy_arp_pvlan")
+                .forEach(setting -> add(
+                        to,
+                        WARNING,
+                        ANSWERS,
+                        setting,
+                        uses,
+                        "with forwarding, this node answers ARP for %s without holding it",
+                        0));
+        on(IPV4, iface, "proxy_arp")
+                .forEach(setting -> add(
+                        to,
+                        WARNING,
+                        ANSWERS,
+                        setting,
+                        uses,
+                        "with forwarding and a route by another interface, this node answers ARP for %s without holding it",
+                        0));
+        on(IPV4, iface, "drop_gratuitous_arp")
+                .forEach(setting -> add(
+                        to,
+                        INFO,
+                        LIMITS,
+                        setting,
+                        uses,
+                        "clients on this node ignore announcements, and follow a move of %s late",
+                        0));
+    }
+
+    private void asHolder(String iface, List<Use> uses, List<Finding> to) {
+        Optional<Setting> ignore = highest(iface, "arp_ignore");
+        ignore.filter(setting -> setting.value == NEVER)
+                .ifPresent(setting -> add(
+                        to,
+                        WARNING,
+                        BLOCKS_VIP,
+                        setting,
+                        uses,
+                        "as the holder of %s this node answers no ARP request",
+                        1));
+        ignore.filter(setting -> setting.value == SAME_SUBNET_ONLY).ifPresent(setting -> {
+            // A VIP is bound as a /32, so only another address can match the sender's subnet.
+            List<InetAddress> own = ownAddresses.get().getOrDefault(iface, List.of());
+            add(
+                    to,
+                    WARNING,
+                    BLOCKS_VIP,
+                    setting,
+                    only(uses, use -> own.stream().noneMatch(use.inSubnet)),
+                    "as the holder of %s this node answers no ARP request, because " + iface
+                            + " has no other address in that subnet",
+                    1);
+        });
+        on(IPV4, iface, "arp_filter").forEach(setting -> {
+            Map<String, List<InetAddress>> others = new HashMap<>(ownAddresses.get());
+            others.remove(iface);
+            add(
+                    to,
+                    WARNING,
+                    LIMITS,
+                    setting,
+                    only(
+                            uses,
+                            use -> others.values().stream()
+                                    .flatMap(List::stream)
+                                    .anyMatch(use.inSubnet)),
+                    "another interface is in the subnet of %s, and ARP is answered only where the route to the client leaves",
+                    0);
+        });
+        highest(iface, "rp_filter")
+                .filter(setting -> setting.value == STRICT && defaultRouteAvoids(iface))
+                .ifPresent(setting -> add(
+                        to,
+                        WARNING,
+                        LIMITS,
+                        setting,
+                        only(uses, use -> !use.hasGateway),
+                        "the default route does not leave by " + iface
+                                + ", so packets to %s from other subnets are dropped",
+                        2));
+        read(IPV4, "icmp_echo_ignore_all")
+                .filter(setting -> setting.value != 0)
+                .ifPresent(setting ->
+                        add(to, INFO, LIMITS, setting, uses, "as the holder of %s this node answers no ping", 0));
+    }
+
+    private void ofIpv6(String iface, List<Use> uses, List<Finding> to) {
+        List<Use> own = only(uses, Use::mayHold);
+        Optional<Setting> disabled = read(IPV6, "conf", iface, "disable_ipv6");
+        if (disabled.isEmpty() && !own.isEmpty()) {
+            to.add(Finding.of(
+                            WARNING,
+                            BLOCKS_VIP,
+                            iface + " has no IPv6: this node cannot bind " + Names.listed(names(own)),
+                            "boot without ipv6.disable=1, and give the interface an MTU of 1280 or more")
+                    .forVips(names(own)));
+        }
+        disabled.filter(setting -> setting.value != 0)
+                .ifPresent(setting -> add(
+                        to, WARNING, BLOCKS_VIP, setting, own, "this node cannot bind the IPv6 addresses of %s", 0));
+        on(IPV6, iface, "proxy_ndp")
+                .forEach(setting -> add(
+                        to,
+                        WARNING,
+                        ANSWERS,
+                        setting,
+                        uses,
+                        "with forwarding and an entry in 'ip -6 neigh show proxy', this node answers for %s without holding it",
+                        0));
+        read(IPV6, "conf", iface, "drop_unsolicited_na")
+                .filter(setting -> setting.value != 0)
+                .ifPresent(setting -> add(
+                        to,
+                        INFO,
+                        LIMITS,
+                        setting,
+                        uses,
+                        "clients on this node ignore announcements, and follow a move of %s late",
+                        0));
+        read(IPV6, "icmp", "echo_ignore_all")
+                .filter(setting -> setting.value != 0)
+                .ifPresent(setting ->
+                        add(to, INFO, LIMITS, setting, own, "as the holder of %s this node answers no ping", 0));
+    }
+
+    /** @param effect with {@code %s} for the VIPs */
+    private static void add(
+            List<Finding> to,
+            Severity severity,
+            String code,
+            Setting setting,
+            List<Use> uses,
+            String effect,
+            int better) {
+        if (!uses.isEmpty()) {
+            List<String> vips = names(uses);
+            to.add(Finding.of(
+                            severity,
+                            code,
+                            setting.name() + " is " + setting.value + ": " + effect.replace("%s", Names.listed(vips)),
+                            "run 'sysctl -w " + setting.name() + "=" + better + "', and correct /etc/sysctl.d")
+                    .forVips(vips));
+        }
+    }
+
+    private static List<String> names(List<Use> uses) {
+        return uses.stream().map(Use::vip).distinct().toList();
+    }
+
+    private static List<Use> only(List<Use> uses, Predicate<Use> which) {
+        return uses.stream().filter(which).toList();
+    }
+
+    /** A switch is on if it is on for the interface or for all. */
+    private List<Setting> on(String family, String iface, String name) {
+        return Stream.of(iface, "all")
+                .flatMap(scope -> read(family, "conf", scope, name).stream())
+                .filter(setting -> setting.value != 0)
+                .toList();
+    }
+
+    /** Of the values for the interface and for all, the higher one counts. */
+    private Optional<Setting> highest(String iface, String name) {
+        return on(IPV4, iface, name).stream().reduce((one, other) -> other.value > one.value ? other : one);
+    }
+
+    private Optional<Setting> read(String... path) {
+        try {
+            // Files.readString begins with a read of one byte, after which a sysctl reports the end of its file.
+            String text = Files.readAllLines(root.resolve("proc/sys/net").resolve(String.join("/", path)))
+                    .getFirst();
+            return Optional.of(new Setting(List.of(path), Integer.parseInt(text.strip())));
+        } catch (IOException | NumberFormatException | NoSuchElementException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether there are default routes, and none of them uses the interface: proc_pid_net(5), route. */
+    private boolean defaultRouteAvoids(String iface) {
+        try (Stream<String> lines = Files.lines(root.resolve("proc/net/route"))) {
+            List<String> defaults = lines.limit(ROUTES_READ)
+                    .map(line -> line.split("\\s+", -1))
+                    .filter(route -> route.length > 7 && route[1].equals("00000000") && route[7].equals("00000000"))
+                    .map(route -> route[0])
+                    .toList();
+            return !defaults.isEmpty() && !defaults.contains(iface);
+        } catch (IOException | UncheckedIOException e) {
+            return false;
+        }
+    }
+
+    private static Map<String, List<InetAddress>> addressesOfThisMachine() {
+        Map<String, List<InetAddress>> addresses = new HashMap<>();
+        try {
+            NetworkInterface.networkInterfaces()
+                    .filter(iface -> !iface.getName().equals("lo"))
+                    .forEach(iface -> addresses.put(
+                            iface.getName(),
+                            iface.getInterfaceAddresses().stream()
+                                    .filter(own -> own.getAddress() instanceof Inet4Address
+                                            && own.getNetworkPrefixLength() < Integer.SIZE)
+                                    .map(InterfaceAddress::getAddress)
+                                    .toList()));
+        } catch (SocketException e) {
+            // No interface has an address.
+        }
+        return addresses;
+    }
+}

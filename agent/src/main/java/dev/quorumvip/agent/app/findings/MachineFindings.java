@@ -1,0 +1,89 @@
+package dev.quorumvip.agent.app.findings;
+
+import static dev.quorumvip.api.Severity.CRITICAL;
+import static dev.quorumvip.api.Severity.WARNING;
+
+import dev.quorumvip.api.CheckStatus;
+import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.HealthReport;
+import dev.quorumvip.api.VipHealthStatus;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Findings that only an agent can make about its own machine. */
+public final class MachineFindings {
+    /** The code of a finding about a node that is in no cluster. */
+    public static final String NO_CLUSTER = "NO_CLUSTER";
+
+    static final String CHECK_FAILS = "HEALTH_CHECK_FAILS";
+
+    private static final String FAILING = "FAILING";
+
+    private MachineFindings() {}
+
+    /**
+     * No majority of the voters answers a node.
+     *
+     * @param answering the voters that do answer; with {@code silent} empty if they are not known
+     */
+    public static Finding noQuorum(String node, List<String> answering, List<String> silent) {
+        int voters = answering.size() + silent.size();
+        String cause = node + " has no quorum: ";
+        if (silent.isEmpty() || answering.size() > voters / 2) {
+            return Finding.of(
+                    CRITICAL,
+                    "NO_QUORUM",
+                    cause + "no majority of the voters confirms its lease",
+                    "if this lasts, check that the voters' agents run and that their cluster ports are open, and read the log");
+        }
+        return Finding.of(
+                CRITICAL,
+                "NO_QUORUM",
+                cause + "it reaches " + answering.size() + " of " + voters + " voters and needs " + (voters / 2 + 1)
+                        + "; " + Names.with(silent, "does", "do") + " not answer",
+                "start the agents there, or repair the network; if they are gone for good, run 'quorumvip recover'");
+    }
+
+    /** One finding for each way in which a health check fails. */
+    public static List<Finding> ofChecks(HealthReport report) {
+        record Failure(String check, String result, boolean decisive) {}
+        Map<Failure, List<String>> failures = new LinkedHashMap<>();
+        for (VipHealthStatus vip : report.vips()) {
+            for (CheckStatus check : vip.checks()) {
+                if (check.state().equals(FAILING)) {
+                    Failure failure = new Failure(
+                            check.name(),
+                            Objects.requireNonNullElse(check.lastResult(), "no result"),
+                            vip.health().equals(FAILING));
+                    failures.computeIfAbsent(failure, any -> new ArrayList<>()).add(vip.vip());
+                }
+            }
+        }
+        List<Finding> findings = new ArrayList<>();
+        failures.forEach((failure, vips) -> findings.add(Finding.of(
+                        WARNING,
+                        CHECK_FAILS,
+                        "health check '" + failure.check + "' of " + Names.listed(vips) + " fails: " + failure.result,
+                        "repair the service; until then this node "
+                                + (failure.decisive ? "is unhealthy and cannot take over" : "has a lower priority"))
+                .forVips(vips)));
+        return findings;
+    }
+
+    /** A finding if the agent's file has hooks for VIPs that do not exist. */
+    public static List<Finding> ofHooks(Set<String> hooks, Set<String> vips) {
+        List<String> unknown =
+                hooks.stream().filter(vip -> !vips.contains(vip)).sorted().toList();
+        return unknown.isEmpty()
+                ? List.of()
+                : List.of(Finding.of(
+                        WARNING,
+                        "UNKNOWN_VIP",
+                        "a hook names a virtual IP that does not exist: " + Names.listed(unknown),
+                        "compare with 'quorumvip vip list', and correct 'hooks' in the agent's file"));
+    }
+}

@@ -1,0 +1,29 @@
+package dev.quorumvip.agent.app.findings;
+
+import java.util.Collection;
+import java.util.stream.Collectors;
+
+/** Names in the text of a finding, which stays short with a thousand VIPs. */
+final class Names {
+    private static final int SHOWN = 3;
+
+    private Names() {}
+
+    /** Such as {@code a, b, c and 7 more}. */
+    static String listed(Collection<String> names) {
+        return names.size() <= SHOWN + 1
+                ? String.join(", ", names)
+                : names.stream().limit(SHOWN).collect(Collectors.joining(", ")) + " and " + (names.size() - SHOWN)
+                        + " more";
+    }
+
+    /** The names with the fitting form of a verb. */
+    static String with(Collection<String> names, String singular, String plural) {
+        return listed(names) + " " + (names.size() == 1 ? singular : plural);
+    }
+
+    /** The argument of a command for these names: the only one, or a placeholder. */
+    static String argument(Collection<String> names) {
+        return names.size() == 1 ? names.iterator().next() : "NAME";
+    }
+}

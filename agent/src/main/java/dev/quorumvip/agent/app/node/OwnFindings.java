@@ -1,0 +1,182 @@
+package dev.quorumvip.agent.app.node;
+
+import static dev.quorumvip.api.Severity.CRITICAL;
+import static dev.quorumvip.api.Severity.INFO;
+import static dev.quorumvip.api.Severity.WARNING;
+
+import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.config.HttpAccess;
+import dev.quorumvip.agent.app.config.KernelFenceMode;
+import dev.quorumvip.agent.app.findings.MachineFindings;
+import dev.quorumvip.agent.app.member.AgentParts;
+import dev.quorumvip.agent.app.member.ClusterMember;
+import dev.quorumvip.agent.app.member.KnownVips;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.MembershipState;
+import dev.quorumvip.api.Severity;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Collects what is wrong on this node. Call it on the agent's loop. */
+final class OwnFindings {
+    private static final String READ_LOG = "read the agent's log";
+
+    private final AgentParts parts;
+    private final AgentConfig config;
+    private final NodeLifecycle node;
+
+    OwnFindings(AgentParts parts, AgentConfig config, NodeLifecycle node) {
+        this.parts = parts;
+        this.config = config;
+        this.node = node;
+    }
+
+    /**
+     * The findings that other members show too, worst first.
+     *
+     * @param examined those of {@link MachineWatch}
+     */
+    List<Finding> shared(List<Finding> examined) {
+        List<Finding> findings = new ArrayList<>(parts.findings().all());
+        findings.addAll(examined);
+        node.cluster().ifPresent(cluster -> ofMember(cluster, findings));
+        parts.ports()
+                .problem()
+                .ifPresent(why -> findings.add(Finding.of(
+                        WARNING,
+                        "PORTS_NOT_LIMITED",
+                        "other machines reach all ports of virtual IPs on this node, because limiting them failed: "
+                                + why,
+                        READ_LOG)));
+        parts.sourceNat()
+                .problem()
+                .ifPresent(why -> findings.add(Finding.of(
+                        WARNING,
+                        "NO_EGRESS",
+                        "connections through this node do not leave with virtual IPs as their source, because translating failed: "
+                                + why,
+                        READ_LOG)));
+        node.portWarnings().forEach(sentence -> findings.add(split(WARNING, "CLUSTER_PORT", sentence)));
+        ofConfiguration(findings);
+        findings.sort(Comparator.comparing(Finding::severity).reversed());
+        return findings;
+    }
+
+    private void ofMember(ClusterMember cluster, List<Finding> to) {
+        cluster.joinWarnings().forEach(sentence -> to.add(split(WARNING, "JOIN_BLOCKED", sentence)));
+        if (!config.iface().isNone() && !cluster.interfaceUsable()) {
+            to.add(Finding.of(
+                    WARNING,
+                    "INTERFACE_DOWN",
+                    "interface " + config.iface() + " is missing, down or without carrier: this node can hold no VIP",
+                    "check it with 'ip link', and its cable or switch port"));
+        }
+        cluster.answersAstray()
+                .forEach(sentence -> to.add(Finding.of(
+                        WARNING,
+                        "WRONG_RETURN_PATH",
+                        sentence,
+                        "compare with 'ip rule' and 'ip route', and remove the route that comes first")));
+        cluster.segment()
+                .warnings()
+                .forEach(sentence -> to.add(Finding.of(
+                        CRITICAL,
+                        "ADDRESS_NOT_ADDED",
+                        sentence,
+                        "free the address or repair the interface; the agent retries")));
+        cluster.defined()
+                .ifPresent(known -> to.addAll(MachineFindings.ofHooks(
+                        parts.hooks().vips(), known.all().keySet())));
+    }
+
+    private void ofConfiguration(List<Finding> to) {
+        if (!config.iface().isNone()) {
+            boolean intended = config.kernelFence() == KernelFenceMode.OFF;
+            parts.fence()
+                    .gap()
+                    .ifPresent(why -> to.add(Finding.of(
+                            intended ? INFO : WARNING,
+                            "NO_KERNEL_FENCE",
+                            "the kernel fence is not armed, so failover takes longer: " + why,
+                            intended
+                                    ? "remove kernel-fence from the configuration"
+                                    : "run 'quorumvip doctor' on this node")));
+        }
+        if (config.clusterSecret().isEmpty()) {
+            to.add(Finding.of(
+                    WARNING,
+                    "NO_CLUSTER_SECRET",
+                    "there is no cluster secret, so anyone who reaches the cluster port can change the cluster",
+                    "give every node the same --cluster-secret-file"));
+        }
+        to.addAll(ExecWarnings.of(
+                node.live().checkPolicy(),
+                node.cluster()
+                        .flatMap(ClusterMember::defined)
+                        .map(KnownVips::all)
+                        .map(Map::values)
+                        .orElse(List.of())));
+        if (config.restIsOpen()) {
+            to.add(Finding.of(WARNING, "REST_OPEN", HttpAccess.OPEN, HttpAccess.REMEDY));
+        }
+    }
+
+    /** Why this node confirms nothing, which it cannot tell other members. */
+    Optional<Finding> standing(boolean quorum, List<MemberStatus> members) {
+        Optional<ClusterMember> cluster = node.cluster();
+        if (node.recoveryAdvice().isPresent()) {
+            return node.recoveryAdvice().map(advice -> split(CRITICAL, "CLUSTER_REPLACED", advice));
+        } else if (node.state() == MembershipState.REMOVED) {
+            return Optional.of(Finding.of(
+                    CRITICAL,
+                    "REMOVED",
+                    "this node was removed from its cluster",
+                    "stop the agent; after 'quorumvip reset' it can join again"));
+        } else if (cluster.isEmpty()) {
+            return Optional.of(Finding.of(
+                    CRITICAL,
+                    MachineFindings.NO_CLUSTER,
+                    "this node is in no cluster yet: it " + node.waitingFor(),
+                    "if this lasts, check that the other agents run with the same secret, and run 'quorumvip doctor'"));
+        }
+        return quorum ? Optional.empty() : Optional.of(noQuorum(cluster.get(), members));
+    }
+
+    private Finding noQuorum(ClusterMember cluster, List<MemberStatus> members) {
+        List<String> answering = new ArrayList<>();
+        List<String> silent = new ArrayList<>();
+        cluster.session()
+                .voters()
+                .members()
+                .forEach((voter, address) -> (answers(cluster, voter) ? answering : silent)
+                        .add(members.stream()
+                                .filter(member -> member.id() == voter.value())
+                                .map(MemberStatus::name)
+                                .findFirst()
+                                .orElse(address.toString())));
+        silent.sort(Comparator.naturalOrder());
+        return MachineFindings.noQuorum(config.nodeName(), answering, silent);
+    }
+
+    private boolean answers(ClusterMember cluster, NodeId voter) {
+        long span = parts.timing().leaseDuration().toNanos();
+        return voter.equals(parts.self())
+                || cluster.session()
+                        .lastAnswerFrom(voter)
+                        .filter(at -> parts.loop().now() - at < span)
+                        .isPresent();
+    }
+
+    /** A finding from a sentence that has what to do after its last colon. */
+    static Finding split(Severity severity, String code, String sentence) {
+        int colon = sentence.lastIndexOf(": ");
+        return colon < 0
+                ? Finding.of(severity, code, sentence, "")
+                : Finding.of(severity, code, sentence.substring(0, colon), sentence.substring(colon + 2));
+    }
+}

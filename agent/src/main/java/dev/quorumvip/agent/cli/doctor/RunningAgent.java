@@ -1,0 +1,79 @@
+package dev.quorumvip.agent.cli.doctor;
+
+import dev.quorumvip.agent.app.config.ConfigInspection;
+import dev.quorumvip.agent.app.config.HostPort;
+import dev.quorumvip.agent.app.findings.Diagnosis;
+import dev.quorumvip.agent.storage.DataDirectory;
+import dev.quorumvip.agent.storage.StorageException;
+import dev.quorumvip.api.NodeStatus;
+import dev.quorumvip.api.Verdict;
+import dev.quorumvip.client.AgentCallException;
+import dev.quorumvip.client.AgentClient;
+import dev.quorumvip.client.ClientTls;
+import dev.quorumvip.client.Endpoint;
+import dev.quorumvip.tls.TlsFiles;
+import dev.quorumvip.tls.TlsFilesException;
+import dev.quorumvip.tls.TlsIdentity;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * What the agent on this machine says: its verdict and findings, and whether the members reach each other's cluster ports.
+ *
+ * @param whyNot why there is no status
+ */
+record RunningAgent(Optional<NodeStatus> status, String whyNot) {
+    private static final String NONE = "no agent runs here";
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    /** @param seesLock whether this user can tell from the data directory if an agent runs */
+    static RunningAgent ask(ConfigInspection config, boolean seesLock) {
+        boolean known = seesLock && config.dataDir().isPresent();
+        try {
+            if (config.bindHttp().isEmpty()
+                    || (known && DataDirectory.holder(config.dataDir().get()).isEmpty())) {
+                return new RunningAgent(Optional.empty(), NONE);
+            }
+            try (AgentClient agent = client(config.bindHttp().get(), config.tls())) {
+                return new RunningAgent(Optional.of(Diagnosis.ensured(agent.get("/v1/status", NodeStatus.class))), "");
+            }
+        } catch (AgentCallException | StorageException | TlsFilesException | UnknownHostException e) {
+            return new RunningAgent(Optional.empty(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    List<Finding> findings() {
+        if (status.isEmpty()) {
+            return List.of(
+                    Finding.warn("cluster", "not checked: " + whyNot, "run doctor again when the agent answers"));
+        }
+        List<Finding> lines = new ArrayList<>(List.of(ClusterPortsCheck.of(status.get())));
+        Objects.requireNonNull(status.get().findings()).stream()
+                .filter(finding -> !finding.code().equals(Diagnosis.PORT_BLOCKED))
+                .forEach(finding -> lines.add(Finding.of(finding.subject(), finding)));
+        Verdict verdict = Objects.requireNonNull(status.get().verdict());
+        lines.add(new Finding(
+                Finding.Level.of(verdict.severity()), "verdict", verdict.headline() + ". " + verdict.summary(), ""));
+        return lines;
+    }
+
+    private static AgentClient client(HostPort http, Optional<TlsFiles> tls)
+            throws TlsFilesException, UnknownHostException {
+        InetAddress bound = http.resolve().getAddress();
+        InetAddress ip = bound.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bound;
+        String hostPort = new HostPort(ip.getHostAddress(), http.port()).toString();
+        if (tls.isEmpty()) {
+            return new AgentClient(Endpoint.http(hostPort), PATIENCE, Optional.empty());
+        }
+        try (TlsIdentity identity =
+                TlsIdentity.open(tls.get(), Optional.empty(), InstantSource.system(), new TlsIdentity.Listener() {})) {
+            return new AgentClient(Endpoint.https(hostPort), PATIENCE, Optional.of(ClientTls.of(identity)));
+        }
+    }
+}

@@ -1,0 +1,251 @@
+package dev.quorumvip.agent.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorumvip.agent.app.findings.Diagnosis;
+import dev.quorumvip.agent.app.findings.Obstacle;
+import dev.quorumvip.agent.net.rest.FakeControlPlane;
+import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
+import dev.quorumvip.agent.net.rest.RunningServer;
+import dev.quorumvip.api.FenceLayer;
+import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.HolderStatus;
+import dev.quorumvip.api.InabilityStatus;
+import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.NodeStatus;
+import dev.quorumvip.api.Role;
+import dev.quorumvip.api.SessionState;
+import dev.quorumvip.api.Severity;
+import dev.quorumvip.api.StayStatus;
+import dev.quorumvip.api.VipSpec;
+import dev.quorumvip.api.VipState;
+import dev.quorumvip.api.VipStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The verdict and the findings as {@code status} prints them. */
+@Timeout(180)
+class StatusVerdictTest {
+    private static final VipSpec PLAIN = spec().build();
+    private static final InabilityStatus A_UNHEALTHY = new InabilityStatus("a", "UNHEALTHY");
+    private static final InabilityStatus B_UNHEALTHY = new InabilityStatus("b", "UNHEALTHY");
+
+    private final RunningServer server = new RunningServer();
+    private final NodeStatus sample = server.plane.status();
+    private final List<MemberStatus> members =
+            new ArrayList<>(List.of(member(1, true, false, true), member(2, true, false, true)));
+
+    @AfterEach
+    void close() {
+        server.close();
+    }
+
+    @Test
+    void opensWithTheVerdictAndTheVipsAndHidesDetailsThatAreWell() {
+        tell(List.of(held(PLAIN, null)));
+
+        assertThat(status().out())
+                .startsWith("OK: all is well\n1 virtual IP held. 2 of 2 machines answer.\n\nVIP  ADDRESS")
+                .doesNotContain("Fence", "Balance", "Level", "Lease");
+        assertThat(status("--verbose").out()).contains("Fence    timer armed", "Balance", "Level", "Lease");
+        assertThat(status("--check"))
+                .isEqualTo(new Execution(0, "OK: all is well\n1 virtual IP held. 2 of 2 machines answer.\n", ""));
+    }
+
+    @Test
+    void checkExitsByTheWorstFindingAndStatusAloneAlwaysSucceeds() {
+        tell(List.of(), Finding.of(Severity.INFO, "X", "a note", "").about("a"));
+        assertThat(status("--check").code()).isZero();
+
+        tell(List.of(held(PLAIN, null, B_UNHEALTHY)));
+        assertThat(status("--check")).isEqualTo(new Execution(1, """
+                WARNING: web cannot fail over to b
+                1 virtual IP held. 2 of 2 machines answer.
+
+                WARNING  web  web cannot fail over to b: a health check fails
+                              → run 'quorumvip health' on b, and repair the service
+                """, ""));
+
+        tell(List.of(held(PLAIN, new StayStatus("UNHEALTHY", "NO_SUCCESSOR"), A_UNHEALTHY, B_UNHEALTHY)));
+        assertThat(status("--check").code()).isEqualTo(2);
+        assertThat(status("--check", "-o", "json").code()).isEqualTo(2);
+        status().succeeded();
+        assertThat(status().out())
+                .startsWith("CRITICAL: web stays on a although a health check fails there (and 1 more)")
+                .contains("no other node can have it (b: a health check fails)");
+
+        server.plane.mood = Mood.FAULTY;
+        assertThat(status("--check").code()).isEqualTo(2);
+        assertThat(status("--check").out()).startsWith("CRITICAL: ");
+        assertThat(status("--check", "--watch").err()).contains("cannot be used with --watch");
+    }
+
+    @Test
+    void aFailingCheckWithAWeightIsOnlyAWarning() {
+        tell(List.of(held(PLAIN, new StayStatus("UNHEALTHY", "NO_HIGHER_PRIORITY"))));
+
+        assertThat(status("--check").out())
+                .startsWith("WARNING: web stays on a")
+                .contains("no other node has a higher priority");
+    }
+
+    @Test
+    void judgesTheStatusOfAnAgentBefore030Itself() {
+        members.add(member(3, false, false, null));
+        String silent =
+                "member c at 192.0.2.3:8800 does not answer: start it again, or remove it with 'quorumvip members remove c'";
+        server.plane.told = Optional.of(
+                raw(List.of(held(spec().paused(true).build(), null, A_UNHEALTHY)), List.of(silent, "an old warning")));
+
+        Execution check = status("--check");
+
+        assertThat(check.code()).isEqualTo(2);
+        assertThat(check.out())
+                .contains("a health check fails there: it is paused", "vip resume web", "an old warning")
+                .containsOnlyOnce("member c at");
+    }
+
+    @Test
+    void saysOfEachMemberWhyVipsAreNowhereAndNamesFewOfAThousand() {
+        members.addAll(List.of(member(3, false, false, null), member(4, true, true, true)));
+        members.set(0, member(1, true, false, false));
+        tell(IntStream.range(0, 1000)
+                .mapToObj(i -> vip("v" + i, PLAIN, null, null, new InabilityStatus("b", "NO_BGP_SESSION")))
+                .toList());
+
+        assertThat(status("--check").out())
+                .containsOnlyOnce("v0, v1, v2 and 997 more are on no machine: a: holds no virtual IPs")
+                .contains("b: it has no established BGP session; c: does not answer; d: drained", "node undrain d");
+    }
+
+    @Test
+    void namesThatDoNotExistAreFindings() {
+        tell(List.of(held(
+                spec().priorities(Map.of("a", 1, "x", 2))
+                        .nodes(List.of("a", "y"))
+                        .healthChecks(List.of(Map.of("nodes", List.of("b", "z"))))
+                        .build(),
+                null)));
+
+        assertThat(status("--check").out())
+                .contains("x in priorities", "y in nodes", ": z in a health check's nodes", "web has no standby");
+    }
+
+    @Test
+    void machinesShareAFindingAndABlockingSysctlIsCriticalOnTheHolder() {
+        Finding open = Finding.of(Severity.WARNING, "REST_OPEN", "REST is open", "close it");
+        Finding arp = Finding.of(Severity.WARNING, "SYSCTL_BLOCKS_VIP", "arp_ignore is 8: no ARP", "")
+                .forVips(List.of("web"));
+        tell(List.of(held(PLAIN, null)), open.about("a"), open.about("b"), arp.about("b"), arp.about("a"));
+
+        assertThat(status("--check").out())
+                .startsWith("CRITICAL: on a, arp_ignore is 8 (and 2 more)")
+                .contains("WARNING   a, b  REST is open", "WARNING   b     arp_ignore is 8");
+    }
+
+    @Test
+    void aMoveNeedsATargetThatCanHaveTheVip() {
+        VipStatus web = held(PLAIN, null);
+        MemberStatus b = members.get(1);
+        assertThat(Obstacle.ofMove(web, b)).isEmpty();
+        assertThat(Obstacle.ofMove(held(PLAIN, null, new InabilityStatus("b", "UNCHECKED")), b))
+                .isEmpty();
+        assertThat(Obstacle.ofMove(held(PLAIN, null, A_UNHEALTHY), members.getFirst()))
+                .as("to the holder")
+                .isEmpty();
+        assertThat(Obstacle.ofMove(web, member(2, false, false, null)))
+                .as("unheard, but with a session")
+                .isEmpty();
+        MemberStatus dead =
+                new MemberStatus(2, "b", "", Role.VOTER, Map.of(), List.of(), false, SessionState.NONE, false, false);
+        assertThat(Obstacle.ofMove(web, dead)).contains("b cannot have web now: does not answer; start the agent on b");
+        assertThat(Obstacle.ofMove(web, member(2, true, false, false)).orElseThrow())
+                .contains("a witness");
+        assertThat(Obstacle.ofMove(held(spec().paused(true).build(), null), b).orElseThrow())
+                .contains("vip resume web");
+    }
+
+    private Execution status(String... options) {
+        return Execution.of(Stream.concat(Stream.of("status", "--http", server.hostPort()), Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    private void tell(List<VipStatus> vips, Finding... reported) {
+        server.plane.told = Optional.of(Diagnosis.of(raw(vips, List.of()), List.of(reported)));
+    }
+
+    private NodeStatus raw(List<VipStatus> vips, List<String> warnings) {
+        return new NodeStatus(
+                sample.node(),
+                sample.clusterId(),
+                sample.state(),
+                sample.quorum(),
+                sample.leader(),
+                1,
+                sample.session(),
+                sample.timing(),
+                List.of(new FenceLayer("timer", true, "")),
+                sample.rebalancing(),
+                vips,
+                members,
+                warnings);
+    }
+
+    private static VipSpec.Builder spec() {
+        return VipSpec.builder().addresses(List.of("192.0.2.5/24"));
+    }
+
+    private static VipStatus held(VipSpec spec, @Nullable StayStatus stay, InabilityStatus... unable) {
+        return vip(
+                "web",
+                spec,
+                new HolderStatus(1, "a", "eth0", "02:00:00:00:00:01", FakeControlPlane.START),
+                stay,
+                unable);
+    }
+
+    private static VipStatus vip(
+            String name,
+            VipSpec spec,
+            @Nullable HolderStatus holder,
+            @Nullable StayStatus stay,
+            InabilityStatus... unable) {
+        return new VipStatus(
+                name,
+                1,
+                List.of("192.0.2.5/24"),
+                spec,
+                holder == null ? VipState.UNASSIGNED : VipState.HELD,
+                holder,
+                false,
+                List.of(unable),
+                null,
+                List.of(),
+                null,
+                1,
+                stay);
+    }
+
+    private static MemberStatus member(int id, boolean live, boolean drained, @Nullable Boolean eligible) {
+        return new MemberStatus(
+                id,
+                "abcd".substring(id - 1, id),
+                "192.0.2." + id + ":8800",
+                Role.VOTER,
+                Map.of(),
+                List.of(),
+                drained,
+                SessionState.OPEN,
+                live,
+                false,
+                eligible);
+    }
+}
