@@ -1,5 +1,6 @@
 package dev.quorumvip.api;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ public record HolderStatus(
 
         @Nullable String mac,
         @Nullable Instant since,
-        @Nullable Long grant) {
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long grant) {
     /** The constructor of 0.2.0. */
     public HolderStatus(
             long id, String name, @Nullable String interfaceName, @Nullable String mac, @Nullable Instant since) {
