@@ -116,19 +116,23 @@ final class CalmCluster {
         });
     }
 
-    private boolean servesWithout(int... lost) {
+    boolean servesWithout(int... lost) {
         return world.machines().stream()
                 .filter(machine -> IntStream.of(lost).noneMatch(number -> number == machine.number))
                 .anyMatch(machine -> machine.kernel.serves(vip));
     }
 
     boolean await(BooleanSupplier condition) {
+        return await(condition, STEP);
+    }
+
+    boolean await(BooleanSupplier condition, Duration step) {
         long end = world.time.now() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             if (world.time.now() > end) {
                 return false;
             }
-            world.time.pass(STEP);
+            world.time.pass(step);
         }
         return true;
     }

@@ -2,6 +2,8 @@ package dev.quorumvip.agent.simulation;
 
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
+import dev.quorumvip.agent.app.member.ClusterStatusReport;
+import dev.quorumvip.agent.app.member.DefinitionsQuery;
 import dev.quorumvip.agent.app.member.Fence;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -30,9 +32,11 @@ import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
 import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
 import dev.quorumvip.api.FailureTolerance;
+import dev.quorumvip.api.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +66,7 @@ final class SimulatedLife implements ClusterMember.Owner {
     private final NodeId self;
     private final AgentLoop loop;
     private final SimulatedReplica replica;
+    private final DefinitionsQuery definitions = new DefinitionsQuery();
     private @Nullable ClusterMember inside;
 
     SimulatedLife(SingleHolderSimulation world, SimulatedMachine machine) {
@@ -192,6 +197,19 @@ final class SimulatedLife implements ClusterMember.Owner {
         if (inside != null) {
             inside.healthChanged(change);
         }
+    }
+
+    /** Answers a spare's query, as the leader. */
+    byte[] answer(byte[] question) {
+        byte[] answer =
+                DefinitionsQuery.is(question) ? definitions.answer(replica.index(), this::view) : Json.bytes(view());
+        machine.load.answerBytes += answer.length;
+        return answer;
+    }
+
+    private ClusterStatusReport.View view() {
+        return new ClusterStatusReport(self, replica, timing().leaseDuration())
+                .view(Objects.requireNonNull(inside), machine.clock());
     }
 
     /** How many VIPs it holds on to without a lease. */

@@ -49,6 +49,10 @@ final class SimulatedMachine {
     private int ticks;
     private final Deque<Runnable> backlog = new ArrayDeque<>();
     NodeId node;
+    MachineLoad load = new MachineLoad();
+    /** Reading the CPU time is a system call, which would slow storms down. */
+    boolean measuresCpu;
+
     SimulatedDisk.Contents disk = new SimulatedDisk.Contents();
     /** Those of the newest life. */
     @Nullable
@@ -66,11 +70,16 @@ final class SimulatedMachine {
     SimulatedMachine(SingleHolderSimulation world, int number, StormPlan.Machine plan, NodeId node) {
         this.world = world;
         this.number = number;
-        this.address = ClusterAddress.parse("10.0.0." + (number + 1) + ":8800");
+        this.address = addressOf(number);
         this.plan = plan;
         this.node = node;
         this.offset = world.chance.random().nextLong(Duration.ofDays(400).toNanos());
         this.kernel = new SimulatedKernel(this, world);
+    }
+
+    /** VIPs begin at 10.0.0.101. */
+    private static ClusterAddress addressOf(int number) {
+        return ClusterAddress.parse("10.0." + number / 100 + "." + (number % 100 + 1) + ":8800");
     }
 
     @Override
@@ -228,6 +237,7 @@ final class SimulatedMachine {
     void arrived(NodeId sender, ClusterAddress from, Message.InCluster message) {
         SimulatedLife now = life;
         if (now != null) {
+            load.datagrams++;
             Runnable work = () -> now.received(sender, from, world.mail.told(this, message));
             run(now, message.keepsLease() ? (SimulatedLife.Urgent) work::run : work);
         }
@@ -321,7 +331,11 @@ final class SimulatedMachine {
         inTurn = whose;
         heldUpInThisTurn = false;
         try {
-            whose.turn(work);
+            if (measuresCpu) {
+                load.measure(() -> whose.turn(work));
+            } else {
+                whose.turn(work);
+            }
         } catch (Killed e) {
             // It is no more.
         } finally {

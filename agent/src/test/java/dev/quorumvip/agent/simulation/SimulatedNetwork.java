@@ -42,6 +42,7 @@ final class SimulatedNetwork {
 
     void send(SimulatedMachine from, NodeId sender, ClusterAddress to, Message.InCluster message) {
         mail.sent(sender, message);
+        from.load.datagrams++;
         if (message instanceof Message.Renew renew) {
             countLeftOut(lastRenewals.put(List.of(from.address, to), renew), renew);
             if (renew.promise().isZero()) {

@@ -15,12 +15,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -41,6 +43,8 @@ final class SimulatedRaft {
             new TreeMap<>(Map.of(0, new TreeMap<>()));
     private final List<Withheld> withheld = new ArrayList<>();
     private boolean needsMajority;
+    private boolean groupOnly;
+    private Function<byte[], Optional<byte[]>> leaderAnswers = question -> Optional.empty();
     private int outages;
     private long term;
     private int actedInStead;
@@ -62,6 +66,23 @@ final class SimulatedRaft {
     /** From now on nothing commits unless the proposer and a majority of the group are there, as in real Raft. */
     void requireMajority() {
         needsMajority = true;
+    }
+
+    /** From now on spares have no replica, as real ones, and ask the leader instead. */
+    void replicateToGroupOnly(Function<byte[], Optional<byte[]>> answers) {
+        groupOnly = true;
+        leaderAnswers = answers;
+    }
+
+    CompletableFuture<byte[]> query(byte[] question) {
+        return leaderAnswers
+                .apply(question)
+                .map(CompletableFuture::completedFuture)
+                .orElseGet(() -> CompletableFuture.failedFuture(SimulatedReplica.timeOut()));
+    }
+
+    private boolean hasReplica(NodeId node) {
+        return !groupOnly || members().containsKey(node);
     }
 
     private boolean lacksMajority(SimulatedReplica proposer) {
@@ -98,7 +119,7 @@ final class SimulatedRaft {
         if (prefix < log.lastIndex()) {
             chance.happened(Happening.RESTARTED_FROM_OLDER_PREFIX);
         }
-        SimulatedReplica replica = new SimulatedReplica(this, node, loop, moved, prefix);
+        SimulatedReplica replica = new SimulatedReplica(this, node, loop, moved, hasReplica(node) ? prefix : 0);
         running.put(node, replica);
         if (chance.strikes(50)) {
             lag(node, Duration.ofMillis(chance.below(2_000)));
@@ -218,7 +239,7 @@ final class SimulatedRaft {
     private void replicate() {
         for (SimulatedReplica replica : List.copyOf(running.values())) {
             int behind = log.lastIndex() - replica.index();
-            if (behind > 0 && !lagging.containsKey(replica.self())) {
+            if (behind > 0 && hasReplica(replica.self()) && !lagging.containsKey(replica.self())) {
                 replica.apply(replica.index() + 1 + chance.below(behind));
             }
         }

@@ -75,7 +75,7 @@ final class SimulatedReplica implements Consensus {
 
     @Override
     public CompletableFuture<byte[]> query(byte[] question) {
-        return CompletableFuture.failedFuture(timeOut());
+        return raft.query(question);
     }
 
     @Override

@@ -181,6 +181,7 @@ public final class ClusterMember implements SessionClient.Events {
                 parts.outbox(),
                 parts.consensus(),
                 session::voters,
+                definitions::memberAddresses,
                 this::level,
                 asked -> parts.leaseVoter()
                         .table()

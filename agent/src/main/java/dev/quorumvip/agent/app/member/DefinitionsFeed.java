@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.app.member;
 
 import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.DefinitionNumber;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -18,6 +19,7 @@ import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.VipStatus;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +43,12 @@ final class DefinitionsFeed {
      * How often a spare, which has no replica, asks the leader while the log grows. It learns of a new VIP that late.
      */
     private static final Duration ASK_EVERY = Duration.ofSeconds(1);
+
+    /**
+     * Spares take turns to ask for the members, about so many in each round. The others ask for the definitions alone. So the
+     * leader's work grows with the members, and not with their square.
+     */
+    private static final int TURNS_IN_A_ROUND = 10;
 
     /** Is told of each change. */
     @FunctionalInterface
@@ -70,6 +78,12 @@ final class DefinitionsFeed {
 
     /** The log index of the leader's last answer; 0 if it named none. */
     private long answerIndex;
+
+    /** The members in the last answer that had them, and its log index. */
+    private List<MemberStatus> members = List.of();
+
+    private long membersIndex;
+    private long rounds;
 
     /** What the learner was told last, if that came from the leader. */
     private @Nullable Definitions fromLeader;
@@ -116,6 +130,8 @@ final class DefinitionsFeed {
             return;
         }
         answerIndex = 0;
+        membersIndex = 0;
+        members = List.of();
         fromLeader = null;
         seenLabels = labels;
         seenName = name;
@@ -134,23 +150,40 @@ final class DefinitionsFeed {
         learner.learn(known, all, seen);
     }
 
+    /** The members' addresses, by this node's replica or the leader's last answer. */
+    Map<NodeId, ClusterAddress> memberAddresses() {
+        ClusterState state = consensus.applied().state();
+        return state.founded()
+                ? state.members().values().stream().collect(Collectors.toMap(Member::id, Member::address))
+                : members.stream()
+                        .collect(Collectors.toMap(m -> new NodeId(m.id()), m -> ClusterAddress.parse(m.address())));
+    }
+
     private void askIfNeeded() {
-        boolean current = answerIndex > 0 && answerIndex >= votersIndex.getAsLong();
+        boolean withMembers = (self.value() + rounds++) % Math.max(1, members.size() / TURNS_IN_A_ROUND) == 0;
+        long known = withMembers ? membersIndex : answerIndex;
+        boolean current = known > 0 && known >= votersIndex.getAsLong();
         if (asking || current || consensus.applied().state().founded()) {
             return;
         }
         asking = true;
+        byte[] question = withMembers ? new byte[0] : DefinitionsQuery.question();
+        List<MemberStatus> former = members;
         // The answer is read on the thread that receives it. The first one takes longer than a lease on a slow machine.
-        loop.whenDone(consensus.query(new byte[0]).thenApply(this::read), (answer, failure) -> {
+        loop.whenDone(consensus.query(question).thenApply(bytes -> read(bytes, former)), (answer, failure) -> {
             asking = false;
             if (failure == null && !consensus.applied().state().founded()) {
-                answer.ifPresent(this::learn);
+                answer.ifPresent(read -> learn(read, withMembers));
             }
         });
     }
 
-    private void learn(Answer answer) {
+    private void learn(Answer answer, boolean withMembers) {
         answerIndex = answer.logIndex();
+        members = answer.members();
+        if (withMembers) {
+            membersIndex = answerIndex;
+        }
         others.accept(answer.macs());
         Definitions now = answer.definitions();
         if (!now.equals(fromLeader)) {
@@ -161,16 +194,19 @@ final class DefinitionsFeed {
     }
 
     /** Any thread may call it. */
-    private Optional<Answer> read(byte[] answer) {
+    private Optional<Answer> read(byte[] answer, List<MemberStatus> former) {
         try {
             View view = Json.read(answer, View.class);
+            if (view.members().isEmpty()) {
+                view = new View(view.vips(), former, view.rebalancing(), view.featureLevel(), view.logIndex());
+            }
             leaderViews.accept(view);
             Set<MacAddress> macs = view.members().stream()
                     .filter(member -> member.id() != self.value())
                     .flatMap(member -> member.macs().stream())
                     .map(MacAddress::parse)
                     .collect(Collectors.toSet());
-            return Optional.of(new Answer(view.logIndex(), definitions(view), macs));
+            return Optional.of(new Answer(view.logIndex(), definitions(view), view.members(), macs));
         } catch (IOException | RuntimeException e) {
             LOG.atWarn().addKeyValue("reason", e.getMessage()).log("cannot read the definitions that the leader sent");
             return Optional.empty();
@@ -200,7 +236,7 @@ final class DefinitionsFeed {
     }
 
     /** @param macs the other members' MAC addresses */
-    private record Answer(long logIndex, Definitions definitions, Set<MacAddress> macs) {}
+    private record Answer(long logIndex, Definitions definitions, List<MemberStatus> members, Set<MacAddress> macs) {}
 
     /** See {@link Learner#learn}. */
     private record Definitions(SortedMap<String, Defined> known, SortedMap<String, VipDefinition> all, long upTo) {}

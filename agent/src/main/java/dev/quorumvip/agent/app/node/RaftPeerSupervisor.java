@@ -3,6 +3,7 @@ package dev.quorumvip.agent.app.node;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
+import dev.quorumvip.agent.app.member.DefinitionsQuery;
 import dev.quorumvip.agent.linux.netlink.SmallSegments;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -125,10 +126,16 @@ final class RaftPeerSupervisor {
                 RatisConfig.Timing.forLease(config.timing().leaseDuration()),
                 port.security(),
                 SmallSegments::socket);
+        DefinitionsQuery definitions = new DefinitionsQuery();
         starter.start(
-                () -> new RatisConsensus(
-                        peerConfig, new Listener(), question -> Views.answer(views, () -> loop.ask(view))),
+                () -> new RatisConsensus(peerConfig, new Listener(), question -> answer(question, definitions)),
                 peer -> use(peer, membership, foundingVips));
+    }
+
+    private byte[] answer(byte[] question, DefinitionsQuery definitions) {
+        return DefinitionsQuery.is(question)
+                ? definitions.answer(consensus.applied().index(), () -> Views.own(loop.ask(view)))
+                : Views.answer(views, () -> loop.ask(view));
     }
 
     private void use(RatisConsensus peer, Membership membership, SortedMap<String, VipDefinition> foundingVips) {

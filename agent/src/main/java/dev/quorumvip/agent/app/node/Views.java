@@ -38,15 +38,18 @@ final class Views {
     /** The leader's answer to such a request. Spares that ask at the same time share it. Called on a thread of the consensus. */
     static byte[] answer(SharedAnswers<byte[]> shared, Supplier<CompletableFuture<View>> view) {
         try {
-            return shared.get(
-                    "view",
-                    () -> Json.bytes(waitFor(view.get(), () -> {
-                        throw new IllegalStateException("the leader cannot tell");
-                    })));
+            return shared.get("view", () -> Json.bytes(own(view.get())));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
         }
+    }
+
+    /** Waits for the leader's own view. */
+    static View own(CompletableFuture<View> view) {
+        return waitFor(view, () -> {
+            throw new IllegalStateException("the leader cannot tell");
+        });
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.quorum.founding;
 
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
@@ -34,6 +35,12 @@ public final class JoinHandler {
     private static final Logger LOG = LoggerFactory.getLogger(JoinHandler.class);
 
     /**
+     * Each member needs one of the 256 connections of the leader's cluster port. The rest is left for connections that are being
+     * replaced, and for nodes that different members admit at the same moment.
+     */
+    static final int MOST_MEMBERS = 200;
+
+    /**
      * After this many unanswered requests for its feature level, a node counts as one of 0.1.0, which does
      * not know the request. A joining node asks four times a second.
      */
@@ -53,6 +60,7 @@ public final class JoinHandler {
     private final Outbox outbox;
     private final Consensus consensus;
     private final Supplier<VoterSet> voters;
+    private final Supplier<Map<NodeId, ClusterAddress>> members;
     private final Supplier<FeatureLevel> clusterLevel;
     private final Function<SessionId, OptionalLong> promisedUntil;
     private final Set<NodeId> underWay = new HashSet<>();
@@ -90,6 +98,7 @@ public final class JoinHandler {
             Outbox outbox,
             Consensus consensus,
             Supplier<VoterSet> voters,
+            Supplier<Map<NodeId, ClusterAddress>> members,
             Supplier<FeatureLevel> clusterLevel,
             Function<SessionId, OptionalLong> promisedUntil) {
         this.clusterId = clusterId;
@@ -97,6 +106,7 @@ public final class JoinHandler {
         this.outbox = outbox;
         this.consensus = consensus;
         this.voters = voters;
+        this.members = members;
         this.clusterLevel = clusterLevel;
         this.promisedUntil = promisedUntil;
     }
@@ -211,13 +221,35 @@ public final class JoinHandler {
     }
 
     private void propose(Message.Join join, Command admission) {
-        if (!underWay.add(join.node())) {
+        if (underWay.contains(join.node()) || !hasRoomFor(join, admission)) {
             return;
         }
+        underWay.add(join.node());
         loop.whenDone(consensus.propose(List.of(admission)), (outcomes, failure) -> {
             underWay.remove(join.node());
             answer(join, failure == null ? Optional.of(outcomes.getFirst()) : Optional.empty());
         });
+    }
+
+    /** Answers the node if there is no room. One that is a member, or replaces one, needs none. */
+    private boolean hasRoomFor(Message.Join join, Command admission) {
+        Map<NodeId, ClusterAddress> now = members.get();
+        if (now.containsKey(join.node())
+                || now.containsValue(join.address())
+                || (admission instanceof Command.SucceedMember succession && now.containsKey(succession.former()))) {
+            return true;
+        }
+        if (now.size() >= MOST_MEMBERS) {
+            String why = "the cluster has " + now.size() + " members, and the limit is " + MOST_MEMBERS
+                    + ": remove members that are gone, or run agents on fewer machines (in Kubernetes, by agent.nodeSelector)";
+            outbox.send(join.address(), no(join, JoinVerdict.REFUSED, why));
+            return false;
+        }
+        if (now.size() + underWay.size() >= MOST_MEMBERS) {
+            outbox.send(join.address(), no(join, JoinVerdict.NOT_YET, "other nodes are being admitted"));
+            return false;
+        }
+        return true;
     }
 
     private void answer(Message.Join join, Optional<Outcome> outcome) {

@@ -38,9 +38,13 @@ public final class VoterTable {
      */
     public static final Duration AHEAD = Duration.ofMillis(15);
 
+    /** Finding the promises that have ended takes a pass over all, which must not be repeated for each session. */
+    private static final Duration FORGET_EVERY = Duration.ofSeconds(1);
+
     private final long startedAt;
     private final long quarantineNanos;
-    private final Map<Promised, Long> promisedUntil = new HashMap<>();
+    private final Map<SessionId, Map<VoterSetVersion, Long>> promisedUntil = new HashMap<>();
+    private long forgottenAt;
     private PromisedRecord record;
     private long longestOnDiskNanos;
 
@@ -52,6 +56,7 @@ public final class VoterTable {
         this.record = record;
         this.longestOnDiskNanos = record.longestPromiseNanos();
         this.startedAt = now;
+        this.forgottenAt = now;
         this.quarantineNanos = ClockRate.stretch(record.longestPromiseNanos());
     }
 
@@ -95,8 +100,9 @@ public final class VoterTable {
         }
         long nanos = promise.toNanos();
         // Promises are kept by version, because a later ack under a newer version must not hide this one from a settle.
-        promisedUntil.merge(
-                new Promised(session, version), now + ClockRate.stretch(nanos), (a, b) -> b - a > 0 ? b : a);
+        promisedUntil
+                .computeIfAbsent(session, first -> new HashMap<>())
+                .merge(version, now + ClockRate.stretch(nanos), (a, b) -> b - a > 0 ? b : a);
         if (nanos > record.longestPromiseNanos()) {
             record = record.withLongestPromise(nanos);
         }
@@ -142,9 +148,11 @@ public final class VoterTable {
         }
         forgetPast(now);
         long left = Math.max(0, quarantineNanos - (now - startedAt));
-        for (Map.Entry<Promised, Long> promise : promisedUntil.entrySet()) {
-            if (promise.getKey().version.compareTo(version) <= 0) {
-                left = Math.max(left, promise.getValue() - now);
+        for (Map<VoterSetVersion, Long> promises : promisedUntil.values()) {
+            for (Map.Entry<VoterSetVersion, Long> promise : promises.entrySet()) {
+                if (promise.getKey().compareTo(version) <= 0) {
+                    left = Math.max(left, promise.getValue() - now);
+                }
             }
         }
         return Duration.ofNanos(left);
@@ -158,9 +166,9 @@ public final class VoterTable {
     /** When the last ack to {@code session} expires; empty if none is valid. */
     public OptionalLong promisedUntil(SessionId session, long now) {
         forgetPast(now);
-        return promisedUntil.entrySet().stream()
-                .filter(p -> p.getKey().session.equals(session))
-                .mapToLong(Map.Entry::getValue)
+        return promisedUntil.getOrDefault(session, Map.of()).values().stream()
+                .mapToLong(Long::longValue)
+                .filter(until -> until - now > 0)
                 .reduce((a, b) -> a - b >= 0 ? a : b);
     }
 
@@ -177,12 +185,14 @@ public final class VoterTable {
     }
 
     private void forgetPast(long now) {
-        promisedUntil.values().removeIf(until -> now - until >= 0);
+        if (now - forgottenAt >= FORGET_EVERY.toNanos()) {
+            forgottenAt = now;
+            promisedUntil.values().forEach(promises -> promises.values().removeIf(until -> now - until >= 0));
+            promisedUntil.values().removeIf(Map::isEmpty);
+        }
     }
 
     private static RenewAnswer refuse(RefusalReason reason) {
         return new RenewAnswer(Optional.of(reason), false);
     }
-
-    private record Promised(SessionId session, VoterSetVersion version) {}
 }

@@ -17,7 +17,10 @@ import dev.quorumvip.agent.testkit.LoopBench;
 import dev.quorumvip.agent.testkit.Sample;
 import dev.quorumvip.agent.testkit.ScriptedConsensus;
 import dev.quorumvip.api.Json;
+import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.RebalanceStatus;
+import dev.quorumvip.api.Role;
+import dev.quorumvip.api.SessionState;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +33,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -87,6 +91,56 @@ class DefinitionsFeedTest {
         bench.advance(A_WHILE);
         assertThat(log.queries()).isEqualTo(2);
         assertThat(learned).containsExactly(Set.of("web"), Set.of("web", "db"));
+    }
+
+    @Test
+    void amongManyMembersASpareLearnsDefinitionsAtOnceAndMembersLater() {
+        List<View> views = new ArrayList<>();
+        feed.onLeaderView(views::add);
+        log.answer(Json.bytes(viewOf(100, 7, "web")));
+        votersIndex.set(7);
+        bench.run(feed::start);
+
+        View grown = viewOf(101, 8, "web", "db");
+        log.answer(new DefinitionsQuery().answer(8, () -> grown));
+        votersIndex.set(8);
+        bench.advance(A_WHILE);
+        assertThat(learned).containsExactly(Set.of("web"), Set.of("web", "db"));
+        assertThat(views).extracting(view -> view.members().size()).containsExactly(100, 100);
+
+        log.answer(Json.bytes(grown));
+        bench.advance(Duration.ofSeconds(30));
+        assertThat(log.queries()).isEqualTo(3);
+        assertThat(feed.memberAddresses()).hasSize(101);
+    }
+
+    @Test
+    void theLeaderComputesOneAnswerForEachLogIndex() {
+        DefinitionsQuery query = new DefinitionsQuery();
+        byte[] first = query.answer(7, () -> viewOf(100, 7, "web"));
+        assertThat(query.answer(7, () -> viewOf(100, 7, "not asked for"))).isEqualTo(first);
+        assertThat(query.answer(8, () -> viewOf(100, 8, "db"))).asString().contains("\"db\"");
+    }
+
+    private static View viewOf(int members, long index, String... names) {
+        return new View(
+                Stream.of(names).map(DefinitionsFeedTest::unassigned).toList(),
+                IntStream.rangeClosed(1, members)
+                        .mapToObj(id -> new MemberStatus(
+                                id,
+                                "m" + id,
+                                "10.9.0." + id + ":8800",
+                                Role.STAND_BY,
+                                Map.of(),
+                                List.of(),
+                                false,
+                                SessionState.OPEN,
+                                true,
+                                false))
+                        .toList(),
+                RebalanceStatus.OFF,
+                null,
+                index);
     }
 
     @Test

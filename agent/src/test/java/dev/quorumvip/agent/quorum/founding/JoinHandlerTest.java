@@ -9,11 +9,14 @@ import static dev.quorumvip.agent.testkit.Sample.address;
 import static dev.quorumvip.agent.testkit.Sample.voters;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.JoinVerdict;
 import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.model.state.RefusalCause;
 import dev.quorumvip.agent.testkit.LoopBench;
 import dev.quorumvip.agent.testkit.Outgoing;
@@ -25,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,6 +48,7 @@ class JoinHandlerTest {
             outbox,
             log,
             () -> voters(3, A, B, C),
+            () -> log.state().members().values().stream().collect(Collectors.toMap(Member::id, Member::address)),
             () -> log.applied().state().level(),
             session -> promised.containsKey(session) ? OptionalLong.of(promised.get(session)) : OptionalLong.empty());
 
@@ -137,6 +142,7 @@ class JoinHandlerTest {
                 outbox,
                 none,
                 () -> voters(3, A, B, C),
+                Map::of,
                 () -> log.applied().state().level(),
                 session -> OptionalLong.empty());
         bench.run(() -> spare.handle(new Message.Join(D, "b", address(D), Optional.of(B))));
@@ -243,6 +249,37 @@ class JoinHandlerTest {
         }
         assertThat(outbox.take())
                 .containsExactly(new Outgoing.Sent(address(D), new Message.AskLevel(CLUSTER, FeatureLevel.NEWEST)));
+    }
+
+    @Test
+    void aFullClusterRefusesNewNodesButNotMembersAndTheirSuccessors() {
+        fillTo(JoinHandler.MOST_MEMBERS);
+        join(JOIN);
+        assertThat(log.takeProposed()).isEmpty();
+        Message.JoinReply reply = onlyReply();
+        assertThat(reply.verdict()).isEqualTo(JoinVerdict.REFUSED);
+        assertThat(reply.detail()).contains("the limit is 200", "agent.nodeSelector");
+
+        join(new Message.Join(B, "b", address(B)));
+        join(new Message.Join(D, "c", address(C)));
+        join(new Message.Join(new NodeId(77), "a", address(D), Optional.of(A)));
+        assertThat(log.takeProposed()).hasSize(3);
+    }
+
+    @Test
+    void theLastPlaceIsGivenOnce() {
+        fillTo(JoinHandler.MOST_MEMBERS - 1);
+        join(JOIN);
+        join(new Message.Join(new NodeId(77), "e", ClusterAddress.parse("10.9.1.1:8800")));
+        assertThat(log.takeOnlyProposal()).containsExactly(new Command.AddMember(D, "d", address(D)));
+        assertThat(onlyReply().verdict()).isEqualTo(JoinVerdict.NOT_YET);
+    }
+
+    private void fillTo(int members) {
+        for (int i = log.state().members().size(); i < members; i++) {
+            log.append(new Command.AddMember(
+                    new NodeId(1_000 + i), "m" + i, ClusterAddress.parse("10.9.0." + i + ":8800")));
+        }
     }
 
     private void join(Message.Join join) {
