@@ -36,6 +36,7 @@ jobs:
           as_root() { sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" "$@"; }
           as_root bin/package
           as_root bin/image --no-build --name "$IMAGE:${GITHUB_REF_NAME#v}" --output "dist/image-${{ matrix.arch }}.tar"
+          as_root bin/image --bird --name "$IMAGE-bird:${GITHUB_REF_NAME#v}" --output "dist/image-bird-${{ matrix.arch }}.tar"
           sudo chown -R "$USER" dist
           sudo rm -rf target ./*/target
       - name: Install and start the .deb
@@ -83,13 +84,16 @@ jobs:
           registry: ghcr.io
           username: ${{ github.actor }}
           password: ${{ secrets.GITHUB_TOKEN }}
-      - name: Publish the image
+      - name: Publish the images
         run: |
           version=${GITHUB_REF_NAME#v}
           for arch in amd64 arm64; do
             skopeo copy "docker-archive:dist/image-$arch.tar" "docker://$IMAGE:$version-$arch"
+            skopeo copy "docker-archive:dist/image-bird-$arch.tar" "docker://$IMAGE-bird:$version-$arch"
           done
-          docker buildx imagetools create --tag "$IMAGE:$version" "$IMAGE:$version-amd64" "$IMAGE:$version-arm64"
+          for image in "$IMAGE" "$IMAGE-bird"; do
+            docker buildx imagetools create --tag "$image:$version" "$image:$version-amd64" "$image:$version-arm64"
+          done
       - name: Publish the chart
         run: |
           version=${GITHUB_REF_NAME#v}

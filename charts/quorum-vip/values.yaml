@@ -28,6 +28,8 @@ agent:
   maxVoters: 5
   zoneLabel: topology.kubernetes.io/zone
   allowExecChecks: false
+  # Whether the agent sees the node's processes. Health checks of the kind process need that.
+  hostPID: false
   logFormat: json
   logLevel: info
   # The nodes that run an agent: by default all of them, control planes too.
@@ -119,6 +121,28 @@ services:
   # Networks to which Pods keep their own address though their Service has the label quorumvip.io/egress. Those of nodes and their
   # Pods, as far as the nodes' podCIDRs name them, are always among them.
   egressExcept: []
+
+# BIRD beside each agent announces the virtual IPs with advertise: Route. It runs if there are peers.
+bgp:
+  # The routers' addresses.
+  peers: []
+  # The nodes' and the routers' AS numbers. Equal ones mean iBGP.
+  localAs: 0
+  peerAs: 0
+  # A Secret of yours with the key `password`, for TCP MD5.
+  passwordSecret: ""
+  bfd: false
+  # bin/image --bird builds it. image.pullPolicy and image.pullSecrets apply.
+  image:
+    repository: ghcr.io/quorum-vip/quorum-vip-bird
+    tag: ""
+    digest: ""
+  resources:
+    requests:
+      cpu: 10m
+      memory: 16Mi
+    limits:
+      memory: 128Mi
 
 # The secret that encrypts the agents' UDP datagrams.
 clusterSecret:

@@ -29,6 +29,9 @@ spec:
     spec:
       # It binds addresses to the node's interfaces.
       hostNetwork: true
+      {{- if .Values.agent.hostPID }}
+      hostPID: true
+      {{- end }}
       dnsPolicy: ClusterFirstWithHostNet
       # It never asks the API server for anything.
       automountServiceAccountToken: false
@@ -87,6 +90,9 @@ spec:
           volumeMounts:
             - name: data
               mountPath: /var/lib/quorumvip
+        {{- if .Values.bgp.peers }}
+        {{- include "quorum-vip.birdContainers" . | nindent 8 }}
+        {{- end }}
       containers:
         - name: agent
           image: {{ include "quorum-vip.image" . }}
@@ -137,6 +143,10 @@ spec:
               value: {{ .Values.agent.logFormat }}
             - name: QUORUMVIP_LOG_LEVEL
               value: {{ .Values.agent.logLevel }}
+            {{- with .Values.bgp.peers }}
+            - name: QUORUMVIP_BGP_PEERS
+              value: {{ join "," . | quote }}
+            {{- end }}
             {{- with .Values.agent.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -222,3 +232,6 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 64Mi
+        {{- if .Values.bgp.peers }}
+        {{- include "quorum-vip.birdVolumes" . | nindent 8 }}
+        {{- end }}

@@ -277,6 +277,17 @@ class ChartTest {
     }
 
     @Test
+    void agentsSeeTheNodesProcessesOnlyOnRequest() {
+        assertThat(List.of(Chart.render(), Chart.render("agent.hostPID=true")))
+                .extracting(rendered -> rendered.only(DaemonSet.class)
+                        .getSpec()
+                        .getTemplate()
+                        .getSpec()
+                        .getHostPID())
+                .containsExactly(null, true);
+    }
+
+    @Test
     void oneOperatorHasNoBudgetAndAnAccountOfOnesOwnIsNotMade() {
         Rendered rendered = Chart.render(
                 "operator.replicas=1",

@@ -1,6 +1,7 @@
 package dev.quorumvip.operator.vip;
 
 import dev.quorumvip.client.AgentCallException;
+import dev.quorumvip.crd.Advertise;
 import dev.quorumvip.crd.HolderStatus;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPSpec;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Posts a warning when a VIP is bound to a node's default interface, which is not in the VIP's subnet. Such a VIP is
- * ready, but clients usually cannot reach it.
+ * ready, but clients usually cannot reach it, unless it is routed.
  */
 final class SubnetWarnings {
     private static final Logger LOG = LoggerFactory.getLogger(SubnetWarnings.class);
@@ -54,7 +55,8 @@ final class SubnetWarnings {
                 || holder.interfaceName() == null
                 || spec.interfaceName() != null
                 || spec.interfaceBySubnet()
-                || spec.gateway() != null) {
+                || spec.gateway() != null
+                || (spec.advertise() != null && spec.advertise() != Advertise.LAYER2)) {
             return;
         }
         String link = holder.interfaceName();
