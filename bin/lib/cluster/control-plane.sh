@@ -12,7 +12,7 @@ cluster_up() {
     done
     [[ $nodes =~ ^[1-9]$ ]] || die "--nodes: from 1 to 9, not '$nodes'"
     mode=$(usable_proxy_mode "$mode")
-    [[ ! -e /run/netns/$HUB ]] || die "a cluster is up already: bin/test-cluster down"
+    need_no_cluster
     need_cluster_tools
     local began=$SECONDS
     # What a machine that lost its power has left there.
@@ -30,6 +30,25 @@ cluster_up() {
     tell_pod_networks
     proxies_are_up "$mode"
     say "$nodes nodes are ready after $((SECONDS - began)) s"
+}
+
+need_no_cluster() {
+    [[ ! -e /run/netns/$HUB ]] || die "a cluster is up already; 'bin/test-cluster down' removes it"
+}
+
+# A trap for EXIT: removes the cluster. After a failure its logs are kept.
+cluster_down_at_exit() {
+    local status=$? kept=$CLUSTER_CACHE/failed node
+    if ((status != 0)) && [[ -d $RUN/log ]]; then
+        kube --request-timeout=5s get nodes,pods,services,events,virtualips --all-namespaces -o wide > "$RUN/log/objects.log" 2>&1 || true
+        for node in "$RUN"/n[1-9]; do
+            cp -r "$node/upper/var/log" "$RUN/log/${node##*/}" 2> /dev/null || true
+        done
+        rm -rf "$kept"
+        mv "$RUN/log" "$kept"
+        say "the logs are now in $kept"
+    fi
+    cluster_down
 }
 
 cluster_down() {

@@ -44,7 +44,7 @@ install_chart() {
     for value in "$@"; do
         values+=(--set "$value")
     done
-    kube create namespace "$RELEASE_NAMESPACE" --dry-run=client -o yaml | kube apply -f - > /dev/null
+    kube get namespace "$RELEASE_NAMESPACE" > /dev/null 2>&1 || kube create namespace "$RELEASE_NAMESPACE" > /dev/null
     kube label namespace "$RELEASE_NAMESPACE" --overwrite pod-security.kubernetes.io/enforce=privileged > /dev/null
     helm upgrade quorum-vip "$ROOT/charts/quorum-vip" --install --namespace "$RELEASE_NAMESPACE" "${values[@]}"
 }

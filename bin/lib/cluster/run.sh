@@ -5,7 +5,7 @@
 VIP=$SUBNET.50
 
 # In this order.
-PARTS=(migration faults upgrades traffic release)
+PARTS=(migration faults upgrades traffic routed manifest release)
 
 # What is promised, in milliseconds. A fault ends a run only where it is far from that (LONGEST_OUTAGE): here all nodes, the client and
 # the control plane share one machine, and a pause of that machine is no fault of ours. So the summary says what was kept, for a person.
@@ -58,13 +58,13 @@ run_parts() {
         esac
     done
     ((${#parts[@]} > 0)) || parts=("${PARTS[@]}")
-    if [[ -z $image ]]; then
-        "$ROOT/bin/image"
-        image=$ROOT/image/target/quorum-vip-$(dpkg --print-architecture).tar
+    need_no_cluster
+    need_image
+    if is_wanted migration faults upgrades release; then
+        need_probe
     fi
-    [[ ${parts[*]} == traffic ]] || need_probe
-    trap cluster_down EXIT
-    if [[ ${parts[*]} != release ]]; then
+    trap cluster_down_at_exit EXIT
+    if is_wanted migration faults upgrades traffic routed; then
         cluster_up
         if is_wanted migration; then
             serve_elsewhere
@@ -86,6 +86,13 @@ run_parts() {
         if is_wanted traffic; then
             show_traffic
         fi
+        if is_wanted routed; then
+            show_routed_service
+        fi
+        cluster_down
+    fi
+    if is_wanted manifest; then
+        install_and_fail_over "$image"
         cluster_down
     fi
     if is_wanted release; then
@@ -94,9 +101,22 @@ run_parts() {
     summary
 }
 
-# is_wanted PART: whether it is in $parts.
+# is_wanted PART…: whether one of them is in $parts.
 is_wanted() {
-    [[ " ${parts[*]} " == *" $1 "* ]]
+    local part
+    for part in "$@"; do
+        [[ " ${parts[*]} " != *" $part "* ]] || return 0
+    done
+    return 1
+}
+
+# Builds the image and sets $image, unless that names one.
+need_image() {
+    if [[ -z $image ]]; then
+        "$ROOT/bin/image" >&2
+        image=$ROOT/image/target/quorum-vip-$(dpkg --print-architecture).tar
+    fi
+    [[ -f $image ]] || die "--image: there is no file $image"
 }
 
 # give_image FILE

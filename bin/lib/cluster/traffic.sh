@@ -39,9 +39,9 @@ show_service() {
     wait_until 30 "the Pod on $holder leaves with the Service's address" leaves_with_the_address "$holder"
     leaves_others_alone
     kube patch service shop --patch '{"spec": {"externalTrafficPolicy": "Local"}}' > /dev/null
-    wait_until 30 "the Pod on the node with the address answers, and sees the client" answers_where_it_is
+    wait_until 30 "the Pod on the node with the address answers, and sees the client" answers_where_it_is "$SHOP_IP"
     follows_its_pods
-    outlives_its_node "$1"
+    outlives_its_node "$SHOP_IP" "a Service's node dies, with kube-proxy in the mode $1"
     kube delete service shop --timeout=60s > /dev/null
 }
 
@@ -91,11 +91,11 @@ is_warned() {
     [[ -n $(kube get events --field-selector "involvedObject.name=$1,reason=$2" -o name) ]]
 }
 
-# With the policy Local.
+# answers_where_it_is IP: with the policy Local.
 answers_where_it_is() {
     local answers
-    answers=$(client_asks "$SHOP_IP") || return
-    [[ $(sort -u <<< "$answers") == "$(holders "$SHOP_IP") $CLIENT_IP" ]]
+    answers=$(client_asks "$1") || return
+    [[ $(sort -u <<< "$answers") == "$(holders "$1") $CLIENT_IP" ]]
 }
 
 # The address leaves a node whose Pod serves no more.
@@ -110,18 +110,18 @@ follows_its_pods() {
 
 # answers_elsewhere NODE
 answers_elsewhere() {
-    [[ $(holders "$SHOP_IP") != "$1" ]] && answers_where_it_is
+    [[ $(holders "$SHOP_IP") != "$1" ]] && answers_where_it_is "$SHOP_IP"
 }
 
-# outlives_its_node MODE
+# outlives_its_node IP WHAT
 outlives_its_node() {
-    local holder outage what="a Service's node dies, with kube-proxy in the mode $1"
+    local holder outage what=$2
     settled
-    holder=$(holders "$SHOP_IP")
-    watch_web "$SHOP_IP"
+    holder=$(holders "$1")
+    watch_web "$1"
     sleep 1
     kill_holder_node "$holder"
-    wait_until 30 "the Service answers without $holder" client_asks "$SHOP_IP"
+    wait_until 30 "the Service answers without $holder" client_asks "$1"
     sleep 1
     outage=$(watched_web)
     say "$what: $outage ms without an answer"

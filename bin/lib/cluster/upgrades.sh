@@ -96,6 +96,7 @@ rolled_out() {
 # upgrade_release IMAGE: from the previous release to this checkout, in a cluster of its own, by both guides.
 # shellcheck disable=SC2154 # build_release_image sets them
 upgrade_release() {
+    local before
     if ! is_in_repository "$PREVIOUS_RELEASE"; then
         say "$PREVIOUS_RELEASE is not in this repository (a shallow clone?): the upgrade from it is SKIPPED"
         return
@@ -107,9 +108,55 @@ upgrade_release() {
     install_first "$former" "s/^helm install.*/& --set image.tag=$PREVIOUS_RELEASE/"
     first_virtual_ip
     more_virtual_ips
+    services_from_a_pool
+    before=$(service_addresses)
     give_image "$1"
     upgrade "$PREVIOUS_RELEASE was upgraded" "$MOST_MOVES" upgrade_by_the_guide
     kube wait --for=condition=Ready virtualip --all --timeout=10s > /dev/null || die "the VirtualIPs are not ready after the upgrade"
+    services_have_kept "$before"
+}
+
+# The first Service is deleted again, so that the others would get other addresses if they were assigned anew. Two share one.
+services_from_a_pool() {
+    kube apply -f - > /dev/null << YAML
+apiVersion: quorumvip.io/v1alpha1
+kind: VirtualIPPool
+metadata: {name: kept}
+spec: {addresses: [$SUBNET.80-$SUBNET.89]}
+YAML
+    service_from_the_pool gone TCP
+    service_from_the_pool wiki TCP
+    service_from_the_pool dns UDP dns
+    service_from_the_pool dns-tcp TCP dns
+    kube delete service gone --timeout=60s > /dev/null
+}
+
+# service_from_the_pool NAME PROTOCOL [SHARING-KEY]
+service_from_the_pool() {
+    kube apply -f - > /dev/null << YAML
+apiVersion: v1
+kind: Service
+metadata: {name: $1, annotations: {quorumvip.io/pool: kept${3:+, quorumvip.io/allow-shared-ip: $3}}}
+spec: {type: LoadBalancer, loadBalancerClass: quorumvip.io/vip, ports: [{port: 53, protocol: $2}]}
+YAML
+    kube wait --for=jsonpath='{.status.loadBalancer.ingress[0].ip}' "service/$1" --timeout=30s > /dev/null || die "the Service $1 gets no address"
+}
+
+# Prints 'NAME IP' for each.
+service_addresses() {
+    kube get services -o jsonpath='{range .items[?(@.spec.type=="LoadBalancer")]}{.metadata.name} {.status.loadBalancer.ingress[*].ip}{"\n"}{end}'
+}
+
+# services_have_kept ADDRESSES: as service_addresses printed them. A new Service shows that the new operator is at work.
+services_have_kept() {
+    local now name ip
+    service_from_the_pool later TCP
+    now=$(service_addresses | grep -v '^later ')
+    [[ $now == "$1" ]] || die "the Services had the addresses ${1//$'\n'/, }, and now have ${now//$'\n'/, }"
+    while read -r name ip; do
+        wait_until 10 "$name answers at $ip" answers "$ip"
+    done <<< "$now"
+    say "the Services have kept their addresses: ${now//$'\n'/, }"
 }
 
 upgrade_by_the_guide() {

@@ -4,6 +4,7 @@
 
 start_web_servers() {
     local tree=$RUN/web
+    [[ ! -d $tree ]] || return 0
     mkdir -p "$tree/bin" "$tree/www/cgi-bin"
     cp "$ROOTFS/usr/bin/busybox" "$tree/bin/"
     ln -s busybox "$tree/bin/sh"
