@@ -159,6 +159,48 @@ class HealthIT extends SharedClusterFixture {
         assertThat(transitions(holder)).isEqualTo(before);
     }
 
+    @Test
+    void leavesANodeWhereNothingListensAndReportsTheDetection() throws Exception {
+        awaitTrue(
+                "the newest feature level",
+                READY,
+                () -> nodes().stream().allMatch(node -> rest(node).hasNewestFeatureLevel()));
+        String definition = """
+                {"address":"%s","healthChecks":[
+                  {"name":"port","listening":{"port":%d,"address":"127.0.0.1"},"interval":"1s","retryInterval":"200ms","failures":3},
+                  {"name":"jvm","process":{"name":"java"}}]}""".formatted(CIDR, PORT);
+        assertThat(define(definition).status()).isEqualTo(202);
+        awaitTrue(
+                "both checks pass everywhere",
+                READY,
+                () -> nodes().stream()
+                        .allMatch(node -> rest(node).get("/v1/health").body().contains("all 2 checks pass")));
+        Node holder = awaitServed(Instant.now(), READY);
+
+        application(holder).refuse();
+        Node successor = awaitMovedFrom(holder, MOVED);
+        awaitTrue(
+                "the timing is recorded",
+                MOVED,
+                () -> shown().at("/lastTransition/from").asText().equals(holder.name())
+                        && shown().at("/lastTransition/times").isObject());
+        JsonNode move = shown().path("lastTransition");
+        assertThat(move.path("reason").asText()).isEqualTo("UNHEALTHY");
+        long detection = move.at("/times/detectionMillis").asLong();
+        assertThat(detection).as("at least the two retries").isGreaterThanOrEqualTo(400);
+        long outage = move.at("/times/clientOutageMillis").asLong();
+        assertThat(outage).isEqualTo(detection + move.path("durationMillis").asLong());
+        awaitTrue(
+                "the metric has it",
+                MOVED,
+                () -> Math.round(1000
+                                * rest(successor).metric("quorumvip_vip_last_client_outage_seconds", "vip=\"default\""))
+                        == outage);
+        assertThat(cluster.cli(node(1), "status").output()).contains(" " + outage + " ms");
+        assertThat(rest(holder).get("/v1/health").body()).contains("nothing listens on port " + PORT + "/TCP");
+        heal(holder);
+    }
+
     /** Once the preferred node's application has been well for as long as the definition asks for, and not before. */
     @Test
     void goesBackOnceWherePreemptionIsAlways() throws Exception {
