@@ -3,6 +3,7 @@ package dev.quorumvip.agent.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.app.findings.Diagnosis;
+import dev.quorumvip.agent.app.findings.MachineFindings;
 import dev.quorumvip.agent.app.findings.Obstacle;
 import dev.quorumvip.agent.net.rest.FakeControlPlane;
 import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
@@ -86,6 +87,15 @@ class StatusVerdictTest {
         assertThat(status("--check").code()).isEqualTo(2);
         assertThat(status("--check").out()).startsWith("CRITICAL: ");
         assertThat(status("--check", "--watch").err()).contains("cannot be used with --watch");
+    }
+
+    @Test
+    void aLostQuorumComesBeforeOtherCriticalFindings() {
+        tell(
+                List.of(vip("web", PLAIN, null, null)),
+                MachineFindings.noQuorum("a", List.of("a"), List.of("b", "c")).about("a"));
+
+        assertThat(status("--check").out()).startsWith("CRITICAL: a has no quorum (and 1 more)");
     }
 
     @Test

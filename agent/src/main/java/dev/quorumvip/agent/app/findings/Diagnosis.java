@@ -58,7 +58,10 @@ public final class Diagnosis {
         findings.addAll(ofSilent(status.members()));
         findings.addAll(ofMachines);
         findings.addAll(ofCluster(status));
-        findings.sort(Comparator.comparing(Finding::severity).reversed());
+        // Without a quorum, whatever else is known may be outdated.
+        findings.sort(Comparator.comparing(Finding::severity)
+                .reversed()
+                .thenComparing(finding -> !finding.code().equals(MachineFindings.NO_QUORUM)));
         return status.withVerdict(verdict(status, findings, ofMachines), findings);
     }
 

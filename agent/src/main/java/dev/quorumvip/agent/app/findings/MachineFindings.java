@@ -19,6 +19,7 @@ public final class MachineFindings {
     /** The code of a finding about a node that is in no cluster. */
     public static final String NO_CLUSTER = "NO_CLUSTER";
 
+    static final String NO_QUORUM = "NO_QUORUM";
     static final String CHECK_FAILS = "HEALTH_CHECK_FAILS";
 
     private static final String FAILING = "FAILING";
@@ -36,13 +37,13 @@ public final class MachineFindings {
         if (silent.isEmpty() || answering.size() > voters / 2) {
             return Finding.of(
                     CRITICAL,
-                    "NO_QUORUM",
+                    NO_QUORUM,
                     cause + "no majority of the voters confirms its lease",
                     "if this lasts, check that the voters' agents run and that their cluster ports are open, and read the log");
         }
         return Finding.of(
                 CRITICAL,
-                "NO_QUORUM",
+                NO_QUORUM,
                 cause + "it reaches " + answering.size() + " of " + voters + " voters and needs " + (voters / 2 + 1)
                         + "; " + Names.with(silent, "does", "do") + " not answer",
                 "start the agents there, or repair the network; if they are gone for good, run 'quorumvip recover'");
