@@ -142,7 +142,7 @@ class ProviderIT extends ClusterFixture {
 
     private void mendsTheLateCallOfAFormerHolder(Node successor, Node former) {
         api.delayNext();
-        move("default", former);
+        moveTo(former);
         awaitTrue(former + " attaches", READY, () -> api.delayed().isPresent());
         cluster.pause(former);
         awaitHeldAndRouted(successor);
@@ -156,13 +156,22 @@ class ProviderIT extends ClusterFixture {
 
     private void movesOnWhileAttachingFails(Node working, Node failing) {
         api.locked.add(failing);
-        move("default", failing);
+        moveTo(failing);
         awaitTrue(
                 failing + " gives up",
                 READY,
                 () -> shown().at("/lastTransition/reason").asText().equals("ADVERTISE_FAILED"));
         awaitHeldAndRouted(working);
         api.locked.clear();
+    }
+
+    /** A move is refused while the node is passed over, or has just come back. */
+    private void moveTo(Node node) {
+        String body = "{\"to\":\"" + node + "\"}";
+        awaitTrue(
+                "the move to " + node + " is accepted",
+                READY,
+                () -> rest(node).request("POST", "/v1/vips/default/move", body).status() == 202);
     }
 
     private void theExampleTellsElsewhereFromErrors() throws IOException {
