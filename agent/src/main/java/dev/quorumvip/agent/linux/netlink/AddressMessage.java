@@ -57,6 +57,13 @@ record AddressMessage(
                 validLifetime.toSeconds());
     }
 
+    /** The same without {@code noprefixroute}. FRR 10 does not announce an address that has that flag. */
+    AddressMessage withPrefixRoute() {
+        long without = flags & ~Rtnetlink.IFA_F_NOPREFIXROUTE;
+        return new AddressMessage(
+                ip, prefixLength, scope, interfaceIndex, without, protocol, preferredSeconds, validSeconds);
+    }
+
     static AddressMessage parse(PacketReader in) throws PacketFormatException {
         int start = in.position();
         int family = in.u8("ifa_family");

@@ -49,10 +49,12 @@ final class Precedence {
     /** The request that adds a VIP as it should be, or changes it to that. */
     RtnlChannel.Change addition(AddressOnLink vip, Duration lifetime, int ownFlags) {
         return flags -> {
-            NetlinkWriter request =
-                    message(vip, lifetime).write(new NetlinkWriter(Rtnetlink.RTM_NEWADDR, ownFlags | flags));
+            NetlinkWriter request = new NetlinkWriter(Rtnetlink.RTM_NEWADDR, ownFlags | flags);
+            AddressMessage address = message(vip, lifetime);
             Long metric = metrics.get(vip);
-            return metric == null ? request : request.attributeU32(Rtnetlink.IFA_RT_PRIORITY, metric);
+            return metric == null
+                    ? address.write(request)
+                    : address.withPrefixRoute().write(request).attributeU32(Rtnetlink.IFA_RT_PRIORITY, metric);
         };
     }
 
