@@ -9,10 +9,9 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What docs/ELECTION.md prints for its readers to copy, as it stands there. */
+/** The blocks that docs/ELECTION.md and its example print for readers to copy. */
 public final class Snippet {
-    private static final Path DOCUMENT =
-            Path.of(requireNonNull(System.getProperty("quorumvip.home")), "docs/ELECTION.md");
+    private static final Path DOCS = Path.of(requireNonNull(System.getProperty("quorumvip.home")), "docs");
 
     private Snippet() {}
 
@@ -21,9 +20,10 @@ public final class Snippet {
         Pattern block =
                 Pattern.compile("<!-- snippet: " + Pattern.quote(name) + " -->\\n```[a-z]*\\n(.*?)```", Pattern.DOTALL);
         try {
-            Matcher matcher = block.matcher(Files.readString(DOCUMENT));
+            Matcher matcher = block.matcher(Files.readString(DOCS.resolve("ELECTION.md"))
+                    + Files.readString(DOCS.resolve("examples/consul/README.md")));
             if (!matcher.find()) {
-                throw new IllegalArgumentException(DOCUMENT + " has no snippet '" + name + "'");
+                throw new IllegalArgumentException("the docs have no snippet '" + name + "'");
             }
             return matcher.group(1);
         } catch (IOException e) {
