@@ -139,6 +139,7 @@ public final class ConnectionBench {
             Optional<Duration> serverWaited = departure.isPlanned() ? awaitEnd(server, bound) : Optional.empty();
             Instant repaired = Instant.now();
             departure.repair(standing.services(), holder);
+            Cluster.await(SETTLED, standing::whole);
             return new Waited(clientWaited, departure.isPlanned() ? serverWaited : awaitEnd(server, repaired));
         }
     }
