@@ -36,12 +36,12 @@ import picocli.CommandLine.Spec;
         defaultValueProvider = Operator.Environment.class,
         description = {
             "Sends VirtualIP resources to the agents, and writes the agents' state into the resources.",
-            "VIPs fail over without it."
+            "VIPs fail over without the operator."
         },
         footer = {
             "",
             "Each option can also be given in the environment, as QUORUMVIP_OPERATOR_ and its name in capitals.",
-            "Exit codes: 0 stopped; 1 it could not start; 2 wrong usage."
+            "Exit codes: 0 stopped; 1 the operator could not start; 2 wrong usage."
         })
 public final class Operator implements Callable<Integer> {
     private static final int PORT_MAX = 65_535;
@@ -56,13 +56,13 @@ public final class Operator implements Callable<Integer> {
             description = "the operator's namespace, for its Lease and ConfigMap; default: ${DEFAULT-VALUE}")
     private String namespace = "quorum-vip";
 
-    @Option(names = "--identity", description = "its name among the replicas; default: HOSTNAME, with something random")
+    @Option(names = "--identity", description = "the unique name of this replica; default: HOSTNAME with a random suffix")
     private String identity = "";
 
     @Option(
             names = "--agent-namespaces",
             split = ",",
-            description = "the namespaces of agent Pods; default: its own namespace and kube-system, for static Pods")
+            description = "the namespaces of agent Pods; default: the operator's namespace and kube-system, for static Pods")
     private List<String> agentNamespaces = List.of();
 
     @Option(names = "--agent-selector", description = "labels of agents' Pods; default: ${DEFAULT-VALUE}")
@@ -76,13 +76,13 @@ public final class Operator implements Callable<Integer> {
     @Option(
             names = "--founders",
             description =
-                    "how many agents found the cluster: 1, 3, 5 or 7; fewer if there are fewer; default: ${DEFAULT-VALUE}")
+                    "how many agents found the cluster: 1, 3, 5 or 7; fewer if fewer agents exist; default: ${DEFAULT-VALUE}")
     private int founders = 3;
 
     @Option(
             names = "--zone-label",
             description =
-                    "the label of nodes over whose values founders are spread; as the agents' own; default: ${DEFAULT-VALUE}")
+                    "spread the founders over the values of this node label; use the same label as on the agents; default: ${DEFAULT-VALUE}")
     private String zoneLabel = "topology.kubernetes.io/zone";
 
     @Option(
@@ -93,12 +93,12 @@ public final class Operator implements Callable<Integer> {
 
     @Option(
             names = "--http-port",
-            description = "serves /livez, /readyz and /metrics; 0 for any free port; default: ${DEFAULT-VALUE}")
+            description = "the port for /livez, /readyz and /metrics; 0 for any free port; default: ${DEFAULT-VALUE}")
     private int httpPort = 8080;
 
     @Option(
             names = "--tls-cert-file",
-            description = "its certificate for the agents, PEM; without it, the operator uses plain HTTP")
+            description = "the operator's client certificate for the agents, PEM; without it, the operator uses plain HTTP")
     private String tlsCertFile = "";
 
     @Option(names = "--tls-key-file", description = "the certificate's key, PEM")
@@ -132,7 +132,7 @@ public final class Operator implements Callable<Integer> {
             names = "--egress-except",
             split = ",",
             description =
-                    "destinations that are exempt from source NAT for Services with the label quorumvip.io/egress; node and Pod networks always are")
+                    "destinations that are exempt from source NAT for Services with the label quorumvip.io/egress; node and Pod networks are always exempt")
     private List<String> egressExcept = List.of();
 
     @Option(
@@ -153,7 +153,7 @@ public final class Operator implements Callable<Integer> {
 
     @Option(
             names = "--tls-validity-days",
-            description = "the validity of the certificates that it creates; default: ${DEFAULT-VALUE}")
+            description = "the validity of the certificates that the operator creates; default: ${DEFAULT-VALUE}")
     private int tlsValidityDays = 3650;
 
     @Option(names = "--log-format", description = "${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}")
@@ -309,7 +309,7 @@ public final class Operator implements Callable<Integer> {
         @Override
         public String[] getVersion() {
             String version = Operator.class.getPackage().getImplementationVersion();
-            return new String[] {"quorumvip-operator " + (version == null ? "of no release" : version)};
+            return new String[] {"quorumvip-operator " + (version == null ? "(development build)" : version)};
         }
     }
 }

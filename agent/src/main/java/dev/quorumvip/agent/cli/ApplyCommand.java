@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         name = "apply",
         description =
                 "Create or update virtual IPs from files: all changes, or none. A file has definitions by name under"
-                        + " 'vips:', as 'quorumvip vip list -o yaml' prints them; VirtualIP manifests; or one definition, named after the file. '-f -' reads standard input.")
+                        + " 'vips:', as 'quorumvip vip list -o yaml' prints them; VirtualIP manifests; or a single definition that is named after the file. '-f -' reads standard input.")
 final class ApplyCommand extends PrintingCommand {
     private static final String PATH = "/v1/apply";
 
@@ -34,7 +34,7 @@ final class ApplyCommand extends PrintingCommand {
             names = {"-f", "--file"},
             paramLabel = "FILE|DIR",
             required = true,
-            description = "YAML or JSON, or a directory with such files; may be repeated")
+            description = "a YAML or JSON file, or a directory with such files; may be repeated")
     private List<Path> files = List.of();
 
     @Option(

@@ -29,16 +29,14 @@ final class CallOptions {
             names = "--tls-cert-file",
             paramLabel = "FILE",
             defaultValue = "${env:QUORUMVIP_TLS_CERT_FILE}",
-            description = "PEM file with your certificate, for agents that use TLS. One for the DNS name "
-                    + "operator.quorumvip may make changes; one for agent.quorumvip may only read. Needs the "
-                    + "other two files (env QUORUMVIP_TLS_CERT_FILE)")
+            description = "PEM file with your certificate, for agents that use TLS. A certificate for the DNS name operator.quorumvip allows changes; a certificate for agent.quorumvip is read-only. Requires --tls-key-file and --tls-ca-file (env QUORUMVIP_TLS_CERT_FILE)")
     private @Nullable String certificate;
 
     @Option(
             names = "--tls-key-file",
             paramLabel = "FILE",
             defaultValue = "${env:QUORUMVIP_TLS_KEY_FILE}",
-            description = "PEM file with its private key (env QUORUMVIP_TLS_KEY_FILE)")
+            description = "PEM file with the certificate's private key (env QUORUMVIP_TLS_KEY_FILE)")
     private @Nullable String key;
 
     @Option(

@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "clear",
         description = "Remove addresses, routes and nftables tables left by a stopped or killed agent. "
-                + "This also removes the fence: use it only if no agent will start here again.")
+                + "This also removes the kernel fence, so run it only if no agent will start here again.")
 final class ClearCommand extends PrintingCommand {
     private static final int USUAL_PORT = 8800;
 

@@ -19,7 +19,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "doctor",
         description =
-                "Check whether an agent can work on this machine, and show the findings of the running one. Takes the options of start, reads the "
+                "Check whether an agent can work on this machine, and show the findings of the running agent. Takes the options of start, reads the "
                         + "same environment and file, and skips checks for which a setting is missing. Run it as "
                         + "root, or with the agent's user and capabilities.",
         mixinStandardHelpOptions = true,

@@ -26,12 +26,11 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "elect",
         description = {
-            "Decide by a lock in Consul which machine holds a VIP. vip-manager follows that decision, "
-                    + "or with --bind this program holds the VIP itself. It needs no quorum-vip cluster.",
+            "Decide by a lock in Consul which machine holds a VIP. vip-manager follows that decision. With --bind, this command holds the VIP itself. The command needs no quorum-vip cluster.",
             "Flags override Consul's environment variables (CONSUL_HTTP_ADDR, CONSUL_HTTP_TOKEN, CONSUL_HTTP_TOKEN_FILE,"
                     + " CONSUL_HTTP_SSL, CONSUL_HTTP_SSL_VERIFY, CONSUL_CACERT, CONSUL_CAPATH, CONSUL_CLIENT_CERT,"
                     + " CONSUL_CLIENT_KEY, CONSUL_TLS_SERVER_NAME, CONSUL_NAMESPACE), which override vip-manager's file."
-                    + " Durations are Go's: 10s, 1m30s, 500ms."
+                    + " Durations use Go syntax: 10s, 1m30s, 500ms."
         },
         modelTransformer = ElectCommand.ElectOptions.class,
         mixinStandardHelpOptions = true,
@@ -39,7 +38,7 @@ import picocli.CommandLine.Spec;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:stopped; the lock and the session were released",
-            "1:it could not start, had to give up, or the key is no lock",
+            "1:the command could not start, had to give up, or the key is no lock",
             "2:the configuration is wrong; every problem has been printed"
         })
 public final class ElectCommand implements Callable<Integer> {

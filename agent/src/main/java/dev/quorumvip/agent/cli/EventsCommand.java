@@ -64,7 +64,7 @@ final class EventsCommand extends PrintingCommand {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "show new events until Ctrl-C; if the agent goes away, continue with the next one")
+            description = "show new events until Ctrl-C; if the agent becomes unavailable, continue with the next agent")
     private boolean follow;
 
     @Option(

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         name = "init",
         description =
                 "Create a cluster on this machine. Adds the agent's settings to its configuration file, creates a "
-                        + "secret, starts the service, sets the virtual IP, and prints the command for other machines to join.")
+                        + "secret, starts the service, sets the virtual IP, and prints the command that other machines run to join.")
 final class InitCommand extends PrintingCommand {
     /** The default cluster port. */
     static final int PORT = 8800;
@@ -59,7 +59,7 @@ final class InitCommand extends PrintingCommand {
             names = "--bind-cluster",
             paramLabel = "IP:PORT",
             description =
-                    "this machine's cluster address; default: bind-cluster in the configuration file, or its address in the virtual IP's subnet, and port 8800")
+                    "this machine's cluster address; default: bind-cluster in the configuration file, or else this machine's address in the virtual IP's subnet with port 8800")
     private @Nullable String bindCluster;
 
     InitCommand() {

@@ -42,7 +42,7 @@ final class JoinCommand extends PrintingCommand {
 
     @Option(
             names = "--witness",
-            description = "vote, but hold no virtual IP, as a third machine beside two servers; it needs no "
+            description = "vote, but hold no virtual IP, for example as a third machine beside two servers; a witness needs no "
                     + "interface in their network")
     private boolean witness;
 
@@ -50,7 +50,7 @@ final class JoinCommand extends PrintingCommand {
             names = "--bind-cluster",
             paramLabel = "IP:PORT",
             description =
-                    "this machine's cluster address; default: bind-cluster in the configuration file, or the source address of the route to MEMBER, and MEMBER's port")
+                    "this machine's cluster address; default: bind-cluster in the configuration file, or else the source address of the route to MEMBER with MEMBER's port")
     private @Nullable String bindCluster;
 
     JoinCommand() {

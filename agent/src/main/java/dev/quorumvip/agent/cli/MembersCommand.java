@@ -41,14 +41,13 @@ final class MembersCommand extends PrintingCommand {
 
     @Command(
             name = "add",
-            description = "Print the command for another machine to join. It contains the cluster secret. Run it as "
-                    + "root on a member.")
+            description = "Print the command for another machine to join. The output contains the cluster secret. Run it as root on a member.")
     void add(@Mixin ConnectionOptions connection) throws AgentCallException {
         String secret = AgentService.ofThisMachine()
                 .secret()
                 .filter(text -> text.matches("[!-~]+"))
                 .orElseThrow(() -> new CommandFailedException(
-                        "this machine has no cluster secret that is text: copy the secret and the"
+                        "this machine has no cluster secret in text form: copy the secret and the"
                                 + " configuration to the other machine"));
         ClusterStanding standing = connection.client().get("/v1/cluster", ClusterStanding.class);
         print(InitCommand.joining(ClusterAddress.parse(standing.node().clusterAddress()), secret));
@@ -57,9 +56,9 @@ final class MembersCommand extends PrintingCommand {
     @Command(
             name = "remove",
             description = "Remove a member for good. The machine can come back only as a new member, with an empty "
-                    + "data directory. Waits until its vote has moved.")
+                    + "data directory. Waits until the member's vote has moved.")
     void remove(
-            @Parameters(paramLabel = "ID|NAME", description = "its number or name, as 'members list' shows it")
+            @Parameters(paramLabel = "ID|NAME", description = "the member's number or name, as 'members list' shows it")
                     String idOrName,
             @Option(
                             names = {"-y", "--yes"},
@@ -76,7 +75,7 @@ final class MembersCommand extends PrintingCommand {
             throw new CommandFailedException("nothing was changed");
         }
         client.delete(path(idOrName));
-        print("member " + idOrName + " leaves; 'quorumvip members list' shows when it is gone");
+        print("member " + idOrName + " is being removed; 'quorumvip members list' shows when it is gone");
         new VoteWait(client, idOrName).afterRemoval().ifPresent(this::print);
     }
 

@@ -17,10 +17,10 @@ final class NodeCommand extends PrintingCommand {
     @Command(
             name = "drain",
             description = "Move a node's virtual IPs to other nodes, one after the other, and give it no new ones "
-                    + "until undrain. It keeps those that no other node can have. If the cluster needs the node's "
+                    + "until undrain. The node keeps those that no other node can have. If the cluster needs the node's "
                     + "vote, waits until that has moved to another node.")
     void drain(
-            @Parameters(paramLabel = "ID|NAME", description = "its number or name, as 'members list' shows it")
+            @Parameters(paramLabel = "ID|NAME", description = "the member's number or name, as 'members list' shows it")
                     String idOrName,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
@@ -32,7 +32,7 @@ final class NodeCommand extends PrintingCommand {
 
     @Command(name = "undrain", description = "Allow a node to hold virtual IPs again.")
     void undrain(
-            @Parameters(paramLabel = "ID|NAME", description = "its number or name, as 'members list' shows it")
+            @Parameters(paramLabel = "ID|NAME", description = "the member's number or name, as 'members list' shows it")
                     String idOrName,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {

@@ -35,7 +35,7 @@ final class OwnAddresses {
                 .findFirst()
                 .orElseThrow(() -> new CommandFailedException(
                         "no interface of this machine has an address in the subnet of " + vip + "; it has " + text(all)
-                                + ". Check the address, or give this machine's with --bind-cluster IP:PORT"));
+                                + ". Check the address, or give this machine's address with --bind-cluster IP:PORT"));
     }
 
     /** The only one that is there, apart from loopback. */

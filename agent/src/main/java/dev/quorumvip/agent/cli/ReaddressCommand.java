@@ -27,7 +27,7 @@ final class ReaddressCommand extends PrintingCommand {
             paramLabel = "IP[:PORT]",
             arity = "0..1",
             description =
-                    "the new cluster address; default: the source address of the route to the other members, and the current port")
+                    "the new cluster address; default: the source address of the route to the other members, with the current port")
     private @Nullable String address;
 
     ReaddressCommand() {
@@ -61,7 +61,7 @@ final class ReaddressCommand extends PrintingCommand {
             print("This machine is in the cluster at " + own + ":\n");
             print(Answers.members(member.client()));
             if (!replaced) {
-                print("\nBefore another machine goes, wait until " + former
+                print("\nBefore you readdress another machine, wait until " + former
                         + " is gone from 'quorumvip members list' and "
                         + cluster.voters().size() + " members vote.");
             }

@@ -20,7 +20,7 @@ final class RebalanceCommand extends PrintingCommand {
     @Option(
             names = "--policy",
             paramLabel = "once|always|never",
-            description = "once: now; always: from now on, whenever they are uneven; never: stop doing so; default: "
+            description = "once: now; always: from now on, whenever they are uneven; never: stop rebalancing; default: "
                     + "once")
     private @Nullable String policy;
 
@@ -49,7 +49,7 @@ final class RebalanceCommand extends PrintingCommand {
     private static String done(RebalancePolicy policy) {
         return switch (policy) {
             case ONCE -> "virtual IPs are being spread; 'quorumvip status' shows where they are";
-            case ALWAYS -> "virtual IPs are spread from now on; 'quorumvip rebalance --policy never' ends that";
+            case ALWAYS -> "virtual IPs are spread from now on; 'quorumvip rebalance --policy never' stops rebalancing";
             case NEVER -> "virtual IPs stay where they are";
         };
     }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "recover",
         description = {
-            "Recover a cluster that has lost the majority of its voters for good.",
+            "Recover a cluster that has lost the majority of its voters permanently.",
             "Run it on one surviving machine, with the agent running. That machine founds a new cluster with the"
                     + " same virtual IPs, and probes each address before it claims it. The command refuses while a"
                     + " majority answers. Switch the lost machines off first."
@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
         exitCodeList = {
             "0:done; with --dry-run, a recovery is possible",
             "1:refused, declined or failed",
-            "2:wrong usage, or no terminal to ask on and no --yes"
+            "2:wrong usage, or no terminal for the confirmation and no --yes"
         })
 final class RecoverCommand extends PrintingCommand {
     /** The founder waits for the longest lease, which may be half a minute. */
@@ -47,10 +47,10 @@ final class RecoverCommand extends PrintingCommand {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "do not ask; for scripts")
+            description = "do not ask for confirmation; for scripts")
     private boolean yes;
 
-    @Option(names = "--dry-run", description = "show who answers, what is kept and what is risked; change nothing")
+    @Option(names = "--dry-run", description = "show which members answer, what is kept and what is at risk; change nothing")
     private boolean dryRun;
 
     @Option(
@@ -138,9 +138,9 @@ final class RecoverCommand extends PrintingCommand {
             return;
         }
         if (!asking.canAsk()) {
-            throw CommandFailedException.usage("nothing was changed: there is no terminal to ask on; add --yes");
+            throw CommandFailedException.usage("nothing was changed: there is no terminal for the confirmation; add --yes");
         }
-        if (!asking.agrees("Are the machines that do not answer switched off, and should this one take over?")) {
+        if (!asking.agrees("Are the machines that do not answer switched off, and should this machine take over?")) {
             throw new CommandFailedException("nothing was changed");
         }
     }
@@ -166,7 +166,7 @@ final class RecoverCommand extends PrintingCommand {
             }
             if (standing.state() == MembershipState.REMOVED) {
                 throw new CommandFailedException(
-                        "a later recovery on another machine has replaced this one: see 'quorumvip status'");
+                        "a later recovery on another machine has replaced this recovery: see 'quorumvip status'");
             }
             return standing.state() == MembershipState.MEMBER
                     && standing.quorum().state() == QuorumState.CONFIRMED;

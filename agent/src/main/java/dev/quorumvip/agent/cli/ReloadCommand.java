@@ -18,7 +18,7 @@ final class ReloadCommand extends PrintingCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
 
-    @Option(names = "--pid", paramLabel = "PID", description = "the agent's process")
+    @Option(names = "--pid", paramLabel = "PID", description = "the agent's process ID")
     private int pid;
 
     @Override

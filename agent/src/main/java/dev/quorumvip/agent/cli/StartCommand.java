@@ -31,9 +31,7 @@ import picocli.CommandLine.Spec;
             "0:the agent was stopped, and released its VIPs",
             "1:the agent could not start, or failed",
             "2:the configuration is wrong; every problem has been printed",
-            "78:a restart does not help. The machine is not set up: run 'quorumvip init' or 'join'. Or it was "
-                    + "copied, restored or removed from the cluster, or its address has changed: 'quorumvip reset' "
-                    + "makes it a new node"
+            "78:a restart does not help. If the machine is not set up, run 'quorumvip init' or 'join'. If it was copied, restored or removed from the cluster, or its address has changed, 'quorumvip reset' makes it a new node"
         })
 public final class StartCommand implements Callable<Integer> {
     private static final Logger log = LoggerFactory.getLogger(StartCommand.class);

@@ -35,9 +35,9 @@ final class VipCommand extends PrintingCommand {
     static final String PATH = "/v1/vips";
 
     private static final String UNCONFIRMED =
-            "UNCONFIRMED: this node has no quorum. These are the newest definitions that it has; other members may have newer ones.";
+            "UNCONFIRMED: this node has no quorum. These are the newest definitions on this node; other members may have newer definitions.";
     private static final String TAKE_OVER = "?takeOver=true";
-    private static final String OWNED = "change it even if it has an owner, such as a VirtualIP in Kubernetes";
+    private static final String OWNED = "change the virtual IP even if it has an owner, such as a VirtualIP in Kubernetes";
     private static final Duration ASK_AGAIN = Duration.ofMillis(20);
 
     private final Editor editor;
@@ -85,7 +85,7 @@ final class VipCommand extends PrintingCommand {
             description = "Create or replace a virtual IP. Omitted settings return to their defaults; 'vip patch' and"
                     + " 'vip edit' change single settings.")
     void set(
-            @Parameters(paramLabel = "NAME", description = "its name, a DNS label") String name,
+            @Parameters(paramLabel = "NAME", description = "the virtual IP's name, a DNS label") String name,
             @Parameters(
                             paramLabel = "ADDRESS/PREFIX",
                             arity = "0..*",
@@ -102,7 +102,7 @@ final class VipCommand extends PrintingCommand {
                     Path file,
             @Option(
                             names = "--take-over",
-                            description = "replace it even if it has an owner, such as a VirtualIP in Kubernetes")
+                            description = "replace the virtual IP even if it has an owner, such as a VirtualIP in Kubernetes")
                     boolean takeOver,
             @Mixin VipSetOptions options,
             @Mixin ConnectionOptions connection)
@@ -163,7 +163,7 @@ final class VipCommand extends PrintingCommand {
             @Parameters(
                             paramLabel = "ADDRESS/PREFIX",
                             arity = "0..*",
-                            description = "replace all its addresses; default: keep them")
+                            description = "replace all addresses of the virtual IP; default: keep them")
                     @Nullable
                     List<String> addresses,
             @Option(
@@ -300,7 +300,7 @@ final class VipCommand extends PrintingCommand {
             @Parameters(paramLabel = "NAME", description = "its name") String name,
             @Option(
                             names = "--take-over",
-                            description = "delete it even if it has an owner, such as a VirtualIP in Kubernetes")
+                            description = "delete the virtual IP even if it has an owner, such as a VirtualIP in Kubernetes")
                     boolean takeOver,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {

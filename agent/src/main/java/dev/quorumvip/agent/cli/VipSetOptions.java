@@ -15,37 +15,37 @@ final class VipSetOptions {
     @Option(
             names = {"-i", "--interface"},
             paramLabel = "IF",
-            description = "the interface to bind it to, or a pattern such as 'eth*'; default: each node's own --iface")
+            description = "the interface for the virtual IP, or a pattern such as 'eth*'; default: each node's own --iface")
     private @Nullable String interfaceName;
 
     @Option(
             names = "--interface-by-subnet",
-            description = "bind it to the interface that has an address in the virtual IP's subnet")
+            description = "bind the virtual IP to the interface that has an address in the same subnet")
     private boolean interfaceBySubnet;
 
     @Option(
             names = "--node",
             paramLabel = "NODE",
             split = ",",
-            description = "only these nodes may hold it; may be repeated")
+            description = "only these nodes may hold the virtual IP; may be repeated")
     private @Nullable List<String> nodes;
 
     @Option(
             names = "--select",
             paramLabel = "KEY=VALUE",
-            description = "only nodes with this label may have it; may be repeated")
+            description = "only nodes with this label may hold the virtual IP; may be repeated")
     private @Nullable Map<String, String> nodeSelector;
 
     @Option(
             names = "--priority",
             paramLabel = "NODE=N",
-            description = "how much a node is preferred, 0 to 1000, 100 for those not named; may be repeated")
+            description = "a node's priority, 0 to 1000; higher is preferred, and unlisted nodes have 100; may be repeated")
     private @Nullable Map<String, Integer> priorities;
 
     @Option(
             names = "--preempt",
             paramLabel = "never|always|TIME",
-            description = "whether it moves from a healthy holder to a node with a higher priority: never, always (at "
+            description = "whether the virtual IP moves from a healthy holder to a node with a higher priority: never, always (at "
                     + "once), or after that node has been available for a time such as 30s; default: never")
     private @Nullable String preempt;
 
@@ -55,13 +55,13 @@ final class VipSetOptions {
             converter = CheckOption.Converter.class,
             description = "a health check that the holder must pass, such as web=listening:443, proxy=process:haproxy, "
                     + "primary=http://127.0.0.1:8008/primary or "
-                    + "db=tcp://127.0.0.1:5432; may be repeated. A file can say more about checks")
+                    + "db=tcp://127.0.0.1:5432; may be repeated. More check settings are available with --file")
     private @Nullable List<CheckOption> checks;
 
     @Option(
             names = "--if-none-healthy",
             paramLabel = "release|stay",
-            description = "what to do when the checks pass on no node: release it, or leave it where it is; default: "
+            description = "what to do when the checks pass on no node: release the virtual IP, or leave it where it is; default: "
                     + "release")
     private @Nullable String ifNoneHealthy;
 
@@ -93,19 +93,18 @@ final class VipSetOptions {
     @Option(
             names = "--failover-profile",
             paramLabel = "PROFILE",
-            description = "the timing it needs: fast, balanced or conservative. It does not change the agents' "
-                    + "timing: an agent with another one refuses it, and only nodes with this one get it")
+            description = "the failover profile that the virtual IP requires: fast, balanced or conservative. This does not change the agents' timing. An agent with a different profile refuses the definition, and only nodes with this profile can hold the virtual IP")
     private @Nullable String failoverProfile;
 
     @Option(
             names = "--on-quorum-loss",
             paramLabel = "release|keep",
             description =
-                    "when the holder reaches no majority of the voters. release: remove it, so that it is never on two nodes. keep: keep serving it, although the others may give it to another node. "
+                    "what to do if the holder cannot reach a majority of the voters. release: remove the virtual IP, so that it is never on two nodes. keep: keep serving it, although the majority may assign it to another node. "
                             + "Then two nodes answer, and both may be written to; default: release")
     private @Nullable String onQuorumLoss;
 
-    @Option(names = "--paused", description = "leave it where it is, and give it to no other node")
+    @Option(names = "--paused", description = "keep the virtual IP where it is, and assign it to no other node")
     private boolean paused;
 
     @Option(
@@ -133,7 +132,7 @@ final class VipSetOptions {
             paramLabel = "IP[/PREFIX]",
             description =
                     "a container or network that sends through the holder: its connections leave with the virtual "
-                            + "IP as their source; may be repeated. A file can name exceptions")
+                            + "IP as their source; may be repeated. Exceptions can be set with --file")
     private @Nullable List<String> egressFrom;
 
     @Option(
@@ -147,7 +146,7 @@ final class VipSetOptions {
     @Option(
             names = "--connections",
             paramLabel = "reset|keep",
-            description = "when it moves: reset open TCP connections, or leave them to time out; default: reset")
+            description = "what to do when the virtual IP moves: reset open TCP connections, or leave them to time out; default: reset")
     private @Nullable String connections;
 
     VipSpec spec(List<String> addresses) {

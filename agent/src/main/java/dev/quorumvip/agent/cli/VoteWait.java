@@ -35,7 +35,7 @@ record VoteWait(AgentClient agent, String idOrName) {
         if (isNeeded(status)) {
             return Optional.of(
                     "WARNING  the cluster has no quorum without " + idOrName
-                            + ": its vote moves only to a running member that is not drained, and only if all run 0.3.0 or later");
+                            + ": its vote moves only to a running member that is not drained, and only if all members run 0.3.0 or later");
         }
         return Optional.ofNullable(status.failureTolerance())
                 .filter(tolerance -> tolerance.failures() == 0)

@@ -50,7 +50,7 @@ class DoctorCommandTest {
         assertThat(run.out().lines())
                 .allMatch(line -> line.matches("(OK  |INFO|WARN|FAIL)  .*"))
                 .anyMatch(line -> line.startsWith("WARN  configuration")
-                        && line.contains("nothing known of data-dir, bind-cluster, iface"))
+                        && line.contains("no value given for data-dir, bind-cluster, iface"))
                 .anyMatch(line -> line.contains("CAP_NET_ADMIN"))
                 .noneMatch(line -> line.contains("interface"));
     }

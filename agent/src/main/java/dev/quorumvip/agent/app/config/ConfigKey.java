@@ -12,12 +12,11 @@ import java.util.Optional;
 public enum ConfigKey {
     DATA_DIR(
             "DIR",
-            "Directory for the agent's identity, promises and log; created if it does not exist. "
-                    + "Required. A node that loses it comes back as a new member."),
+            "Directory for the agent's identity, promises and log; created if it does not exist. Required. A node that loses this directory comes back as a new member."),
     BIND_CLUSTER(
             "HOST[:PORT]",
             "This agent's address for the other agents, TCP and UDP; the default port is 8800. Not 0.0.0.0, because the other agents connect to it. Default: the address in --initial-peers or "
-                    + "--join that belongs to this machine. Required if there is none."),
+                    + "--join that belongs to this machine. Required if neither lists such an address."),
     BIND_HTTP(
             "HOST:PORT",
             "Where the REST endpoints listen; :9900 for all addresses of this machine. Default: 127.0.0.1:9900"),
@@ -33,7 +32,7 @@ public enum ConfigKey {
                     + "Required."),
     JOIN(
             "HOST[:PORT][,...]",
-            "Members of the cluster to join. The agent asks until one answers, and ignores this once it "
+            "Members of the cluster to join. The agent asks until one answers, and ignores this option once it "
                     + "has joined."),
     INITIAL_PEERS(
             "HOST[:PORT][,...]",
@@ -42,8 +41,7 @@ public enum ConfigKey {
                     + "Cannot be combined with --join."),
     AWAIT_FOUNDING(
             "true|false",
-            "Until the agent is in a cluster, wait for POST /v1/cluster to say which one to found or "
-                    + "join. Cannot be combined with --join and --initial-peers. Default: false"),
+            "Until the agent is in a cluster, wait for POST /v1/cluster to specify which cluster to found or join. Cannot be combined with --join and --initial-peers. Default: false"),
     NODE_NAME(
             "NAME",
             "This machine's name in status and logs, a DNS label or labels joined by dots. Default: the host name up to its first dot"),
@@ -58,10 +56,10 @@ public enum ConfigKey {
     DOWNGRADE_WINDOW(
             "TIME",
             "How long after the last restart of a member you can still go back to the former release. "
-                    + "New features work only afterwards. Use the same value on all agents. Default: 5m"),
+                    + "New features work only after this time. Use the same value on all agents. Default: 5m"),
     ALLOW_EXEC_CHECKS(
             "true|false",
-            "Let health checks run any program as the agent's user, so that anyone who may set a VIP can. Prefer listing "
+            "Let health checks run any program as the agent's user, so that anyone who may set a VIP can run any program. Prefer listing "
                     + "the commands under allowed-check-commands in the YAML file. Default: false"),
     CLUSTER_SECRET_FILE(
             "FILE",
@@ -73,18 +71,17 @@ public enum ConfigKey {
             "PEM file with this agent's certificate, for the DNS name agent.quorumvip. Together with "
                     + "--tls-key-file and --tls-ca-file it turns on TLS for REST and for the Raft log. The files "
                     + "are read again when they change."),
-    TLS_KEY_FILE("FILE", "PEM file with its private key."),
+    TLS_KEY_FILE("FILE", "PEM file with the certificate's private key."),
     TLS_CA_FILE(
             "FILE",
-            "PEM file with the CA that signed the certificates of agents and operators. It may have "
-                    + "several CAs while you replace one."),
+            "PEM file with the CA that signed the certificates of agents and operators. The file may contain several CAs during a CA rotation."),
     FAILOVER_PROFILE(
             "PROFILE",
             "How soon VIPs of a dead machine move. fast: lease 200ms, renewed every 40ms. balanced: "
                     + "500ms, 100ms. conservative: 2s, 400ms. Default: balanced"),
-    LEASE_DURATION("TIME", "How long a lease lasts after its renewal, 100ms to 30s. Default: the profile's"),
+    LEASE_DURATION("TIME", "How long a lease lasts after its renewal, 100ms to 30s. Default: set by --failover-profile"),
     RENEW_INTERVAL(
-            "TIME", "How often leases are renewed, 10ms to a fifth of the lease duration. Default: the profile's"),
+            "TIME", "How often leases are renewed, 10ms to a fifth of the lease duration. Default: set by --failover-profile"),
     KERNEL_FENCE(
             "MODE",
             "auto: enforce the end of a lease in the kernel, with nftables; without nftables, failover takes longer. required: refuse to start without nftables. off: do not use nftables. Default: auto"),
@@ -95,7 +92,7 @@ public enum ConfigKey {
     RT_PRIORITY(
             "N",
             "1 to 99: run the threads that keep leases with real-time priority (SCHED_RR), so that a "
-                    + "busy machine does not delay them. Needs CAP_SYS_NICE. Default: 0, nice -10 where allowed"),
+                    + "busy machine does not delay them. Needs CAP_SYS_NICE. Default: 0, which uses nice -10 where allowed"),
     LOG_FORMAT("FORMAT", "text or json. Default: text"),
     LOG_LEVEL("LEVEL", "error, warn, info, debug or trace, for the agent and not its libraries. Default: info");
 

@@ -13,8 +13,7 @@ import picocli.CommandLine.Spec;
 /** {@code quorumvip completion}. */
 @Command(
         name = "completion",
-        description = "Print shell completion or the manual page. Use it with 'source <(quorumvip completion bash)'. "
-                + "The packages install both.")
+        description = "Print shell completion or the manual page. The packages install both. To load the completion manually, run 'source <(quorumvip completion bash)'.")
 public final class CompletionCommand implements Callable<Integer> {
     private static final String PROGRAM = "quorumvip";
 

@@ -48,7 +48,7 @@ final class ManualPage {
             systemctl restart nginx
             quorumvip vip resume web
 
-            Empty a machine for maintenance, and use it again:
+            Drain a machine for maintenance, and undrain it afterwards:
             quorumvip node drain node2
             quorumvip node undrain node2
 

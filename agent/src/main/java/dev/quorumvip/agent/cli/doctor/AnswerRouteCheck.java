@@ -45,7 +45,7 @@ record AnswerRouteCheck(AddressTable addresses, LinkTable links, RouteTable rout
             for (BoundAddress vip : vips) {
                 Optional<String> other = otherThan(vip.interfaceIndex(), vip.ip(), all);
                 if (other.isPresent()) {
-                    return astray("what " + IpText.of(vip.ip()) + " answers", other.get());
+                    return astray("reply traffic of " + IpText.of(vip.ip()), other.get());
                 }
             }
             Optional<Link> usual =
@@ -54,7 +54,7 @@ record AnswerRouteCheck(AddressTable addresses, LinkTable links, RouteTable rout
                     ? otherThan(usual.get().index(), NO_SOURCE, all)
                     : Optional.empty();
             return other.isPresent()
-                    ? astray("what a VIP on " + iface + " answers", other.get())
+                    ? astray("reply traffic of a VIP on " + iface, other.get())
                     : Finding.ok(WHAT, "leave by the interface that the VIP is on");
         } catch (IOException e) {
             return cannotTell(e);

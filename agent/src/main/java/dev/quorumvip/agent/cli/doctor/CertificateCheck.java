@@ -37,7 +37,7 @@ record CertificateCheck(TlsFiles files, InstantSource wallClock) implements Chec
                     ? Finding.warn(WHAT, span, "replace it and its key: the agent needs no restart")
                     : Finding.ok(WHAT, span);
         } catch (TlsFilesException e) {
-            return Finding.fail(WHAT, String.valueOf(e.getMessage()), "have the CA issue one for an agent");
+            return Finding.fail(WHAT, String.valueOf(e.getMessage()), "get an agent certificate from the CA");
         }
     }
 }

@@ -142,7 +142,7 @@ public final class Checks {
         } else if (!config.missing().isEmpty()) {
             String keys = config.missing().stream().map(ConfigKey::yaml).collect(Collectors.joining(", "));
             checks.add(() -> Finding.warn(
-                    "configuration", "nothing known of " + keys, "give doctor the options of start for all checks"));
+                    "configuration", "no value given for " + keys, "give doctor the options of start for all checks"));
         }
     }
 

@@ -21,14 +21,14 @@ final class ClusterPortsCheck {
             return Finding.warn(
                     WHAT,
                     "not tested: the agent is in no cluster",
-                    "if it should be, check the secret, and that UDP is open to its peers and to "
+                    "if it should be a member, check the secret, and that UDP is open to its peers and to "
                             + status.node().clusterAddress());
         }
         if (blocked == null) {
             return Finding.warn(
                     WHAT,
                     "no result: the test still runs, or the leader is unreachable or older than 0.3.0",
-                    "run doctor again in some seconds");
+                    "run doctor again in a few seconds");
         }
         return blocked.isEmpty()
                 ? Finding.ok(WHAT, "open between the running members, TCP and UDP, in both directions")

@@ -29,7 +29,7 @@ record HookCheck(String what, String key, Path program, Optional<Path> dataDir) 
         try {
             return dataDir.isPresent() && Files.exists(dataDir.get()) ? judge(attributes(dataDir.get())) : fine();
         } catch (IOException e) {
-            return Finding.warn(what, "cannot be told: " + e.getMessage(), "run doctor as root");
+            return Finding.warn(what, "cannot be checked: " + e.getMessage(), "run doctor as root");
         }
     }
 

@@ -24,7 +24,7 @@ record PeerCheck(ClusterAddress peer, Duration patience) implements Check {
             return Finding.fail(
                     what,
                     "did not answer within " + patience.toMillis() + " ms",
-                    "open TCP and UDP port " + peer.port() + " in the firewalls between");
+                    "open TCP and UDP port " + peer.port() + " in the firewalls between the machines");
         } catch (ConnectException e) {
             return Finding.warn(
                     what, "cannot be connected to: " + e.getMessage(), "start the agent there, if it does not run");

@@ -42,7 +42,7 @@ record PortCheck(Protocol protocol, String key, HostPort endpoint, Optional<Path
                 return Finding.fail(
                         what,
                         endpoint.host() + " is not an address of this machine",
-                        "give one that 'ip address' shows");
+                        "give an address that 'ip address' shows");
             }
             bind(address);
             return Finding.ok(what, endpoint + " is free");
@@ -65,7 +65,7 @@ record PortCheck(Protocol protocol, String key, HostPort endpoint, Optional<Path
         return Finding.fail(
                 what,
                 endpoint + " cannot be bound: " + e.getMessage(),
-                "stop what 'ss -lnp' shows on port " + endpoint.port() + ", or give another port");
+                "stop the process that 'ss -lnp' shows on port " + endpoint.port() + ", or give another port");
     }
 
     /** Its process, told by the lock on the data directory. */

@@ -82,7 +82,7 @@ final class ProcessChecks {
             return Finding.warn(
                     "kernel fence",
                     "cannot be armed, failover takes seconds instead: " + e.getMessage(),
-                    "give it CAP_NET_ADMIN, and a kernel with nf_tables for arp, ip and ip6, and nft_fib");
+                    "give the agent CAP_NET_ADMIN, and use a kernel with nf_tables for arp, ip and ip6, and nft_fib");
         }
     }
 

@@ -59,7 +59,7 @@ record TranslationChecks(HostFiles host) {
         if (!open.isEmpty()) {
             return Finding.warn(
                     RULES,
-                    "translate " + text(open) + " without a fence: if that is a VIP, this machine serves it without"
+                    "translate " + text(open) + " without a fence: if that address is a VIP, this machine serves it without"
                             + " holding it",
                     "start the agent with the kernel fence, or do not name the VIP in the rule: publish the port on"
                             + " all addresses");
@@ -145,6 +145,6 @@ record TranslationChecks(HostFiles host) {
                         PROXY,
                         "entries for " + String.join(", ", proxied)
                                 + ": this machine may attract the clients of a VIP that it" + " does not hold",
-                        "remove those for VIPs with 'ip neigh del proxy'");
+                        "remove the entries for VIPs with 'ip neigh del proxy'");
     }
 }

@@ -162,7 +162,7 @@ final class ConfigReader {
                     place,
                     Words.split(condition.group(), "").stream().map(Word::text).toList(),
                     false);
-            skipped.explain("is for another machine: to import that one too, add NAME=" + file);
+            skipped.explain("is for another machine: to import that machine too, add NAME=" + file);
             notes.leftOut(skipped, machine);
         }
     }
@@ -233,7 +233,7 @@ final class ConfigReader {
                 begin(place);
                 inline = true;
             } else if (word.is("}") && open.poll() == null) {
-                throw new IOException(place + ": there is a '}' too many");
+                throw new IOException(place + ": there is an unmatched '}'");
             }
         }
         add(words, place, inline);

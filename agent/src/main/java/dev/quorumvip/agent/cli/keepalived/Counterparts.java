@@ -26,7 +26,7 @@ final class Counterparts {
     static String reason(String keyword) {
         return switch (keyword.replaceFirst("^vrrp_", "")) {
             case "virtual_server", "virtual_server_group" ->
-                "quorum-vip balances no load; keepalived can go on with that alone: 'keepalived --check'";
+                "quorum-vip does no load balancing; keepalived can keep running for load balancing alone: 'keepalived --check'";
             case "virtual_routes", "virtual_rules" -> ROUTES;
             case "static_ipaddress", "static_routes", "static_rules" ->
                 "belongs in the machine's network configuration";

@@ -71,9 +71,9 @@ record Import(List<ManifestFile> files, List<String> warnings, List<String> prob
     private static String advice(int machines) {
         String voters = Notes.comment(
                 "Give the cluster three machines: of two, the one that is left cannot know that the other is dead."
-                        + " The third may only vote: 'quorumvip join --witness'.");
+                        + " The third machine can be vote-only: 'quorumvip join --witness'.");
         String others = Notes.comment(
-                "Only one machine's file was given, so every other member may hold these too, with priority 100"
+                "Only one machine's file was given, so every other member may hold these virtual IPs too, with priority 100"
                         + " and the same checks. Import all files together: 'quorumvip import a=a.conf b=b.conf'.");
         return (machines < FEWEST_VOTERS ? voters : "") + (machines == 1 ? others : "");
     }

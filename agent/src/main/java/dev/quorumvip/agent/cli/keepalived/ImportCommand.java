@@ -25,22 +25,20 @@ import picocli.CommandLine.Spec;
         name = "import",
         sortOptions = false,
         description =
-                "Convert keepalived.conf files: the virtual IPs for 'quorumvip apply', and for each machine the settings for its"
-                        + " agent. Every word that is not converted is named in a comment, with its line. Exits with 1 if 'apply'"
+                "Convert keepalived.conf files. Produces the virtual IPs for 'quorumvip apply' and the agent settings for each machine. Every word that is not converted is named in a comment, with its line. Exits with 1 if 'apply'"
                         + " or the agent would refuse the result. Changes nothing on this machine.")
 public final class ImportCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "[NAME=]FILE",
             arity = "1..*",
             description =
-                    "the keepalived.conf of each machine, with the machine's node name (default: this machine's). If several are"
-                            + " given, only machines that have an instance can hold its virtual IP.")
+                    "the keepalived.conf of each machine, with the machine's node name (default: this machine's). If several files are given, only machines that define a VRRP instance can hold its virtual IP.")
     private List<String> files = List.of();
 
     @Option(
             names = "--output-dir",
             paramLabel = "DIR",
-            description = "write the files there instead of printing them: vips.yaml, and one for each machine")
+            description = "write the files to this directory instead of printing them: vips.yaml, and one file for each machine")
     private @Nullable Path outputDir;
 
     @Spec
@@ -74,7 +72,7 @@ public final class ImportCommand implements Callable<Integer> {
             if (named.put(name, Path.of(hasName ? given.substring(equals + 1) : given)) != null) {
                 throw new ParameterException(
                         spec.commandLine(),
-                        "two files are of " + name + ": give each machine's name, as in a=" + given);
+                        "two files belong to " + name + ": give each machine's name, as in a=" + given);
             }
         }
         return named;

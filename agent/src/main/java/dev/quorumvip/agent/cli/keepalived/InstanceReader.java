@@ -152,7 +152,7 @@ final class InstanceReader {
             if (state.word(1).matches("MASTER|BACKUP")) {
                 master |= state.takeValue().equals("MASTER");
             } else {
-                state.explain("keepalived knows only MASTER and BACKUP, and takes this for BACKUP");
+                state.explain("keepalived knows only MASTER and BACKUP, and treats this value as BACKUP");
             }
         }
         vip.priority = instance.last("priority")
@@ -168,7 +168,7 @@ final class InstanceReader {
                 ? owner
                 : (master && (owner || !usesAh))
                         || (owner && instance.all("state").isEmpty());
-        String ignored = "keepalived ignores it with 'state MASTER' or priority 255. To have it, change 'preemption'";
+        String ignored = "keepalived ignores it with 'state MASTER' or priority 255. To enable it, change 'preemption'";
 
         Map<String, Object> preemption = new LinkedHashMap<>(Map.of("mode", "always"));
         Optional<Directive> preempt = instance.last("preempt", "nopreempt");

@@ -38,7 +38,7 @@ record Numbers(Notes notes) {
         Duration given =
                 Duration.ofMillis(new BigDecimal(line.word(1)).movePointRight(3).longValue());
         if (given.isZero()) {
-            line.explain("the default counts");
+            line.explain("is 0, so the default applies");
             return Optional.empty();
         }
         line.translated(0, 2);

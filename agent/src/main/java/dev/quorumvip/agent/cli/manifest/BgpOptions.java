@@ -45,15 +45,14 @@ final class BgpOptions {
             names = "--peer-as",
             split = ",",
             paramLabel = "AS",
-            description = "The routers' AS number: one for all peers, or one "
-                    + "for each in their order. The same as --local-as means iBGP. Required.")
+            description = "The routers' AS number: one for all peers, or one per --peer, in the same order. A number equal to --local-as means iBGP. Required.")
     private List<String> peerAs = new ArrayList<>();
 
     @Option(
             names = "--router-id",
             paramLabel = "IPV4",
             description = "This machine's BGP identifier. Needed if it has no IPv4 "
-                    + "address. Default: the daemon takes one of its IPv4 addresses")
+                    + "address. Default: the routing daemon chooses one of the machine's IPv4 addresses")
     private @Nullable String routerId;
 
     @Option(names = "--password-file", paramLabel = "FILE", description = "File with the sessions' TCP MD5 password.")
@@ -76,7 +75,7 @@ final class BgpOptions {
         if (routerId != null) {
             address("--router-id", routerId, problems).ifPresent(id -> {
                 if (!(id instanceof Inet4Address) || id.isAnyLocalAddress()) {
-                    problems.add("--router-id", "must be an IPv4 address other than 0.0.0.0; any unique one will do");
+                    problems.add("--router-id", "must be an IPv4 address other than 0.0.0.0; any unique address will do");
                 }
                 values.put("router-id", IpText.of(id));
             });
@@ -102,7 +101,7 @@ final class BgpOptions {
         if (peerAs.isEmpty()) {
             problems.add("--peer-as", "is required: the routers' AS number, such as 65000");
         } else if (peerAs.size() > 1 && peerAs.size() != peers.size()) {
-            problems.add("--peer-as", "has " + peerAs.size() + " numbers: give one, or one for each --peer");
+            problems.add("--peer-as", "has " + peerAs.size() + " numbers: give one number, or one for each --peer");
         }
         List<String> numbers =
                 peerAs.stream().map(text -> as("--peer-as", text, problems)).toList();

@@ -30,7 +30,7 @@ public final class ManifestCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "which one: static-pod, daemonset or systemd? For BGP: bird or frr");
+                spec.commandLine(), "missing command: static-pod, daemonset or systemd? For BGP: bird or frr");
     }
 
     /** What the three have in common: read the options, report what is wrong, print or write the files. */
@@ -85,7 +85,7 @@ public final class ManifestCommand implements Runnable {
 
         final void warnWithoutTls(SetupProblems problems) {
             if (!options.tls) {
-                problems.warn("--tls", "without it REST stays on 127.0.0.1, where no operator finds the agents");
+                problems.warn("--tls", "without it REST stays on 127.0.0.1, where the operator cannot reach the agents");
             }
         }
     }
@@ -94,8 +94,7 @@ public final class ManifestCommand implements Runnable {
     @Command(
             name = "static-pod",
             description = "A Pod for /etc/kubernetes/manifests of this machine, and its configuration. With kubeadm, "
-                    + "a kubelet runs only after kubeadm init or join. So give the first machine --peers with "
-                    + "only itself, and the others --join.")
+                    + "a kubelet runs only after kubeadm init or join. So on the first machine, list only that machine in --peers. On the other machines, use --join.")
     static final class StaticPod extends Kind {
         @Mixin
         private ManifestOptions.OfMachine machine = new ManifestOptions.OfMachine();
@@ -108,7 +107,7 @@ public final class ManifestCommand implements Runnable {
             if (options.peers != null && options.peers.size() > 1) {
                 problems.warn(
                         "--peers",
-                        "the virtual IP comes up once a majority of these run their agents, and a kubelet starts none before 'kubeadm join'; see docs/CONTROL-PLANE.md");
+                        "the virtual IP comes up once a majority of these machines run their agents, but a kubelet starts no agent before 'kubeadm join'; see docs/CONTROL-PLANE.md");
             }
             warnWithoutTls(problems);
             return reader.ofMachine(machine).with("image", reader.image(image));

@@ -14,7 +14,7 @@ final class ManifestOptions {
     @Nullable
     List<String> vips;
 
-    @Option(names = "--vip-name", paramLabel = "NAME", description = "Its name. Default: control-plane")
+    @Option(names = "--vip-name", paramLabel = "NAME", description = "The name of the virtual IP. Default: control-plane")
     @Nullable
     String vipName;
 
@@ -57,36 +57,35 @@ final class ManifestOptions {
     @Nullable
     String dataDir;
 
-    @Option(names = "--tls", description = "Use TLS. The Kubernetes operator can connect only with it.")
+    @Option(names = "--tls", description = "Use TLS. The Kubernetes operator can connect only over TLS.")
     boolean tls;
 
     @Option(
             names = "--health-check-port",
             paramLabel = "PORT",
             description = "Keep the virtual IP on machines whose own API server answers on this port, by HTTPS: 6443 "
-                    + "with kubeadm. If none answers, the virtual IP stays where it is.")
+                    + "with kubeadm. If no API server answers, the virtual IP stays where it is.")
     @Nullable
     String healthCheckPort;
 
     @Option(
             names = "--health-check-path",
             paramLabel = "PATH",
-            description = "The path of that check. Default: /readyz")
+            description = "The URL path of the health check. Default: /readyz")
     @Nullable
     String healthCheckPath;
 
     @Option(
             names = "--health-check-ca",
             paramLabel = "FILE",
-            description = "PEM file with the API server's CA, if you bring your own (kubeadm makes its CA only "
-                    + "later). The certificate must be for 'kubernetes'. Default: the certificate is not verified")
+            description = "PEM file with the API server's CA, if you bring your own (kubeadm makes its CA only later). The API server's certificate must be for 'kubernetes'. Default: the certificate is not verified")
     @Nullable
     String healthCheckCa;
 
     @Option(
             names = "--failover-profile",
             paramLabel = "PROFILE",
-            description = "fast, balanced or conservative; the same for all. Default: balanced")
+            description = "fast, balanced or conservative. Use the same profile on all machines. Default: balanced")
     @Nullable
     String failoverProfile;
 
@@ -115,8 +114,7 @@ final class ManifestOptions {
         @Option(
                 names = "--config-dir",
                 paramLabel = "DIR",
-                description = "The machine's directory with the configuration, the file cluster.secret, and with --tls "
-                        + "the directory tls with tls.crt, tls.key and ca.crt. Default: /etc/quorumvip")
+                description = "The directory on the machine that contains the configuration and the file cluster.secret. With --tls, its subdirectory tls contains tls.crt, tls.key and ca.crt. Default: /etc/quorumvip")
         @Nullable
         String configDir;
     }
@@ -126,7 +124,7 @@ final class ManifestOptions {
         @Option(
                 names = "--image",
                 paramLabel = "IMAGE",
-                description = "The agent's image. Default: that of this release")
+                description = "The agent's image. Default: the image of this release")
         @Nullable
         String image;
     }

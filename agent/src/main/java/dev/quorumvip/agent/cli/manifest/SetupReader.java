@@ -86,7 +86,7 @@ final class SetupReader {
         List<String> join = addresses("--join", joinOption);
         String dataDir = directory("--data-dir", options.dataDir, "/var/lib/quorumvip");
         if (isWithin(dataDir, configDir) || isWithin(configDir, dataDir)) {
-            problems.add("--data-dir", dataDir + " and the configuration in " + configDir + " need two directories");
+            problems.add("--data-dir", dataDir + " and the configuration in " + configDir + " must be different directories");
         }
         // In a DaemonSet the kubelet puts the address in. IPv6 wants brackets before a port.
         String host = own.map(SetupReader::inUrl)
@@ -194,7 +194,7 @@ final class SetupReader {
         problems.add(
                 option,
                 "'" + given
-                        + "' is not an absolute path of letters, digits, '.', '_' and '-' without '.' at the start of a name and '/' at the end");
+                        + "' is not an absolute path of letters, digits, '.', '_' and '-'; no name may start with '.', and the path may not end with '/'");
         return otherwise;
     }
 

@@ -127,7 +127,7 @@ class ReachChecksTest {
                 .isEqualTo(Finding.fail(
                         "bind-cluster TCP",
                         "192.0.2.77 is not an address of this machine",
-                        "give one that 'ip address' shows"));
+                        "give an address that 'ip address' shows"));
     }
 
     @Test
@@ -156,7 +156,7 @@ class ReachChecksTest {
                     .isEqualTo(Finding.fail(
                             "peer " + peer,
                             "did not answer within 50 ms",
-                            "open TCP and UDP port " + peer.port() + " in the firewalls between"));
+                            "open TCP and UDP port " + peer.port() + " in the firewalls between the machines"));
         }
     }
 

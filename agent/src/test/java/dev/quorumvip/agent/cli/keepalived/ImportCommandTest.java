@@ -203,7 +203,7 @@ class ImportCommandTest {
                 .anySatisfy(line -> assertThat(line).startsWith("# k line 10: chk: there is no vrrp_script 'chk'"))
                 .anySatisfy(line -> assertThat(line).startsWith("# k line 11: 10.0.0.0/8: not imported"))
                 .anySatisfy(
-                        line -> assertThat(line).startsWith("# k line 13: virtual_server: quorum-vip balances no load"))
+                        line -> assertThat(line).startsWith("# k line 13: virtual_server: quorum-vip does no load balancing"))
                 .contains(
                         "#     left out: priorty 120",
                         "#   k line 1: router_id a",
@@ -216,7 +216,7 @@ class ImportCommandTest {
         assertThat(run("a=" + file("open.conf", "vrrp_instance a {\n"))).isEqualTo(1);
         assertThat(err.toString()).contains("open.conf line 1: the block of 'vrrp_instance' has no '}'");
         assertThat(run("a=" + file("closed.conf", "}\n"))).isEqualTo(1);
-        assertThat(err.toString()).contains("closed.conf line 1: there is a '}' too many");
+        assertThat(err.toString()).contains("closed.conf line 1: there is an unmatched '}'");
         assertThat(run("a=" + directory.resolve("none.conf"))).isEqualTo(1);
         assertThat(run("a=x.conf", "a=y.conf")).isEqualTo(2);
     }
