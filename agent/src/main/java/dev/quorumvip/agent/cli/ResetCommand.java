@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "reset",
         description =
-                "Reset a stopped agent to a new node that must join a cluster again. Use it for a machine that was "
+                "Reset a stopped agent. It becomes a new node and must join a cluster. Use it for a machine that was "
                         + "copied, has a new address, or was removed from its cluster. The old data is kept in 'former' in "
                         + "the data directory.")
 final class ResetCommand extends PrintingCommand {

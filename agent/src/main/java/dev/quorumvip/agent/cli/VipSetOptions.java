@@ -139,8 +139,8 @@ final class VipSetOptions {
             names = "--advertise",
             paramLabel = "layer2|route|provider",
             description =
-                    "how traffic is drawn to the holder: by ARP, by a route that a routing daemon announces, or by "
-                            + "a program that calls a cloud's API; default: layer2")
+                    "how traffic reaches the holder. layer2: by ARP. route: by a route that a routing daemon announces. "
+ + "provider: by a program that calls a cloud's API. Default: layer2")
     private @Nullable String advertise;
 
     @Option(

@@ -171,7 +171,7 @@ final class ServicePlanner {
                 ? List.of(new ServiceStep.Tell(
                         true,
                         "VirtualIPNameTaken",
-                        "there is a VirtualIP '" + name + "' that is not this Service's: delete one of them"))
+                        "VirtualIP '" + name + "' already exists and does not belong to this Service: delete the VirtualIP or the Service"))
                 : serve(service, allocation);
     }
 

@@ -466,7 +466,7 @@ class ServicePlannerTest {
                 .containsExactly(new ServiceStep.Tell(
                         true,
                         "VirtualIPNameTaken",
-                        "there is a VirtualIP '" + VIP + "' that is not this Service's: delete one of them"));
+                        "VirtualIP '" + VIP + "' already exists and does not belong to this Service: delete the VirtualIP or the Service"));
         assertThat(next(web(HELD, "type: ClusterIP"))).containsExactly(new ServiceStep.Release());
         assertThat(next()).isEmpty();
     }
