@@ -4,18 +4,20 @@ on:
   push:
     branches: [main]
   pull_request:
+  schedule:
+    - cron: "17 2 * * *"
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
         with:
@@ -41,7 +43,7 @@ jobs:
         run: >-
           sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" CI=true
           MAVEN_ARGS="-Dmaven.repo.local=$PWD/.cache/m2" XDG_CACHE_HOME="$PWD/.cache"
-          .ci/run
+          .ci/run ${{ github.event_name == 'schedule' && '--all' || '--ci' }}
       - name: Make the caches readable
         if: always()
         run: sudo chown -R "$USER" .cache

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** Agents that hold nothing until somebody tells them by REST how they get into a cluster. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("nightly")
 class AwaitFoundingIT extends ClusterFixture {
     private static final String OWNED = "{\"address\":\"%s\",\"owner\":\"uid-1\",\"ownerGeneration\":%d}";
     private static final String MOVED = "10.77.0.44";

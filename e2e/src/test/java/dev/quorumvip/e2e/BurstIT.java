@@ -20,6 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("thorough")
 @Tag("alone")
 @ExtendWith(RepeatOnBusyMachine.class)
+@Tag("nightly")
 class BurstIT implements RepeatOnBusyMachine.Repeatable {
     private static final int VIPS = 1_000;
     private static final Duration LIMIT = Duration.ofSeconds(120);

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestInstance(Lifecycle.PER_CLASS)
 @ExtendWith(RepeatOnBusyMachine.class)
 @SuppressWarnings("NullAway.Init") // the fields are set before the tests
+@Tag("nightly")
 class ConflictIT implements RepeatOnBusyMachine.Repeatable {
     private static final Path RESULTS = Path.of("target", "e2e").toAbsolutePath();
     private static final Duration READY = Duration.ofSeconds(90);

@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.crd.ConditionType;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** A replica of the operator that leads, and loses the API server but not the agents, while another one takes its place. */
 @SuppressWarnings("NullAway.Init") // set before each test
+@Tag("nightly")
 class CutOffOperatorIT extends KubernetesFixture {
     /** After half a minute a VIP whose resource is not known is taken for an orphan. */
     private static final Duration TAKEN_FOR_AN_ORPHAN = Duration.ofSeconds(40);

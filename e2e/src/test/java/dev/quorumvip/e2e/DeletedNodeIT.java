@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.net.Node;
@@ -11,6 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A node that is deleted in Kubernetes leaves the quorum, and another one votes in its place. */
+@Tag("nightly")
 class DeletedNodeIT extends KubernetesFixture {
     private static final int VOTERS = 3;
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** dqlite-vip's manual, step by step, with the program's name changed and nothing else. */
 @Tag("thorough")
 @ExtendWith(RepeatOnBusyMachine.class)
+@Tag("nightly")
 class DqliteVipManualIT implements RepeatOnBusyMachine.Repeatable {
     private static final Duration READY = Duration.ofSeconds(60);
     private static final String VIP = "10.77.0.50";

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Electors decide, and what stands in for vip-manager follows: under faults of machines, of the application and of Consul. */
 @Tag("long")
+@Tag("nightly")
 class ElectIT extends ElectFixture {
     /** Of the check that is printed, and of the options that are. */
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);

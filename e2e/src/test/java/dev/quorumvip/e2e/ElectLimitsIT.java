@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Consul refuses three of four requests for their number: that takes the lock from nobody, and the VIP stays. */
 @Tag("thorough")
 @SuppressWarnings("NullAway.Init") // the fields are set before each test
+@Tag("nightly")
 class ElectLimitsIT extends ElectFixture {
     /** {@code ElectionUnderLimitsTest} has five minutes of it, many times, in virtual time. */
     private static final Duration LIMITED = Duration.ofSeconds(Integer.getInteger("quorumvip.limited.seconds", 20));

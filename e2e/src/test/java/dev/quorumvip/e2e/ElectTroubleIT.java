@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an elector says when Consul will not have it, and that it goes on by itself once that is mended. */
 @Tag("thorough")
+@Tag("nightly")
 class ElectTroubleIT extends ElectFixture {
     /** Of the waits between attempts the longest, twice. */
     private static final Duration HEALED = Duration.ofSeconds(12);

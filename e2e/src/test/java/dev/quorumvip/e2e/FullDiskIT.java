@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Disks fill up while the cluster serves. An agent ends only if the cluster goes on without it. */
 @Tag("thorough")
+@Tag("nightly")
 class FullDiskIT extends DiskFixture {
     private static final Duration WRITING = Duration.ofMinutes(1);
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Each fault of the holder of an IPv6 address. */
 @Tag("thorough")
+@Tag("nightly")
 class Ipv6FailoverIT extends FailoverIT {
     @Override
     String vip() {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
  * it that no two nodes ever answer for it.
  */
 @SuppressWarnings("NullAway.Init") // the field is set before each test
+@Tag("nightly")
 class KeepIT extends SharedClusterFixture {
     private static final String KEPT = "10.77.0.80";
     private static final Duration HEALED = Duration.ofSeconds(10);

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * configurations differ only in the network of the addresses.
  */
 @Tag("thorough")
+@Tag("nightly")
 class KeepalivedDifferentialIT extends ClusterFixture {
     private static final String THEIRS = "10.78";
     private static final String OURS = "10.79";

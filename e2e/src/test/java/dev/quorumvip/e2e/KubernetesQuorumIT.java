@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * kubelet would stop them, so that only the operator can have moved their votes. Each test restores three voters.
  */
 @Tag("long")
+@Tag("nightly")
 class KubernetesQuorumIT extends KubernetesFixture {
     private static final String CONFIG_MAP = "quorum-vip-cluster";
 

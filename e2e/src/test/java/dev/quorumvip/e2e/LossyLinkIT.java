@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.bench.calm.DatagramLoss;
@@ -9,6 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** The holder misses many datagrams, and keeps its session. The cluster is not shared, because it avoids that node afterwards. */
+@Tag("nightly")
 class LossyLinkIT extends ClusterFixture {
     /** The leader needs some ten seconds of renewals, and counts anew after an election. */
     private static final Duration MOVED = Duration.ofMinutes(1);

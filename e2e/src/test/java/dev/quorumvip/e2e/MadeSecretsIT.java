@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.AgentOptions;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A first installation, as Argo CD does it: nobody has made any Secret, and the operator does with the rights of the chart. */
+@Tag("nightly")
 class MadeSecretsIT extends KubernetesFixture {
     private static final String CLUSTER = "quorum-vip-cluster";
     private static final String AGENT = "quorum-vip-agent-tls";

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Several VIPs on a node that somebody works on: they leave it a few at a time, and come back when asked to. */
 @SuppressWarnings("NullAway.Init") // the field is set before each test
+@Tag("nightly")
 class MaintenanceIT extends ClusterFixture {
     private static final int OTHERS = 5;
     private static final int ALL = OTHERS + 1;

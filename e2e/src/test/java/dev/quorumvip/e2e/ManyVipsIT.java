@@ -29,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("thorough")
 @Tag("alone")
 @ExtendWith(RepeatOnBusyMachine.class)
+@Tag("nightly")
 class ManyVipsIT implements RepeatOnBusyMachine.Repeatable {
     private static final int NODES = 5;
     private static final int VIPS = 50;

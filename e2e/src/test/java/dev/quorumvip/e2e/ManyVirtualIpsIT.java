@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /** Many resources at once: all get to the wire, and the operator neither grows nor spins. */
 @Tag("alone")
+@Tag("nightly")
 class ManyVirtualIpsIT extends KubernetesFixture {
     private static final int MANY = 500;
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** VIPs that go where they are told to. */
+@Tag("nightly")
 class PlacementIT extends ClusterFixture {
     private static final Duration MOVED = Duration.ofSeconds(3);
 

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * an application that listens on the VIP alone, and is checked there.
  */
 @Tag("thorough")
+@Tag("nightly")
 class RealMachinesIT extends ClusterFixture {
     private static final int PORT = 80;
     private static final int NOT_THIS_NODE = 78;

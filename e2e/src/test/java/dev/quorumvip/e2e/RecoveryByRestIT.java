@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** A program recovers agents that wait for instructions, as the Kubernetes operator does. */
 @Tag("thorough")
+@Tag("nightly")
 class RecoveryByRestIT extends ClusterFixture {
     private static final String RECOVERY = "/v1/cluster/recovery";
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Machines on two segments, as routers are: VIPs stay reachable when their addresses change and when a switch port fails. */
 @SuppressWarnings("NullAway.Init") // the field is set before each test
+@Tag("nightly")
 class RoutersIT extends ClusterFixture {
     private static final String PUBLIC = "203.0.113.5";
     private static final String FREE = "10.77.0.52";

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Whether clients get the answers of a VIP that is held: on its segment, behind a router, and while addresses change. */
 @SuppressWarnings("NullAway.Init") // the field is set before each test
+@Tag("nightly")
 class RoutesIT extends ClusterFixture {
     private static final String LAN = "/v1/vips/lan";
     private static final List<String> ADDRESSES = List.of("203.0.113.5", "fd00:203::5");

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Services of type LoadBalancer: what the cluster gives them answers on the wire. There is no kube-proxy; tests play it. */
 @SuppressWarnings("NullAway.Init") // the field is set before each test
 @Tag("long")
+@Tag("nightly")
 class ServiceIT extends KubernetesFixture {
     private static final String FIRST = "10.77.0.60";
     private static final String SECOND = "10.77.0.61";

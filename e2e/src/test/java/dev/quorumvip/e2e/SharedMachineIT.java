@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.AgentOptions;
@@ -16,6 +17,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Other programs and other clusters' agents on the machine: an agent restores what is its own, and touches nothing else. */
+@Tag("nightly")
 class SharedMachineIT extends ClusterFixture {
     private static final String TABLE = "quorumvip_8800";
     private static final Duration SOON = Duration.ofSeconds(30);

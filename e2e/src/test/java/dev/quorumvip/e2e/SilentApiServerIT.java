@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.crd.ConditionType;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** An operator whose connections to the API server lead nowhere all at once, without a word, while new ones work. */
 @SuppressWarnings("NullAway.Init") // set before the test
+@Tag("nightly")
 class SilentApiServerIT extends KubernetesFixture {
     /** To notice takes up to two pings, and a first try by another dead connection its time. */
     private static final Duration NOTICED = Duration.ofSeconds(30);

@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.bench.scale.Fleet;
@@ -10,6 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The nodes have an MTU of 1,500. The switch drops what is larger than 1,280 bytes, and sends no ICMP error. */
+@Tag("nightly")
 class SmallMtuIT extends ClusterFixture {
     /** The log entry that moves a third of these is larger than a packet. */
     private static final int VIPS = 60;

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starting an agent: wrongly, with leftovers, without root, name server or temporary directory, and with a log that nobody reads. */
+@Tag("nightly")
 class StartIT extends ClusterFixture {
     /** One node serves alone; the second is for agents that are started by the tests. */
     @Override

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @TestInstance(Lifecycle.PER_CLASS)
 @ExtendWith(RepeatOnBusyMachine.class)
 @SuppressWarnings("NullAway.Init") // the fields are set before the tests
+@Tag("nightly")
 class StrayAddressIT implements RepeatOnBusyMachine.Repeatable {
     private static final String LEFT = "10.77.0.70";
     private static final Path RESULTS = Path.of("target", "e2e").toAbsolutePath();

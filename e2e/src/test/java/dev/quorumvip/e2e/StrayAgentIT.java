@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import org.junit.jupiter.api.Tag;
 import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.e2e.net.Node;
 import java.nio.file.Files;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** A node that comes back with the data directory of another cluster, as one that was used elsewhere. */
+@Tag("nightly")
 class StrayAgentIT extends KubernetesFixture {
     @Test
     void theOperatorReportsItAndGoesOnWithTheOthers() throws Exception {

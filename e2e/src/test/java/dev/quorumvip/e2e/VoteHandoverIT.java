@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Machines are drained or stopped until one is left. Their votes leave them first, and the last machine serves. */
+@Tag("nightly")
 class VoteHandoverIT extends ClusterFixture {
     /** After this time systemd kills an agent. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);

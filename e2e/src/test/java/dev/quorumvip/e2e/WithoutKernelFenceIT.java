@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * and is on two nodes as little as elsewhere.
  */
 @Tag("thorough")
+@Tag("nightly")
 class WithoutKernelFenceIT extends ClusterFixture {
     @Override
     void form() throws Exception {

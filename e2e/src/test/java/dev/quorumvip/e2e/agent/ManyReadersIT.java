@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The status of a thousand VIPs has almost a megabyte, and an agent's heap has 48. */
 @Tag("thorough")
+@Tag("nightly")
 class ManyReadersIT {
     private static final int VIPS = 1_000;
     private static final int READERS = 40;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Of each benchmark as little as it takes: it measures something, writes it all down, and leaves nothing behind. */
 @Tag("thorough")
+@Tag("nightly")
 class BenchIT {
     @Test
     void measuresOneTrialAndLeavesNothingBehind(@TempDir Path output) throws Exception {

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("thorough")
 @Tag("background")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("nightly")
 class ImageIT {
     /** On a busy machine. */
     private static final Duration START = Duration.ofMinutes(3);
