@@ -1,12 +1,12 @@
 package dev.quorumvip.e2e;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.bench.calm.DatagramLoss;
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The holder misses many datagrams, and keeps its session. The cluster is not shared, because it avoids that node afterwards. */

@@ -1,6 +1,5 @@
 package dev.quorumvip.e2e;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.AgentOptions;
@@ -24,6 +23,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A first installation, as Argo CD does it: nobody has made any Secret, and the operator does with the rights of the chart. */

@@ -1,6 +1,5 @@
 package dev.quorumvip.e2e;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.crd.ConditionType;
@@ -8,6 +7,7 @@ import dev.quorumvip.e2e.kube.OperatorReplica;
 import dev.quorumvip.e2e.net.Relay;
 import java.io.IOException;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator whose connections to the API server lead nowhere all at once, without a word, while new ones work. */

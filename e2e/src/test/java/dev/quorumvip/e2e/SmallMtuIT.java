@@ -1,6 +1,5 @@
 package dev.quorumvip.e2e;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.bench.scale.Fleet;
@@ -8,6 +7,7 @@ import dev.quorumvip.e2e.net.Node;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The nodes have an MTU of 1,500. The switch drops what is larger than 1,280 bytes, and sends no ICMP error. */

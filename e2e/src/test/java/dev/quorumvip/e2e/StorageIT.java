@@ -46,7 +46,10 @@ class StorageIT extends DiskFixture {
         Files.move(backup, cluster.dataDir(victim));
         cluster.start(victim, cluster.optionsAlone(victim).foundedBy(nodes()));
         awaitAllReady();
-        awaitTrue("every node knows the VIP", READY, () -> nodes().stream().allMatch(node -> rest(node).vip().equals(CIDR)));
+        awaitTrue(
+                "every node knows the VIP",
+                READY,
+                () -> nodes().stream().allMatch(node -> rest(node).vip().equals(CIDR)));
     }
 
     @Test

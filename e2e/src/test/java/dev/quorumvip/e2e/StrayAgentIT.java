@@ -1,10 +1,10 @@
 package dev.quorumvip.e2e;
 
-import org.junit.jupiter.api.Tag;
 import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.e2e.net.Node;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that comes back with the data directory of another cluster, as one that was used elsewhere. */

@@ -56,13 +56,16 @@ public final class Operator implements Callable<Integer> {
             description = "the operator's namespace, for its Lease and ConfigMap; default: ${DEFAULT-VALUE}")
     private String namespace = "quorum-vip";
 
-    @Option(names = "--identity", description = "the unique name of this replica; default: HOSTNAME with a random suffix")
+    @Option(
+            names = "--identity",
+            description = "the unique name of this replica; default: HOSTNAME with a random suffix")
     private String identity = "";
 
     @Option(
             names = "--agent-namespaces",
             split = ",",
-            description = "the namespaces of agent Pods; default: the operator's namespace and kube-system, for static Pods")
+            description =
+                    "the namespaces of agent Pods; default: the operator's namespace and kube-system, for static Pods")
     private List<String> agentNamespaces = List.of();
 
     @Option(names = "--agent-selector", description = "labels of agents' Pods; default: ${DEFAULT-VALUE}")
@@ -98,7 +101,8 @@ public final class Operator implements Callable<Integer> {
 
     @Option(
             names = "--tls-cert-file",
-            description = "the operator's client certificate for the agents, PEM; without it, the operator uses plain HTTP")
+            description =
+                    "the operator's client certificate for the agents, PEM; without it, the operator uses plain HTTP")
     private String tlsCertFile = "";
 
     @Option(names = "--tls-key-file", description = "the certificate's key, PEM")

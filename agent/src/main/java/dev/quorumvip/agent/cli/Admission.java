@@ -46,7 +46,8 @@ record Admission(AgentClient agent, ClusterAddress own, ClusterAddress member) {
                         + warning.substring(warning.indexOf(LAST_ANSWER) + LAST_ANSWER.length()))
                 .findFirst()
                 .or(() -> Optional.of(member + " answers on TCP, but not on UDP: open UDP port " + member.port()
-                        + " there, and UDP port " + own.port() + " here. Agents before 0.3.0 also do not answer if the token is wrong"));
+                        + " there, and UDP port " + own.port()
+                        + " here. Agents before 0.3.0 also do not answer if the token is wrong"));
     }
 
     private boolean hasOtherSecret(NodeStatus status) {

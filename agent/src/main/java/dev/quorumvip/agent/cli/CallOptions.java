@@ -29,7 +29,8 @@ final class CallOptions {
             names = "--tls-cert-file",
             paramLabel = "FILE",
             defaultValue = "${env:QUORUMVIP_TLS_CERT_FILE}",
-            description = "PEM file with your certificate, for agents that use TLS. A certificate for the DNS name operator.quorumvip allows changes; a certificate for agent.quorumvip is read-only. Requires --tls-key-file and --tls-ca-file (env QUORUMVIP_TLS_CERT_FILE)")
+            description =
+                    "PEM file with your certificate, for agents that use TLS. A certificate for the DNS name operator.quorumvip allows changes; a certificate for agent.quorumvip is read-only. Requires --tls-key-file and --tls-ca-file (env QUORUMVIP_TLS_CERT_FILE)")
     private @Nullable String certificate;
 
     @Option(

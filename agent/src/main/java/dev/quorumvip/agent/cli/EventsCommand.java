@@ -64,7 +64,8 @@ final class EventsCommand extends PrintingCommand {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "show new events until Ctrl-C; if the agent becomes unavailable, continue with the next agent")
+            description =
+                    "show new events until Ctrl-C; if the agent becomes unavailable, continue with the next agent")
     private boolean follow;
 
     @Option(

@@ -42,8 +42,9 @@ final class JoinCommand extends PrintingCommand {
 
     @Option(
             names = "--witness",
-            description = "vote, but hold no virtual IP, for example as a third machine beside two servers; a witness needs no "
-                    + "interface in their network")
+            description =
+                    "vote, but hold no virtual IP, for example as a third machine beside two servers; a witness needs no "
+                            + "interface in their network")
     private boolean witness;
 
     @Option(

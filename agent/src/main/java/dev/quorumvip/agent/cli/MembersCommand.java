@@ -41,7 +41,8 @@ final class MembersCommand extends PrintingCommand {
 
     @Command(
             name = "add",
-            description = "Print the command for another machine to join. The output contains the cluster secret. Run it as root on a member.")
+            description =
+                    "Print the command for another machine to join. The output contains the cluster secret. Run it as root on a member.")
     void add(@Mixin ConnectionOptions connection) throws AgentCallException {
         String secret = AgentService.ofThisMachine()
                 .secret()

@@ -50,7 +50,9 @@ final class RecoverCommand extends PrintingCommand {
             description = "do not ask for confirmation; for scripts")
     private boolean yes;
 
-    @Option(names = "--dry-run", description = "show which members answer, what is kept and what is at risk; change nothing")
+    @Option(
+            names = "--dry-run",
+            description = "show which members answer, what is kept and what is at risk; change nothing")
     private boolean dryRun;
 
     @Option(
@@ -138,7 +140,8 @@ final class RecoverCommand extends PrintingCommand {
             return;
         }
         if (!asking.canAsk()) {
-            throw CommandFailedException.usage("nothing was changed: there is no terminal for the confirmation; add --yes");
+            throw CommandFailedException.usage(
+                    "nothing was changed: there is no terminal for the confirmation; add --yes");
         }
         if (!asking.agrees("Are the machines that do not answer switched off, and should this machine take over?")) {
             throw new CommandFailedException("nothing was changed");

@@ -37,7 +37,8 @@ final class VipCommand extends PrintingCommand {
     private static final String UNCONFIRMED =
             "UNCONFIRMED: this node has no quorum. These are the newest definitions on this node; other members may have newer definitions.";
     private static final String TAKE_OVER = "?takeOver=true";
-    private static final String OWNED = "change the virtual IP even if it has an owner, such as a VirtualIP in Kubernetes";
+    private static final String OWNED =
+            "change the virtual IP even if it has an owner, such as a VirtualIP in Kubernetes";
     private static final Duration ASK_AGAIN = Duration.ofMillis(20);
 
     private final Editor editor;
@@ -102,7 +103,8 @@ final class VipCommand extends PrintingCommand {
                     Path file,
             @Option(
                             names = "--take-over",
-                            description = "replace the virtual IP even if it has an owner, such as a VirtualIP in Kubernetes")
+                            description =
+                                    "replace the virtual IP even if it has an owner, such as a VirtualIP in Kubernetes")
                     boolean takeOver,
             @Mixin VipSetOptions options,
             @Mixin ConnectionOptions connection)
@@ -300,7 +302,8 @@ final class VipCommand extends PrintingCommand {
             @Parameters(paramLabel = "NAME", description = "its name") String name,
             @Option(
                             names = "--take-over",
-                            description = "delete the virtual IP even if it has an owner, such as a VirtualIP in Kubernetes")
+                            description =
+                                    "delete the virtual IP even if it has an owner, such as a VirtualIP in Kubernetes")
                     boolean takeOver,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {

@@ -15,7 +15,8 @@ final class VipSetOptions {
     @Option(
             names = {"-i", "--interface"},
             paramLabel = "IF",
-            description = "the interface for the virtual IP, or a pattern such as 'eth*'; default: each node's own --iface")
+            description =
+                    "the interface for the virtual IP, or a pattern such as 'eth*'; default: each node's own --iface")
     private @Nullable String interfaceName;
 
     @Option(
@@ -39,14 +40,16 @@ final class VipSetOptions {
     @Option(
             names = "--priority",
             paramLabel = "NODE=N",
-            description = "a node's priority, 0 to 1000; higher is preferred, and unlisted nodes have 100; may be repeated")
+            description =
+                    "a node's priority, 0 to 1000; higher is preferred, and unlisted nodes have 100; may be repeated")
     private @Nullable Map<String, Integer> priorities;
 
     @Option(
             names = "--preempt",
             paramLabel = "never|always|TIME",
-            description = "whether the virtual IP moves from a healthy holder to a node with a higher priority: never, always (at "
-                    + "once), or after that node has been available for a time such as 30s; default: never")
+            description =
+                    "whether the virtual IP moves from a healthy holder to a node with a higher priority: never, always (at "
+                            + "once), or after that node has been available for a time such as 30s; default: never")
     private @Nullable String preempt;
 
     @Option(
@@ -61,8 +64,9 @@ final class VipSetOptions {
     @Option(
             names = "--if-none-healthy",
             paramLabel = "release|stay",
-            description = "what to do when the checks pass on no node: release the virtual IP, or leave it where it is; default: "
-                    + "release")
+            description =
+                    "what to do when the checks pass on no node: release the virtual IP, or leave it where it is; default: "
+                            + "release")
     private @Nullable String ifNoneHealthy;
 
     @Option(
@@ -93,7 +97,8 @@ final class VipSetOptions {
     @Option(
             names = "--failover-profile",
             paramLabel = "PROFILE",
-            description = "the failover profile that the virtual IP requires: fast, balanced or conservative. This does not change the agents' timing. An agent with a different profile refuses the definition, and only nodes with this profile can hold the virtual IP")
+            description =
+                    "the failover profile that the virtual IP requires: fast, balanced or conservative. This does not change the agents' timing. An agent with a different profile refuses the definition, and only nodes with this profile can hold the virtual IP")
     private @Nullable String failoverProfile;
 
     @Option(
@@ -140,13 +145,14 @@ final class VipSetOptions {
             paramLabel = "layer2|route|provider",
             description =
                     "how traffic reaches the holder. layer2: by ARP. route: by a route that a routing daemon announces. "
- + "provider: by a program that calls a cloud's API. Default: layer2")
+                            + "provider: by a program that calls a cloud's API. Default: layer2")
     private @Nullable String advertise;
 
     @Option(
             names = "--connections",
             paramLabel = "reset|keep",
-            description = "what to do when the virtual IP moves: reset open TCP connections, or leave them to time out; default: reset")
+            description =
+                    "what to do when the virtual IP moves: reset open TCP connections, or leave them to time out; default: reset")
     private @Nullable String connections;
 
     VipSpec spec(List<String> addresses) {

@@ -168,10 +168,12 @@ final class ServicePlanner {
         String name = service.request().vip();
         Allocation allocation = allocations.get(name);
         return allocation == null
-                ? List.of(new ServiceStep.Tell(
-                        true,
-                        "VirtualIPNameTaken",
-                        "VirtualIP '" + name + "' already exists and does not belong to this Service: delete the VirtualIP or the Service"))
+                ? List.of(
+                        new ServiceStep.Tell(
+                                true,
+                                "VirtualIPNameTaken",
+                                "VirtualIP '" + name
+                                        + "' already exists and does not belong to this Service: delete the VirtualIP or the Service"))
                 : serve(service, allocation);
     }
 

@@ -463,10 +463,12 @@ class ServicePlannerTest {
         haveVip(OURS).getMetadata().setLabels(Map.of());
 
         assertThat(next(web(HELD, OURS)))
-                .containsExactly(new ServiceStep.Tell(
-                        true,
-                        "VirtualIPNameTaken",
-                        "VirtualIP '" + VIP + "' already exists and does not belong to this Service: delete the VirtualIP or the Service"));
+                .containsExactly(
+                        new ServiceStep.Tell(
+                                true,
+                                "VirtualIPNameTaken",
+                                "VirtualIP '" + VIP
+                                        + "' already exists and does not belong to this Service: delete the VirtualIP or the Service"));
         assertThat(next(web(HELD, "type: ClusterIP"))).containsExactly(new ServiceStep.Release());
         assertThat(next()).isEmpty();
     }

@@ -79,9 +79,11 @@ public enum ConfigKey {
             "PROFILE",
             "How soon VIPs of a dead machine move. fast: lease 200ms, renewed every 40ms. balanced: "
                     + "500ms, 100ms. conservative: 2s, 400ms. Default: balanced"),
-    LEASE_DURATION("TIME", "How long a lease lasts after its renewal, 100ms to 30s. Default: set by --failover-profile"),
+    LEASE_DURATION(
+            "TIME", "How long a lease lasts after its renewal, 100ms to 30s. Default: set by --failover-profile"),
     RENEW_INTERVAL(
-            "TIME", "How often leases are renewed, 10ms to a fifth of the lease duration. Default: set by --failover-profile"),
+            "TIME",
+            "How often leases are renewed, 10ms to a fifth of the lease duration. Default: set by --failover-profile"),
     KERNEL_FENCE(
             "MODE",
             "auto: enforce the end of a lease in the kernel, with nftables; without nftables, failover takes longer. required: refuse to start without nftables. off: do not use nftables. Default: auto"),

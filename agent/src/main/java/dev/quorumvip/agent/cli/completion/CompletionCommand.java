@@ -13,7 +13,8 @@ import picocli.CommandLine.Spec;
 /** {@code quorumvip completion}. */
 @Command(
         name = "completion",
-        description = "Print shell completion or the manual page. The packages install both. To load the completion manually, run 'source <(quorumvip completion bash)'.")
+        description =
+                "Print shell completion or the manual page. The packages install both. To load the completion manually, run 'source <(quorumvip completion bash)'.")
 public final class CompletionCommand implements Callable<Integer> {
     private static final String PROGRAM = "quorumvip";
 

@@ -55,7 +55,8 @@ record DataDirectoryCheck(Path dataDir, LongSupplier nanos) implements Check {
                     WHAT,
                     directory + " cannot be written: "
                             + (e instanceof AccessDeniedException ? "permission denied" : e.getMessage()),
-                    "make it writable for user " + System.getProperty("user.name") + ", and free up space if the disk is full");
+                    "make it writable for user " + System.getProperty("user.name")
+                            + ", and free up space if the disk is full");
         }
     }
 

@@ -59,7 +59,8 @@ record TranslationChecks(HostFiles host) {
         if (!open.isEmpty()) {
             return Finding.warn(
                     RULES,
-                    "translate " + text(open) + " without a fence: if that address is a VIP, this machine serves it without"
+                    "translate " + text(open)
+                            + " without a fence: if that address is a VIP, this machine serves it without"
                             + " holding it",
                     "start the agent with the kernel fence, or do not name the VIP in the rule: publish the port on"
                             + " all addresses");

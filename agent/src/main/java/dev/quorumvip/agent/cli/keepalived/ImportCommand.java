@@ -38,7 +38,8 @@ public final class ImportCommand implements Callable<Integer> {
     @Option(
             names = "--output-dir",
             paramLabel = "DIR",
-            description = "write the files to this directory instead of printing them: vips.yaml, and one file for each machine")
+            description =
+                    "write the files to this directory instead of printing them: vips.yaml, and one file for each machine")
     private @Nullable Path outputDir;
 
     @Spec

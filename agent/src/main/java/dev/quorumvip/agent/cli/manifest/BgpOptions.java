@@ -45,7 +45,8 @@ final class BgpOptions {
             names = "--peer-as",
             split = ",",
             paramLabel = "AS",
-            description = "The routers' AS number: one for all peers, or one per --peer, in the same order. A number equal to --local-as means iBGP. Required.")
+            description =
+                    "The routers' AS number: one for all peers, or one per --peer, in the same order. A number equal to --local-as means iBGP. Required.")
     private List<String> peerAs = new ArrayList<>();
 
     @Option(
@@ -75,7 +76,8 @@ final class BgpOptions {
         if (routerId != null) {
             address("--router-id", routerId, problems).ifPresent(id -> {
                 if (!(id instanceof Inet4Address) || id.isAnyLocalAddress()) {
-                    problems.add("--router-id", "must be an IPv4 address other than 0.0.0.0; any unique address will do");
+                    problems.add(
+                            "--router-id", "must be an IPv4 address other than 0.0.0.0; any unique address will do");
                 }
                 values.put("router-id", IpText.of(id));
             });

@@ -85,7 +85,8 @@ public final class ManifestCommand implements Runnable {
 
         final void warnWithoutTls(SetupProblems problems) {
             if (!options.tls) {
-                problems.warn("--tls", "without it REST stays on 127.0.0.1, where the operator cannot reach the agents");
+                problems.warn(
+                        "--tls", "without it REST stays on 127.0.0.1, where the operator cannot reach the agents");
             }
         }
     }
@@ -93,8 +94,9 @@ public final class ManifestCommand implements Runnable {
     /** A Pod that the kubelet runs by itself. It can have no Secrets and no ConfigMaps: what it needs is on the machine. */
     @Command(
             name = "static-pod",
-            description = "A Pod for /etc/kubernetes/manifests of this machine, and its configuration. With kubeadm, "
-                    + "a kubelet runs only after kubeadm init or join. So on the first machine, list only that machine in --peers. On the other machines, use --join.")
+            description =
+                    "A Pod for /etc/kubernetes/manifests of this machine, and its configuration. With kubeadm, "
+                            + "a kubelet runs only after kubeadm init or join. So on the first machine, list only that machine in --peers. On the other machines, use --join.")
     static final class StaticPod extends Kind {
         @Mixin
         private ManifestOptions.OfMachine machine = new ManifestOptions.OfMachine();

@@ -14,7 +14,10 @@ final class ManifestOptions {
     @Nullable
     List<String> vips;
 
-    @Option(names = "--vip-name", paramLabel = "NAME", description = "The name of the virtual IP. Default: control-plane")
+    @Option(
+            names = "--vip-name",
+            paramLabel = "NAME",
+            description = "The name of the virtual IP. Default: control-plane")
     @Nullable
     String vipName;
 
@@ -78,7 +81,8 @@ final class ManifestOptions {
     @Option(
             names = "--health-check-ca",
             paramLabel = "FILE",
-            description = "PEM file with the API server's CA, if you bring your own (kubeadm makes its CA only later). The API server's certificate must be for 'kubernetes'. Default: the certificate is not verified")
+            description =
+                    "PEM file with the API server's CA, if you bring your own (kubeadm makes its CA only later). The API server's certificate must be for 'kubernetes'. Default: the certificate is not verified")
     @Nullable
     String healthCheckCa;
 
@@ -114,7 +118,8 @@ final class ManifestOptions {
         @Option(
                 names = "--config-dir",
                 paramLabel = "DIR",
-                description = "The directory on the machine that contains the configuration and the file cluster.secret. With --tls, its subdirectory tls contains tls.crt, tls.key and ca.crt. Default: /etc/quorumvip")
+                description =
+                        "The directory on the machine that contains the configuration and the file cluster.secret. With --tls, its subdirectory tls contains tls.crt, tls.key and ca.crt. Default: /etc/quorumvip")
         @Nullable
         String configDir;
     }

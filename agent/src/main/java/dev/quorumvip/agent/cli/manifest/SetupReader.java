@@ -86,7 +86,9 @@ final class SetupReader {
         List<String> join = addresses("--join", joinOption);
         String dataDir = directory("--data-dir", options.dataDir, "/var/lib/quorumvip");
         if (isWithin(dataDir, configDir) || isWithin(configDir, dataDir)) {
-            problems.add("--data-dir", dataDir + " and the configuration in " + configDir + " must be different directories");
+            problems.add(
+                    "--data-dir",
+                    dataDir + " and the configuration in " + configDir + " must be different directories");
         }
         // In a DaemonSet the kubelet puts the address in. IPv6 wants brackets before a port.
         String host = own.map(SetupReader::inUrl)

@@ -29,7 +29,9 @@ public enum ElectFlag {
     ADDR(
             "URL",
             "Consul's address, such as https://127.0.0.1:8501, instead of dcs-endpoints. Prefer the Consul agent of this machine."),
-    TOKEN("TOKEN", "The ACL token. Other users of this machine can see it in the process list, so --token-file is better."),
+    TOKEN(
+            "TOKEN",
+            "The ACL token. Other users of this machine can see it in the process list, so --token-file is better."),
     TOKEN_FILE("FILE", "A file with the ACL token. It is read for each request."),
     HOSTNAME(
             "NAME",

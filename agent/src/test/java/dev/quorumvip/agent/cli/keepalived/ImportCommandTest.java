@@ -202,8 +202,8 @@ class ImportCommandTest {
                 .anySatisfy(line -> assertThat(line).startsWith("# k line 7: priorty: unknown"))
                 .anySatisfy(line -> assertThat(line).startsWith("# k line 10: chk: there is no vrrp_script 'chk'"))
                 .anySatisfy(line -> assertThat(line).startsWith("# k line 11: 10.0.0.0/8: not imported"))
-                .anySatisfy(
-                        line -> assertThat(line).startsWith("# k line 13: virtual_server: quorum-vip does no load balancing"))
+                .anySatisfy(line ->
+                        assertThat(line).startsWith("# k line 13: virtual_server: quorum-vip does no load balancing"))
                 .contains(
                         "#     left out: priorty 120",
                         "#   k line 1: router_id a",
