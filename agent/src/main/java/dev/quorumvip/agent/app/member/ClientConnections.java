@@ -44,6 +44,9 @@ import org.slf4j.LoggerFactory;
 final class ClientConnections {
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnections.class);
 
+    /** Listing connections keeps a CPU in the kernel for milliseconds, so it waits until a handover is likely to be over. */
+    private static final Duration AFTER_MOVE = Duration.ofMillis(50);
+
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
 
     /** Definitions change in bursts. */
@@ -155,7 +158,8 @@ final class ClientConnections {
                     work -> Thread.ofPlatform().daemon().unstarted(work));
             this.keeper = new ConnectionKeeper(parts.address(), loop, kernel, this);
             this.heldChanged = parts.loop().signal(this::passHeld);
-            this.addressesChanged = loop.signal(this::takeHeld);
+            Alarm afterMove = new Alarm(loop, this::takeHeld);
+            this.addressesChanged = loop.signal(() -> afterMove.within(AFTER_MOVE));
             Alarm soon = new Alarm(loop, this::takeDefinitions);
             this.definitionsChanged = loop.signal(() -> soon.within(DEFINITIONS_WITHIN));
         }
@@ -223,7 +227,12 @@ final class ClientConnections {
         CompletableFuture<Void> stop() {
             passHeld();
             CompletableFuture<Void> stopped = new CompletableFuture<>();
-            parts.loop().whenDone(loop.askForLater(this::finish), (done, failure) -> stopped.complete(null));
+            parts.loop()
+                    .after(
+                            AFTER_MOVE,
+                            () -> parts.loop()
+                                    .whenDone(
+                                            loop.askForLater(this::finish), (done, failure) -> stopped.complete(null)));
             parts.loop().after(LONGEST_STOP, () -> stopped.complete(null));
             return stopped;
         }
