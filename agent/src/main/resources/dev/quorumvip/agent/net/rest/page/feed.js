@@ -48,7 +48,7 @@ export function follow({ onStatus, onEvent, onSilence }) {
         try {
             const answer = await fetch('v1/status', { signal: AbortSignal.timeout(PATIENCE) });
             if (!answer.ok) {
-                throw new Error(`it answers with ${answer.status}`);
+                throw new Error(`HTTP status ${answer.status}`);
             }
             onStatus(await answer.json());
         } catch (failure) {

@@ -100,7 +100,7 @@ function drawMachines(status) {
             const tags = [
                 status.quorum.state === 'CONFIRMED' && status.leader?.id === member.id && 'leads',
                 member.role !== 'voter' && member.role,
-                member.self && 'shows this page',
+                member.self && 'serves this page',
             ];
             return { key: member.id, name: member.name, state, about: [condition, ...tags].filter(Boolean).join(' · ') };
         }),
@@ -180,7 +180,7 @@ function drawVip(vip, self) {
     const addresses = vip.addresses.join(', ');
     const holder = vip.holder;
     const where = holder
-        ? `${vip.state === 'ASSIGNED' ? 'on its way to ' : ''}${holder.name}${holder.interface ? ` · ${holder.interface}` : ''}`
+        ? `${vip.state === 'ASSIGNED' ? 'moving to ' : ''}${holder.name}${holder.interface ? ` · ${holder.interface}` : ''}`
         : vip.keptWithoutQuorum
           ? `kept by ${self}, without a quorum`
           : placeOf(vip).toLowerCase();
@@ -321,7 +321,7 @@ follow({
     },
     onSilence() {
         document.body.classList.add('stale');
-        const then = lastAnswer ? `What you see below is from ${moment(lastAnswer, true)}, and may be true no more.` : '';
+        const then = lastAnswer ? `The data below is from ${moment(lastAnswer, true)} and may be out of date.` : '';
         drawVerdict('unknown', 'This agent does not answer', `${then} Trying again …`.trim());
     },
 });
