@@ -81,7 +81,8 @@ class KeepIT extends SharedClusterFixture {
         JsonNode vip = keptIn(rest(holder).status());
         assertThat(vip.path("state").asText()).isEqualTo("UNKNOWN");
         assertThat(vip.path("keptWithoutQuorum").asBoolean()).isTrue();
-        assertThat(rest(holder).status().path("warnings").toString()).contains("virtual IP kept is kept though");
+        assertThat(rest(holder).status().path("warnings").toString())
+                .contains("virtual IP kept is kept without a quorum");
         assertThat(rest(holder).metric("quorumvip_vip_kept_without_quorum", "vip=\"kept\""))
                 .isEqualTo(1.0);
         assertThat(cluster.cli(holder, "status").output()).contains("kept by this node, without a quorum");

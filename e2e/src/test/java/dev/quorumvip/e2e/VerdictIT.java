@@ -41,11 +41,11 @@ class VerdictIT extends ClusterFixture {
             "health check 'port-8081' of db fails: connection refused",
             "a hook of mail has failed",
             "net.ipv6.conf.eth0.disable_ipv6 is 1: this node cannot bind the IPv6 addresses of six",
-            "a hook names a virtual IP that does not exist: ghost",
+            "a hook refers to a virtual IP that does not exist: ghost",
             "typo names a member that does not exist: n7 in priorities",
             SYSCTL + " is 1",
-            "net.ipv4.conf.eth0.arp_ignore is 2: as the holder of far this node answers no ARP request",
-            "lost is on no machine: n1, n2, n3: lacks a label of the nodeSelector",
+            "net.ipv4.conf.eth0.arp_ignore is 2: while this node holds far, it does not answer ARP requests",
+            "lost is on no machine: n1, n2, n3: does not match the nodeSelector",
             "taken has an address conflict: " + TAKEN,
             "frozen is paused: there is no failover");
 

@@ -59,7 +59,8 @@ public final class ClusterSecret {
             throw new IllegalArgumentException(file + " cannot be read: " + e, e);
         }
         if (content.length > MAX_BYTES) {
-            throw new IllegalArgumentException(file + " is larger than " + MAX_BYTES + " bytes: is it the right file?");
+            throw new IllegalArgumentException(
+                    file + " is larger than " + MAX_BYTES + " bytes: check that the path is correct");
         }
         try {
             return new ClusterSecret(trim(content), file);

@@ -41,9 +41,8 @@ public record ConfigInspection(
         Optional<AgentConfig> complete) {
 
     /** What to do if {@link #isNotSetUp}. */
-    public static final String NOT_SET_UP = "this machine is not set up yet: run 'quorumvip init ADDRESS/PREFIX' to"
-            + " create a cluster, or the 'quorumvip join' command that init printed on the first machine. Or set"
-            + " initial-peers in the configuration file";
+    public static final String NOT_SET_UP =
+            "this machine is not set up yet: run 'quorumvip init ADDRESS/PREFIX' to create a cluster. To join a cluster, run the 'quorumvip join' command that init printed on the first machine. Alternatively, set initial-peers in the configuration file";
 
     public ConfigInspection {
         hooks = Collections.unmodifiableSortedMap(new TreeMap<>(hooks));

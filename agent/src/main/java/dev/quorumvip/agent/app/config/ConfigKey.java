@@ -12,91 +12,78 @@ import java.util.Optional;
 public enum ConfigKey {
     DATA_DIR(
             "DIR",
-            "Directory for the agent's identity, promises and log; created if it does not exist. Required. A node that loses this directory comes back as a new member."),
+            "Directory that stores the node's identity, lease state and Raft log. The agent creates the directory if needed. A node that loses this directory rejoins as a new member. Required."),
     BIND_CLUSTER(
             "HOST[:PORT]",
-            "This agent's address for the other agents, TCP and UDP; the default port is 8800. Not 0.0.0.0, because the other agents connect to it. Default: the address in --initial-peers or "
-                    + "--join that belongs to this machine. Required if neither lists such an address."),
+            "Address on which this agent listens for other agents, over TCP and UDP. The default port is 8800. The wildcard address 0.0.0.0 is not allowed. If --initial-peers or --join lists an address of this machine, that address is the default. Otherwise this option is required."),
     BIND_HTTP(
             "HOST:PORT",
-            "Where the REST endpoints listen; :9900 for all addresses of this machine. Default: 127.0.0.1:9900"),
+            "Address on which the REST API listens. Use :9900 to listen on all addresses of this machine. Default: 127.0.0.1:9900"),
     HTTP_ACCESS(
             "WHO",
-            "Who may make changes through REST without TLS, and read the headers of health checks. admins: root, "
-                    + "the agent's user and the group quorumvip, on this machine. anyone: every client. "
-                    + "Default: anyone; 'init' and 'join' write admins"),
+            "Access control for the REST API when TLS is off. The setting applies to changes and to reading the HTTP headers of health checks. 'admins' allows only these local users: root, the agent's user and members of the group quorumvip. 'anyone' allows every client. The commands 'init' and 'join' configure 'admins'. Default: anyone"),
     IFACE(
             "IF",
-            "The interface for VIPs that name none, or 'auto' for the one with the address of "
-                    + "--bind-cluster. 'none': this node only votes, holds no VIPs and needs no capabilities. "
-                    + "Required."),
+            "Default network interface for VIPs. 'auto' selects the interface that has the --bind-cluster address. 'none' makes this node a witness, which votes but holds no VIPs. A witness needs no Linux capabilities. Required."),
     JOIN(
             "HOST[:PORT][,...]",
-            "Members of the cluster to join. The agent asks until one answers, and ignores this option once it "
-                    + "has joined."),
+            "Addresses of members of the cluster to join. The agent retries until a member answers. After the agent has joined, this option is ignored."),
     INITIAL_PEERS(
             "HOST[:PORT][,...]",
-            "All founders of a new cluster, this agent included; 1 to 7, preferably an odd number. The "
-                    + "cluster is founded once a majority of them see each other with empty data directories. "
+            "Addresses of all initial members of a new cluster, including this agent. List 1 to 7 addresses, preferably an odd number. These agents must start with empty data directories. The cluster is created when a majority of them can reach each other. "
                     + "Cannot be combined with --join."),
     AWAIT_FOUNDING(
             "true|false",
-            "Until the agent is in a cluster, wait for POST /v1/cluster to specify which cluster to found or join. Cannot be combined with --join and --initial-peers. Default: false"),
+            "Wait for a POST /v1/cluster request that specifies which cluster to create or join. An agent that is already in a cluster does not wait. Cannot be combined with --join or --initial-peers. Default: false"),
     NODE_NAME(
             "NAME",
-            "This machine's name in status and logs, a DNS label or labels joined by dots. Default: the host name up to its first dot"),
+            "Name of this node in status output and logs. The name must be a valid DNS name. Default: the host name up to its first dot"),
     LABELS(
             "KEY=VALUE[,...]",
-            "Labels of this machine, for the nodeSelector of VIPs, in Kubernetes' syntax: " + "zone=a,disk=ssd"),
+            "Labels of this node, such as zone=a,disk=ssd. A VIP's nodeSelector is matched against these labels. The syntax is the same as in Kubernetes."),
     ZONE_LABEL(
             "KEY",
-            "Spread voters over the values of this label. Use the same value on all agents. Default: "
+            "Node label that identifies a node's zone. The cluster spreads its voters across the zones. Use the same value on all agents. Default: "
                     + "topology.kubernetes.io/zone"),
-    MAX_VOTERS("N", "How many members vote at most: 1, 3, 5 or 7. Use the same value on all agents. Default: 5"),
+    MAX_VOTERS("N", "Maximum number of voting members: 1, 3, 5 or 7. Use the same value on all agents. Default: 5"),
     DOWNGRADE_WINDOW(
             "TIME",
-            "How long after the last restart of a member you can still go back to the former release. "
-                    + "New features work only after this time. Use the same value on all agents. Default: 5m"),
+            "How long a downgrade remains possible after an upgrade. The time is counted from the last restart of any member. New features are enabled only after this time. Use the same value on all agents. Default: 5m"),
     ALLOW_EXEC_CHECKS(
             "true|false",
-            "Let health checks run any program as the agent's user, so that anyone who may set a VIP can run any program. Prefer listing "
-                    + "the commands under allowed-check-commands in the YAML file. Default: false"),
+            "Allow health checks to run any program. Anyone who can define a VIP can then run programs as the agent's user. It is safer to list the permitted commands under allowed-check-commands in the configuration file. Default: false"),
     CLUSTER_SECRET_FILE(
             "FILE",
-            "File with the secret that all agents of the cluster share, at least 16 bytes; white space "
-                    + "at both ends is ignored. Without a secret, anybody who can send to the cluster port can "
-                    + "take the VIPs."),
+            "File that contains the secret shared by all agents of the cluster. The secret must be at least 16 bytes long. Leading and trailing white space is ignored. Without a secret, anyone who can reach the cluster port can take over the VIPs."),
     TLS_CERT_FILE(
             "FILE",
-            "PEM file with this agent's certificate, for the DNS name agent.quorumvip. Together with "
-                    + "--tls-key-file and --tls-ca-file it turns on TLS for REST and for the Raft log. The files "
-                    + "are read again when they change."),
+            "PEM file with this agent's certificate. The certificate must be issued for the DNS name agent.quorumvip. To enable TLS for REST and Raft traffic, set this option, --tls-key-file and --tls-ca-file. The agent reloads the three files when they change."),
     TLS_KEY_FILE("FILE", "PEM file with the certificate's private key."),
     TLS_CA_FILE(
             "FILE",
             "PEM file with the CA that signed the certificates of agents and operators. The file may contain several CAs during a CA rotation."),
     FAILOVER_PROFILE(
             "PROFILE",
-            "How soon VIPs of a dead machine move. fast: lease 200ms, renewed every 40ms. balanced: "
-                    + "500ms, 100ms. conservative: 2s, 400ms. Default: balanced"),
+            "Lease timing, which determines how quickly VIPs fail over. 'fast' uses a 200ms lease, renewed every 40ms. 'balanced' uses a 500ms lease, renewed every 100ms. 'conservative' uses a 2s lease, renewed every 400ms. Default: balanced"),
     LEASE_DURATION(
-            "TIME", "How long a lease lasts after its renewal, 100ms to 30s. Default: set by --failover-profile"),
+            "TIME",
+            "How long a lease stays valid after each renewal, from 100ms to 30s. Default: set by --failover-profile"),
     RENEW_INTERVAL(
             "TIME",
-            "How often leases are renewed, 10ms to a fifth of the lease duration. Default: set by --failover-profile"),
+            "Time between lease renewals. The minimum is 10ms, and the maximum is one fifth of the lease duration. Default: set by --failover-profile"),
     KERNEL_FENCE(
             "MODE",
-            "auto: enforce the end of a lease in the kernel, with nftables; without nftables, failover takes longer. required: refuse to start without nftables. off: do not use nftables. Default: auto"),
+            "Whether nftables blocks a VIP's traffic when the lease expires. Without this kernel fence, failover takes longer. 'auto' uses nftables if it is available. 'required' prevents the agent from starting without nftables. 'off' disables the kernel fence. Default: auto"),
     BGP_PEERS(
             "IP[,...]",
-            "The routers whose BGP sessions count for VIPs with 'advertise: route'. 'none': this machine needs "
-                    + "no session. Default: all sessions"),
+            "Addresses of the BGP routers for VIPs with 'advertise: route'. To hold such a VIP, this node needs a BGP session with one of these routers. 'none' disables this check. Default: any router"),
     RT_PRIORITY(
             "N",
-            "1 to 99: run the threads that keep leases with real-time priority (SCHED_RR), so that a "
-                    + "busy machine does not delay them. Needs CAP_SYS_NICE. Default: 0, which uses nice -10 where allowed"),
-    LOG_FORMAT("FORMAT", "text or json. Default: text"),
-    LOG_LEVEL("LEVEL", "error, warn, info, debug or trace, for the agent and not its libraries. Default: info");
+            "Real-time priority (SCHED_RR) of the threads that renew leases, from 1 to 99. Real-time priority prevents late renewals on a busy machine and requires CAP_SYS_NICE. With 0, the threads run at nice -10 if permitted. Default: 0"),
+    LOG_FORMAT("FORMAT", "Log format: text or json. Default: text"),
+    LOG_LEVEL(
+            "LEVEL",
+            "Log level: error, warn, info, debug or trace. The level does not apply to third-party libraries. Default: info");
 
     private final String parameter;
     private final String description;

@@ -29,8 +29,8 @@ public record HostPort(String host, int port) {
         AddressSyntax.Parts parts = AddressSyntax.split(any ? ANY + text : text, "HOST:PORT", DEFAULT_PORT);
         String host = parts.host();
         if (host.matches("[0-9]+") && !text.contains(":")) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' has no host: write 127.0.0.1:" + text + ", or :" + text + " for all addresses");
+            throw new IllegalArgumentException("'" + text + "' has no host: write 127.0.0.1:" + text + ", or :" + text
+                    + " to listen on all addresses");
         }
         if (parts.bracketed() || host.matches("[0-9.]+")) {
             return new HostPort(AddressSyntax.address(host).getHostAddress(), parts.port());

@@ -11,7 +11,7 @@ public enum HttpAccess {
 
     /** What is open with {@link #ANYONE}. */
     public static final String OPEN =
-            "anyone who reaches the REST port, including every local user, can change the cluster";
+            "anyone who can reach the REST port, including every local user, can change the cluster";
 
     public static final String REMEDY = "set 'http-access: admins' (--http-access admins), or use TLS";
 }

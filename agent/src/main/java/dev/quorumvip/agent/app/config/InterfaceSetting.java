@@ -37,8 +37,8 @@ final class InterfaceSetting {
                 // What is behind a colon is the label of an address.
                 String name = found.getName().replaceFirst(":.*", "");
                 if (!own.ip().isLoopbackAddress() && !hasNeighbours(found)) {
-                    throw new IllegalArgumentException(
-                            "the address of 'bind-cluster' is on " + name + ": name the interface for the virtual IPs");
+                    throw new IllegalArgumentException("the address of 'bind-cluster' is on " + name
+                            + ", which cannot carry virtual IPs: set 'iface' to the name of another interface");
                 }
                 return name;
             }
@@ -46,7 +46,7 @@ final class InterfaceSetting {
             throw new IllegalArgumentException("the interfaces of this machine cannot be read: " + e.getMessage(), e);
         }
         throw new IllegalArgumentException("no interface has the address of 'bind-cluster', "
-                + own.ip().getHostAddress() + ": name the interface for the virtual IPs");
+                + own.ip().getHostAddress() + ": set 'iface' to the name of the interface for virtual IPs");
     }
 
     /**

@@ -70,9 +70,9 @@ final class PeerRules {
             reader.problem(
                     key,
                     (own.isEmpty()
-                                    ? "names no address of this machine"
-                                    : "names several addresses of this machine, " + own)
-                            + ": choose one with bind-cluster");
+                                    ? "lists no address of this machine"
+                                    : "lists several addresses of this machine, " + own)
+                            + ": set bind-cluster to the address that this agent should use");
         }
         return Optional.empty();
     }
@@ -99,7 +99,7 @@ final class PeerRules {
         bindHttp.filter(http -> http.port() == cluster.port() && overlaps(cluster, http.host()))
                 .ifPresent(http -> reader.problem(
                         ConfigKey.BIND_HTTP,
-                        http + " and bind-cluster " + cluster + " use the same TCP port: change one of them"));
+                        http + " and bind-cluster " + cluster + " use the same TCP port: change one of the ports"));
     }
 
     /** The members to join, without this agent itself. */
@@ -109,11 +109,11 @@ final class PeerRules {
             return join;
         }
         if (join.size() == 1) {
-            reader.problem(ConfigKey.JOIN, "names only this agent itself: name a member of the cluster");
+            reader.problem(ConfigKey.JOIN, "lists only this agent's own address: add the address of a cluster member");
             return List.of();
         }
         // One list for all nodes is how such lists are written, so this is no error.
-        reader.warn(ConfigKey.JOIN, bindCluster.get() + " is this agent itself, which is left out");
+        reader.warn(ConfigKey.JOIN, bindCluster.get() + " is this agent's own address and is ignored");
         return join.stream().filter(peer -> !peer.equals(bindCluster.get())).toList();
     }
 
@@ -124,9 +124,9 @@ final class PeerRules {
         if (reader.isGiven(key) && reader.isGiven(ConfigKey.JOIN)) {
             reader.problem(
                     key,
-                    "cannot be given together with join ("
+                    "cannot be combined with join ("
                             + reader.source(ConfigKey.JOIN).describe()
-                            + "): a node founds a cluster or joins one");
+                            + "): remove one of the two settings");
         }
         if (peers.isEmpty()) {
             return peers;
@@ -140,13 +140,13 @@ final class PeerRules {
         if (peers.size() > Instruction.MOST_FOUNDERS) {
             reader.problem(
                     key,
-                    "names " + peers.size() + " peers, but at most " + Instruction.MOST_FOUNDERS
-                            + " found a cluster; further nodes join it");
+                    "lists " + peers.size() + " peers, but the maximum is " + Instruction.MOST_FOUNDERS
+                            + ": add the other nodes with 'join'");
         } else if (peers.size() % 2 == 0) {
             reader.warn(
                     key,
-                    "names " + peers.size() + " peers, which tolerate no more failures than " + (peers.size() - 1)
-                            + " do: an odd number is better");
+                    "lists " + peers.size() + " peers, which tolerate no more failures than " + (peers.size() - 1)
+                            + ": use an odd number of peers");
         }
         bindCluster
                 .filter(own -> !peers.contains(own))
@@ -163,9 +163,9 @@ final class PeerRules {
                 if (reader.isGiven(other)) {
                     reader.problem(
                             key,
-                            "cannot be given together with " + other.yaml() + " ("
+                            "cannot be combined with " + other.yaml() + " ("
                                     + reader.source(other).describe()
-                                    + "): a node either waits for founding instructions or has them in its configuration");
+                                    + "): remove one of the two settings");
                 }
             }
         }
@@ -180,13 +180,13 @@ final class PeerRules {
             } catch (IllegalArgumentException e) {
                 if (isDispensable(e)) {
                     unresolved.add(entry);
-                    reader.warn(key, e.getMessage() + " (ignored, because this agent is a member already)");
+                    reader.warn(key, e.getMessage() + " (ignored, because this agent is already a member)");
                 }
             }
         }
         List<ClusterAddress> peers = reader.list(key, unresolved, entry -> parse(entry, bindCluster));
         if (reader.isGiven(key) && reader.isEmptyList(key)) {
-            reader.problem(key, "is an empty list: name at least one peer, or leave it out");
+            reader.problem(key, "is an empty list: list at least one peer, or remove the setting");
         }
         bindCluster.ifPresent(own -> peers.stream()
                 .filter(peer -> PeerAddress.isIpv6(peer.ip()) != PeerAddress.isIpv6(own.ip()))

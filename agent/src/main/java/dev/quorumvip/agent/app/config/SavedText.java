@@ -54,8 +54,7 @@ public final class SavedText {
         boolean whole = !charset.newDecoder().decode(in, out, true).isError();
         String text = out.flip().toString();
         if (!whole) {
-            throw new UnreadableTextException(
-                    lineAt(text, text.length()), "is not UTF-8: save the file in that encoding");
+            throw new UnreadableTextException(lineAt(text, text.length()), "is not UTF-8: save the file as UTF-8");
         }
         return plain(text);
     }
@@ -63,7 +62,7 @@ public final class SavedText {
     private static String plain(String text) throws UnreadableTextException {
         int control = text.indexOf('\0');
         if (control >= 0) {
-            throw new UnreadableTextException(lineAt(text, control), "is not text: is it the right file?");
+            throw new UnreadableTextException(lineAt(text, control), "is not text: check that the path is correct");
         }
         return !text.isEmpty() && text.charAt(0) == MARK ? text.substring(1) : text;
     }

@@ -9,10 +9,10 @@ import java.util.regex.Pattern;
 public final class ServiceSandbox {
     /** Follows a hidden path in a message. */
     public static final String HIDDEN =
-            "is hidden from the quorumvip service, which sees no home directories and has its own /tmp";
+            "is hidden from the quorumvip service, which cannot access home directories and has a private /tmp";
 
     /** What to do about it. */
-    public static final String REMEDY = "move it, for example to /usr/local/sbin or /run, and correct the path";
+    public static final String REMEDY = "move the file, for example to /usr/local/sbin or /run, and correct the path";
 
     private static final Pattern HIDDEN_PATH =
             Pattern.compile("(?<![\\w./:-])/(?:root|home|run/user|tmp|var/tmp)/[^\\s'\";|&)]*");

@@ -1,9 +1,6 @@
 package dev.quorumvip.agent.app.config;
 
 import dev.quorumvip.agent.model.definition.ScalarText;
-import dev.quorumvip.agent.model.definition.VipDefinition;
-import dev.quorumvip.agent.serving.hook.Hook;
-import dev.quorumvip.agent.serving.provider.Provider;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -17,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -30,10 +26,7 @@ final class SettingReader {
     private final Map<ConfigKey, RawSetting> settings = new EnumMap<>(ConfigKey.class);
     private final List<ConfigProblem> problems = new ArrayList<>();
     private final List<ConfigProblem> warnings = new ArrayList<>();
-    private SortedMap<String, VipDefinition> vips = new TreeMap<>();
-    private SortedMap<String, Hook> hooks = new TreeMap<>();
-    private Optional<Provider> provider = Optional.empty();
-    private List<List<String>> checkCommands = List.of();
+    private YamlSettings yaml = new YamlSettings(ConfigFlags.USUAL_FILE, settings, problems);
 
     private SettingReader() {}
 
@@ -63,17 +56,13 @@ final class SettingReader {
                 ? new ConfigSource.Flag(ConfigFlags.CONFIG_FLAG)
                 : new ConfigSource.EnvironmentVariable(ConfigFlags.CONFIG_ENVIRONMENT);
         if (file.isBlank()) {
-            problems.add(
-                    new ConfigProblem("config", source, "is empty: give the path of a YAML file, or leave it out"));
+            problems.add(new ConfigProblem(
+                    "config", source, "is empty: specify the path of a YAML file, or remove the setting"));
             return;
         }
         try {
-            YamlSettings yaml = new YamlSettings(Path.of(file), settings, problems);
+            yaml = new YamlSettings(Path.of(file), settings, problems);
             yaml.read();
-            vips = yaml.vips();
-            hooks = yaml.hooks();
-            provider = yaml.provider();
-            checkCommands = yaml.checkCommands();
         } catch (InvalidPathException e) {
             problems.add(new ConfigProblem("config", source, "is not a path: " + e.getMessage()));
         }
@@ -118,24 +107,9 @@ final class SettingReader {
         return warnings;
     }
 
-    /** Only a file has them. */
-    SortedMap<String, VipDefinition> vips() {
-        return vips;
-    }
-
-    /** Only a file has them. */
-    SortedMap<String, Hook> hooks() {
-        return hooks;
-    }
-
-    /** Only a file has it. */
-    Optional<Provider> provider() {
-        return provider;
-    }
-
-    /** Only a file has them. */
-    List<List<String>> checkCommands() {
-        return checkCommands;
+    /** The sections that only a file has, such as hooks. They are empty if no file was read. */
+    YamlSettings yaml() {
+        return yaml;
     }
 
     /** Where the value came from; {@code Default} if nobody gave one. */
@@ -166,7 +140,7 @@ final class SettingReader {
     void checkSecrecy(ConfigKey key, String file) {
         try {
             if (Files.getPosixFilePermissions(Path.of(file)).contains(PosixFilePermission.OTHERS_READ)) {
-                warn(key, file + " can be read by every user of this machine: chmod 0600 " + file);
+                warn(key, file + " can be read by every user of this machine: run 'chmod 0600 " + file + "'");
             }
         } catch (IOException | UnsupportedOperationException e) {
             // The file system has no such notion, or the file has gone.
@@ -218,7 +192,7 @@ final class SettingReader {
                 if (seen.add(value)) {
                     values.add(value);
                 } else {
-                    problem(key, "names " + value + " twice");
+                    problem(key, "lists " + value + " twice");
                 }
             });
         }
@@ -242,7 +216,7 @@ final class SettingReader {
         try {
             return Optional.of(parse.apply(key.isPath() ? text : ScalarText.trim(text)));
         } catch (IllegalArgumentException e) {
-            problem(key, e.getMessage() + (text.contains(" #") ? "; a comment has a line to itself" : ""));
+            problem(key, e.getMessage() + (text.contains(" #") ? "; put comments on a separate line" : ""));
             return Optional.empty();
         }
     }

@@ -29,7 +29,8 @@ final class TimingRules {
 
     /** VIPs to begin with that need another timing would be on no node. */
     static void checkVips(SettingReader reader, LeaseTiming timing) {
-        reader.vips()
+        reader.yaml()
+                .vips()
                 .forEach((name, definition) -> definition
                         .failoverProfile()
                         .map(needed -> FailoverProfile.valueOf(needed.name()))
@@ -37,7 +38,7 @@ final class TimingRules {
                         .ifPresent(needed -> reader.problem(
                                 ConfigKey.FAILOVER_PROFILE,
                                 YamlSettings.VIPS + "." + name + ".failoverProfile is "
-                                        + needed.name().toLowerCase(Locale.ROOT) + ", and this agent's lease is "
+                                        + needed.name().toLowerCase(Locale.ROOT) + ", but this agent's lease is "
                                         + timing.leaseDuration().toMillis() + " ms, renewed every "
                                         + timing.renewInterval().toMillis() + " ms")));
     }
@@ -53,7 +54,7 @@ final class TimingRules {
         String profileName = profile.orElseThrow().name().toLowerCase(Locale.ROOT);
         reader.problem(
                 ConfigKey.LEASE_DURATION,
-                key.yaml() + ", as the profile " + profileName + " sets it, " + problem.reason() + ": set " + key.yaml()
+                key.yaml() + " (set by the profile " + profileName + ") " + problem.reason() + ": set " + key.yaml()
                         + " too");
     }
 }

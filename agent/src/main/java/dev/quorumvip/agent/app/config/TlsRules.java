@@ -28,7 +28,9 @@ final class TlsRules {
         KEYS.stream()
                 .filter(key -> !given.contains(key))
                 .forEach(key -> reader.problem(
-                        key, "is needed with " + given.getFirst().yaml() + ": TLS takes all three files, or none"));
+                        key,
+                        "is required with " + given.getFirst().yaml()
+                                + ": TLS needs a certificate, a key and a CA file"));
         if (paths.size() < KEYS.size()) {
             return Optional.empty();
         }
@@ -53,7 +55,8 @@ final class TlsRules {
         if (!identity.expires().isAfter(Instant.now())) {
             reader.warn(
                     ConfigKey.TLS_CERT_FILE,
-                    files.certificate() + " expired at " + identity.expires() + ": other agents reject it; replace it");
+                    files.certificate() + " expired at " + identity.expires()
+                            + ": replace the certificate, because other agents reject it");
         }
         reader.checkSecrecy(ConfigKey.TLS_KEY_FILE, files.key().toString());
     }

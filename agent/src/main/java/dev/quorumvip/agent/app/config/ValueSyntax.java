@@ -47,8 +47,8 @@ final class ValueSyntax {
                 && !text.equals("..")
                 && text.chars().noneMatch(c -> c == '/' || c == ':' || Character.isWhitespace(c));
         if (!allowed) {
-            throw new IllegalArgumentException("'" + text + "' is not an interface name: at most "
-                    + LONGEST_INTERFACE_NAME + " bytes, without '/', ':' and spaces");
+            throw new IllegalArgumentException("'" + text + "' is not an interface name: use at most "
+                    + LONGEST_INTERFACE_NAME + " bytes, without '/', ':' or spaces");
         }
         return text;
     }
@@ -56,15 +56,15 @@ final class ValueSyntax {
     /** As sched(7) has it for SCHED_RR; 0 for none. */
     static int realTimePriority(String text) {
         return number(text, 0, 99)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "'" + text + "' is not a real-time priority: 1 (low) to 99 (high), or 0 for none"));
+                .orElseThrow(() -> new IllegalArgumentException("'" + text
+                        + "' is not a real-time priority: use 1 (low) to 99 (high), or 0 for normal scheduling"));
     }
 
     /** How many members may vote. */
     static int voters(String text) {
         return number(text, 1, 7)
                 .filter(count -> count % 2 == 1)
-                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is none of 1, 3, 5 and 7"));
+                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not one of 1, 3, 5 or 7"));
     }
 
     private static Optional<Integer> number(String text, int least, int most) {
@@ -81,7 +81,7 @@ final class ValueSyntax {
 
     static String nodeName(String text) {
         if (!NodeName.isOne(text)) {
-            throw new IllegalArgumentException("'" + text + "' is not a node's name: " + NodeName.RULE);
+            throw new IllegalArgumentException("'" + text + "' is not a valid node name: " + NodeName.RULE);
         }
         return text;
     }

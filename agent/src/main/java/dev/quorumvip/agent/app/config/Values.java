@@ -91,9 +91,9 @@ final class Values {
                                 maxVoters,
                                 downgradeWindow,
                                 allowedCommands,
-                                reader.vips(),
-                                reader.hooks(),
-                                reader.provider(),
+                                reader.yaml().vips(),
+                                reader.yaml().hooks(),
+                                reader.yaml().provider(),
                                 secret,
                                 tls,
                                 profile.orElseThrow(),
@@ -110,8 +110,8 @@ final class Values {
                 iface.filter(known -> !known.isNone()).map(DefaultInterface::name),
                 iface.filter(DefaultInterface::isNone).isPresent(),
                 tls,
-                reader.hooks(),
-                reader.checkCommands(),
+                reader.yaml().hooks(),
+                reader.yaml().checkCommands(),
                 Stream.concat(join.stream(), initialPeers.stream())
                         .filter(peer -> !bindCluster.filter(peer::equals).isPresent())
                         .distinct()
@@ -127,11 +127,11 @@ final class Values {
         if (any) {
             reader.warn(
                     ConfigKey.ALLOW_EXEC_CHECKS,
-                    "lets anyone who may change a virtual IP run any program on this machine: replace it in the agent's file with "
+                    "lets anyone who can change a virtual IP run any program on this machine: replace this setting in the configuration file with "
                             + AllowedCommands.KEY
-                            + ": [[/path/of/program, argument]]; 'quorumvip status' prints that line for the checks in use");
+                            + ": [[/path/of/program, argument]]. 'quorumvip status' prints the exact line for your health checks");
         }
-        return new AllowedCommands(any, reader.checkCommands());
+        return new AllowedCommands(any, reader.yaml().checkCommands());
     }
 
     private static Optional<String> nodeName(SettingReader reader, Supplier<String> otherwise) {
@@ -141,7 +141,7 @@ final class Values {
         try {
             return Optional.of(ValueSyntax.nodeName(otherwise.get()));
         } catch (IllegalArgumentException e) {
-            reader.problem(ConfigKey.NODE_NAME, "the host name " + e.getMessage() + "; give a name with --node-name");
+            reader.problem(ConfigKey.NODE_NAME, "the host name " + e.getMessage() + "; set a name with --node-name");
             return Optional.empty();
         }
     }
@@ -150,7 +150,7 @@ final class Values {
         SortedMap<String, String> labels = new TreeMap<>();
         for (Map.Entry<String, String> label : reader.list(ConfigKey.LABELS, ValueSyntax::label)) {
             if (labels.put(label.getKey(), label.getValue()) != null) {
-                reader.problem(ConfigKey.LABELS, "gives " + label.getKey() + " two values");
+                reader.problem(ConfigKey.LABELS, "sets " + label.getKey() + " to two different values");
             }
         }
         return labels;
@@ -161,8 +161,8 @@ final class Values {
         if (!reader.isGiven(key)) {
             reader.warn(
                     key,
-                    "no secret was given: anybody who can send to this agent's cluster port can take its VIPs;"
-                            + " give every agent the same secret file with " + key.flag());
+                    "no secret is set, so anyone who can reach this agent's cluster port can take over its VIPs. Configure the same secret on every agent with "
+                            + key.flag());
             return Optional.empty();
         }
         return reader.one(key, text -> {
@@ -173,7 +173,7 @@ final class Values {
                 reader.warn(
                         key,
                         text
-                                + " is saved as UTF-16 or with a byte-order mark, which is part of the secret then: agents whose file is plain text ignore this one. Save it as plain text on every node");
+                                + " is saved as UTF-16 or with a byte-order mark, which changes the secret. Agents with a plain-text file will ignore this agent. Save the file as plain text on every node");
             }
             return secret;
         });

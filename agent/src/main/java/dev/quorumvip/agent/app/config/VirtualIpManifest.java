@@ -69,8 +69,8 @@ final class VirtualIpManifest {
         } else if (failover.size() == 1 && failover.has("profile")) {
             spec.set("failoverProfile", spec.remove("failover").get("profile"));
         } else {
-            throw new IllegalArgumentException("spec.failover can only have a 'profile' here: the agents' own"
-                    + " lease-duration and renew-interval set any other timing");
+            throw new IllegalArgumentException(
+                    "spec.failover supports only 'profile' here: for custom timing, set lease-duration and renew-interval on the agents");
         }
     }
 

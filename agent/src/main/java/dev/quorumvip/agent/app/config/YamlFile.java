@@ -56,7 +56,7 @@ public final class YamlFile {
         if (documents.size() > 1) {
             throw new UnreadableTextException(
                     documents.get(1).line(),
-                    "begins a second document, but this file takes one: remove the '---' before it");
+                    "begins a second document, but only one is allowed: remove the '---' separator");
         }
         return documents.stream().findFirst();
     }
@@ -96,7 +96,7 @@ public final class YamlFile {
             throw notYaml(line, "an alias is recursive");
         }
         if (++values > MOST_VALUES) {
-            throw notYaml(line, "there are more than " + MOST_VALUES + " values, those of aliases included");
+            throw notYaml(line, "there are more than " + MOST_VALUES + " values after aliases are expanded");
         }
         switch (node) {
             case MappingNode mapping -> {

@@ -16,6 +16,7 @@ import dev.quorumvip.agent.serving.hook.Hook;
 import dev.quorumvip.agent.serving.hook.HookState;
 import dev.quorumvip.agent.serving.provider.Provider;
 import dev.quorumvip.api.Json;
+import dev.quorumvip.api.ProblemReason;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -33,6 +34,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -46,11 +48,18 @@ final class YamlSettings {
     /** What this machine runs when VIPs come and go: a mapping from their names to programs. */
     private static final String HOOKS = "hooks";
 
+    private static final String PROVIDER = "provider";
+
+    private static final String COMMAND = "command";
+    private static final String CHECK_INTERVAL = "check-interval";
+    private static final String GIVE_UP_AFTER = "give-up-after";
     private static final String NOTIFY = "notify";
     private static final String TIMEOUT = "timeout";
-    private static final Set<String> HOOK_FIELDS =
-            new LinkedHashSet<>(List.of("master", "backup", "fault", "stop", NOTIFY, TIMEOUT));
-    private static final Duration LONGEST_TIMEOUT = Duration.ofMinutes(10);
+    private static final List<String> HOOK_FIELDS = List.of("master", "backup", "fault", "stop", NOTIFY, TIMEOUT);
+    private static final List<String> PROVIDER_FIELDS = List.of(COMMAND, TIMEOUT, CHECK_INTERVAL, GIVE_UP_AFTER);
+
+    /** Of the provider's three times. As an interval it is 120 checks an hour for each VIP; Hetzner Cloud allows 3,600 requests. */
+    private static final Duration PROVIDER_DEFAULT = Duration.ofSeconds(30);
 
     private final Path file;
     private final Map<ConfigKey, RawSetting> settings;
@@ -128,22 +137,16 @@ final class YamlSettings {
 
     private void readEntry(String written, YamlValue value) {
         String name = written.toLowerCase(Locale.ROOT);
-        if (name.equals(VIPS)) {
-            readNamed(VIPS, value, "their definitions", this::addVip);
-            return;
+        switch (name) {
+            case VIPS -> readNamed(VIPS, value, "their definitions", this::addVip);
+            case HOOKS -> readNamed(HOOKS, value, "their hooks", this::addHook);
+            case PROVIDER -> provider = readObject(PROVIDER, value, PROVIDER_FIELDS, YamlSettings::readProvider);
+            case AllowedCommands.KEY -> readCheckCommands(value);
+            default -> readSetting(written, name, value);
         }
-        if (name.equals(HOOKS)) {
-            readNamed(HOOKS, value, "what is run for them", this::addHook);
-            return;
-        }
-        if (name.equals(ProviderSetting.KEY)) {
-            readProvider(value);
-            return;
-        }
-        if (name.equals(AllowedCommands.KEY)) {
-            readCheckCommands(value);
-            return;
-        }
+    }
+
+    private void readSetting(String written, String name, YamlValue value) {
         Optional<ConfigKey> key = ConfigKey.ofFlag("--" + name);
         if (key.isEmpty()) {
             problem(written, value.line(), "is not a known key" + NearestName.suggestion(name, keys()));
@@ -165,9 +168,7 @@ final class YamlSettings {
     }
 
     private static List<String> keys() {
-        return Stream.concat(
-                        ConfigKey.yamlNames().stream(),
-                        Stream.of(VIPS, HOOKS, ProviderSetting.KEY, AllowedCommands.KEY))
+        return Stream.concat(ConfigKey.yamlNames().stream(), Stream.of(VIPS, HOOKS, PROVIDER, AllowedCommands.KEY))
                 .toList();
     }
 
@@ -222,7 +223,7 @@ final class YamlSettings {
                 for (VipAddress address : definition.addresses()) {
                     String other = taken.putIfAbsent(address.ip(), name);
                     if (other != null && !(forApply && mayShare(address, definition))) {
-                        problem(key, value.line(), address + " is an address of '" + other + "' too");
+                        problem(key, value.line(), address + " is already an address of '" + other + "'");
                     }
                 }
                 vips.put(name, definition);
@@ -239,13 +240,11 @@ final class YamlSettings {
     }
 
     private void addHook(String vip, YamlValue value) {
-        String key = HOOKS + "." + vip;
-        if (!(value instanceof YamlValue.Mapping)) {
-            problem(key, value.line(), "must be a mapping with " + String.join(", ", HOOK_FIELDS));
-            return;
-        }
-        List<FieldProblem> wrong = new ArrayList<>();
-        ObjectFields fields = ObjectFields.of(value.json(), "", HOOK_FIELDS, wrong);
+        readObject(HOOKS + "." + vip, value, HOOK_FIELDS, YamlSettings::readHook)
+                .ifPresent(hook -> hooks.put(vip, hook));
+    }
+
+    private static Hook readHook(ObjectFields fields) {
         Map<HookState, List<String>> programs = new EnumMap<>(HookState.class);
         for (HookState state : HookState.values()) {
             String name = state.name().toLowerCase(Locale.ROOT);
@@ -254,25 +253,39 @@ final class YamlSettings {
             }
         }
         List<String> notify = fields.has(NOTIFY) ? fields.program(NOTIFY) : List.of();
-        Duration timeout = fields.duration(TIMEOUT, Duration.ofMillis(100), LONGEST_TIMEOUT)
-                .orElse(Hook.DEFAULT_TIMEOUT);
-        problems(key, value, wrong);
-        if (wrong.isEmpty()) {
-            hooks.put(vip, new Hook(programs, notify, timeout));
-        }
+        return new Hook(programs, notify, duration(fields, TIMEOUT, Hook.DEFAULT_TIMEOUT));
     }
 
-    private void readProvider(YamlValue value) {
-        if (!(value instanceof YamlValue.Mapping mapping)) {
-            problem(
-                    ProviderSetting.KEY,
-                    value.line(),
-                    "must be a mapping with " + String.join(", ", ProviderSetting.FIELDS));
-            return;
+    private static Provider readProvider(ObjectFields fields) {
+        if (!fields.has(COMMAND)) {
+            fields.problem(
+                    COMMAND,
+                    ProblemReason.MISSING_FIELD,
+                    "is missing: specify the program, such as [/path/of/program]");
+        }
+        return new Provider(
+                fields.program(COMMAND),
+                duration(fields, TIMEOUT, PROVIDER_DEFAULT),
+                duration(fields, CHECK_INTERVAL, PROVIDER_DEFAULT),
+                duration(fields, GIVE_UP_AFTER, PROVIDER_DEFAULT));
+    }
+
+    private static Duration duration(ObjectFields fields, String name, Duration otherwise) {
+        return fields.duration(name, Duration.ofMillis(100), Duration.ofMinutes(10))
+                .orElse(otherwise);
+    }
+
+    /** Reads a mapping with these fields; empty if it is wrong. */
+    private <T> Optional<T> readObject(
+            String key, YamlValue value, List<String> known, Function<ObjectFields, T> reader) {
+        if (!(value instanceof YamlValue.Mapping)) {
+            problem(key, value.line(), "must be a mapping with " + String.join(", ", known));
+            return Optional.empty();
         }
         List<FieldProblem> wrong = new ArrayList<>();
-        provider = ProviderSetting.read(mapping, wrong);
-        problems(ProviderSetting.KEY, value, wrong);
+        T read = reader.apply(ObjectFields.of(value.json(), "", new LinkedHashSet<>(known), wrong));
+        problems(key, value, wrong);
+        return wrong.isEmpty() ? Optional.of(read) : Optional.empty();
     }
 
     /** Empty if one of them is wrong. */
@@ -288,7 +301,7 @@ final class YamlSettings {
             return Optional.empty();
         }
         if (scalar.json().isNull()) {
-            problem(name, value.line(), "has no value: give one, or leave the key out");
+            problem(name, value.line(), "has no value: specify a value, or remove the key");
             return Optional.empty();
         }
         return Optional.of(scalar.text());

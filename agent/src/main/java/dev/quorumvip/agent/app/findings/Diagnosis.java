@@ -98,7 +98,7 @@ public final class Diagnosis {
                                             + port.protocol(),
                                     "open " + port.protocol() + " port "
                                             + ClusterAddress.parse(port.address())
-                                                    .port() + " in the firewalls between them")
+                                                    .port() + " in the firewalls between these machines")
                             .about(port.to());
                 })
                 .distinct()
@@ -151,7 +151,7 @@ public final class Diagnosis {
                 findings.add(Finding.of(
                                 INFO,
                                 "MEMBER_DRAINED",
-                                member.name() + " is drained: it gets no virtual IPs",
+                                member.name() + " is drained: no virtual IPs are assigned to it",
                                 "after the maintenance, run 'quorumvip node undrain " + member.name() + "'")
                         .about(member.name()));
             }
@@ -163,7 +163,7 @@ public final class Diagnosis {
                                 INFO,
                                 "OLDER_RELEASE",
                                 member.name() + " runs an older release: newer features are not available",
-                                "upgrade it")
+                                "upgrade " + member.name())
                         .about(member.name()));
             }
         }
@@ -228,7 +228,7 @@ public final class Diagnosis {
         if (status.state() != MembershipState.MEMBER) {
             return "This node holds no virtual IP.";
         } else if (!isConfirmed(status)) {
-            return "Without a quorum this node cannot tell where the virtual IPs are. Members that still reach a majority go on serving them.";
+            return "Without a quorum this node cannot tell where the virtual IPs are. Members that still reach a majority continue to serve their virtual IPs.";
         }
         int vips = status.vips().size();
         long held = status.vips().stream()

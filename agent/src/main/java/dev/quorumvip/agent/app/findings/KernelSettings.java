@@ -41,6 +41,11 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
     private static final String IPV4 = "ipv4";
     private static final String IPV6 = "ipv6";
 
+    private static final Rule IGNORES_ANNOUNCEMENTS = new Rule(
+            INFO, LIMITS, 0, "this node ignores announcements, so local clients are slow to reach %s after a move");
+    private static final Rule IGNORES_PING =
+            new Rule(INFO, LIMITS, 0, "while this node holds %s, it does not answer ping");
+
     // Values of arp_ignore and rp_filter.
     private static final int SAME_SUBNET_ONLY = 2;
     private static final int NEVER = 8;
@@ -85,6 +90,29 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
         }
     }
 
+    /**
+     * What a harmful value of a sysctl causes.
+     *
+     * @param better the value to recommend
+     * @param effect with {@code %s} for the VIPs
+     */
+    private record Rule(Severity severity, String code, int better, String effect) {
+        /** Adds a finding for each of these settings, if any VIP is affected. */
+        void report(List<Setting> harmful, List<Use> affected, List<Finding> to) {
+            if (affected.isEmpty()) {
+                return;
+            }
+            List<String> vips = names(affected);
+            for (Setting setting : harmful) {
+                String cause =
+                        setting.name() + " is " + setting.value + ": " + effect.replace("%s", Names.listed(vips));
+                String remedy = "run 'sysctl -w " + setting.name() + "=" + better
+                        + "', and update the setting in /etc/sysctl.d";
+                to.add(Finding.of(severity, code, cause, remedy).forVips(vips));
+            }
+        }
+    }
+
     /** The settings of the machine on which this runs. */
     public static KernelSettings ofThisMachine() {
         return new KernelSettings(Path.of("/"), KernelSettings::addressesOfThisMachine);
@@ -108,149 +136,64 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
     }
 
     private void asNeighbour(String iface, List<Use> uses, List<Finding> to) {
-        on(IPV4, iface, "proxy_arp_pvlan")
-                .forEach(setting -> add(
-                        to,
-                        WARNING,
-                        ANSWERS,
-                        setting,
-                        uses,
-                        "with forwarding, this node answers ARP for %s without holding it",
-                        0));
-        on(IPV4, iface, "proxy_arp")
-                .forEach(setting -> add(
-                        to,
-                        WARNING,
-                        ANSWERS,
-                        setting,
-                        uses,
-                        "with forwarding and a route by another interface, this node answers ARP for %s without holding it",
-                        0));
-        on(IPV4, iface, "drop_gratuitous_arp")
-                .forEach(setting -> add(
-                        to,
-                        INFO,
-                        LIMITS,
-                        setting,
-                        uses,
-                        "clients on this node ignore announcements, and follow a move of %s late",
-                        0));
+        String answers = "answers ARP even when it is not the holder";
+        new Rule(WARNING, ANSWERS, 0, "if this node forwards traffic for %s, it " + answers)
+                .report(on(IPV4, iface, "proxy_arp_pvlan"), uses, to);
+        new Rule(WARNING, ANSWERS, 0, "if this node forwards traffic for %s through another interface, it " + answers)
+                .report(on(IPV4, iface, "proxy_arp"), uses, to);
+        IGNORES_ANNOUNCEMENTS.report(on(IPV4, iface, "drop_gratuitous_arp"), uses, to);
     }
 
     private void asHolder(String iface, List<Use> uses, List<Finding> to) {
-        Optional<Setting> ignore = highest(iface, "arp_ignore");
-        ignore.filter(setting -> setting.value == NEVER)
-                .ifPresent(setting -> add(
-                        to,
-                        WARNING,
-                        BLOCKS_VIP,
-                        setting,
-                        uses,
-                        "as the holder of %s this node answers no ARP request",
-                        1));
-        ignore.filter(setting -> setting.value == SAME_SUBNET_ONLY).ifPresent(setting -> {
+        String silent = "while this node holds %s, it does not answer ARP requests";
+        new Rule(WARNING, BLOCKS_VIP, 1, silent).report(inEffect(iface, "arp_ignore", NEVER), uses, to);
+
+        List<Setting> sameSubnetOnly = inEffect(iface, "arp_ignore", SAME_SUBNET_ONLY);
+        if (!sameSubnetOnly.isEmpty()) {
             // A VIP is bound as a /32, so only another address can match the sender's subnet.
             List<InetAddress> own = ownAddresses.get().getOrDefault(iface, List.of());
-            add(
-                    to,
-                    WARNING,
-                    BLOCKS_VIP,
-                    setting,
-                    only(uses, use -> own.stream().noneMatch(use.inSubnet)),
-                    "as the holder of %s this node answers no ARP request, because " + iface
-                            + " has no other address in that subnet",
-                    1);
-        });
-        on(IPV4, iface, "arp_filter").forEach(setting -> {
+            new Rule(WARNING, BLOCKS_VIP, 1, silent + ", because " + iface + " has no other address in that subnet")
+                    .report(sameSubnetOnly, only(uses, use -> own.stream().noneMatch(use.inSubnet)), to);
+        }
+
+        List<Setting> filters = on(IPV4, iface, "arp_filter");
+        if (!filters.isEmpty()) {
             Map<String, List<InetAddress>> others = new HashMap<>(ownAddresses.get());
             others.remove(iface);
-            add(
-                    to,
-                    WARNING,
-                    LIMITS,
-                    setting,
-                    only(
-                            uses,
-                            use -> others.values().stream()
-                                    .flatMap(List::stream)
-                                    .anyMatch(use.inSubnet)),
-                    "another interface is in the subnet of %s, and ARP is answered only where the route to the client leaves",
-                    0);
-        });
-        highest(iface, "rp_filter")
-                .filter(setting -> setting.value == STRICT && defaultRouteAvoids(iface))
-                .ifPresent(setting -> add(
-                        to,
-                        WARNING,
-                        LIMITS,
-                        setting,
-                        only(uses, use -> !use.hasGateway),
-                        "the default route does not leave by " + iface
-                                + ", so packets to %s from other subnets are dropped",
-                        2));
-        read(IPV4, "icmp_echo_ignore_all")
-                .filter(setting -> setting.value != 0)
-                .ifPresent(setting ->
-                        add(to, INFO, LIMITS, setting, uses, "as the holder of %s this node answers no ping", 0));
+            List<InetAddress> elsewhere =
+                    others.values().stream().flatMap(List::stream).toList();
+            String effect =
+                    "another interface is in the subnet of %s, and only the interface with the route to the client answers ARP";
+            new Rule(WARNING, LIMITS, 0, effect)
+                    .report(filters, only(uses, use -> elsewhere.stream().anyMatch(use.inSubnet)), to);
+        }
+
+        List<Setting> strict = inEffect(iface, "rp_filter", STRICT);
+        if (!strict.isEmpty() && defaultRouteAvoids(iface)) {
+            String effect =
+                    "the default route does not use " + iface + ", so packets to %s from other subnets are dropped";
+            new Rule(WARNING, LIMITS, 2, effect).report(strict, only(uses, use -> !use.hasGateway), to);
+        }
+        IGNORES_PING.report(nonZero(IPV4, "icmp_echo_ignore_all"), uses, to);
     }
 
     private void ofIpv6(String iface, List<Use> uses, List<Finding> to) {
         List<Use> own = only(uses, Use::mayHold);
-        Optional<Setting> disabled = read(IPV6, "conf", iface, "disable_ipv6");
-        if (disabled.isEmpty() && !own.isEmpty()) {
+        if (read(IPV6, "conf", iface, "disable_ipv6").isEmpty() && !own.isEmpty()) {
             to.add(Finding.of(
                             WARNING,
                             BLOCKS_VIP,
                             iface + " has no IPv6: this node cannot bind " + Names.listed(names(own)),
-                            "boot without ipv6.disable=1, and give the interface an MTU of 1280 or more")
+                            "boot without ipv6.disable=1, and set the interface's MTU to 1280 or more")
                     .forVips(names(own)));
         }
-        disabled.filter(setting -> setting.value != 0)
-                .ifPresent(setting -> add(
-                        to, WARNING, BLOCKS_VIP, setting, own, "this node cannot bind the IPv6 addresses of %s", 0));
-        on(IPV6, iface, "proxy_ndp")
-                .forEach(setting -> add(
-                        to,
-                        WARNING,
-                        ANSWERS,
-                        setting,
-                        uses,
-                        "with forwarding and an entry in 'ip -6 neigh show proxy', this node answers for %s without holding it",
-                        0));
-        read(IPV6, "conf", iface, "drop_unsolicited_na")
-                .filter(setting -> setting.value != 0)
-                .ifPresent(setting -> add(
-                        to,
-                        INFO,
-                        LIMITS,
-                        setting,
-                        uses,
-                        "clients on this node ignore announcements, and follow a move of %s late",
-                        0));
-        read(IPV6, "icmp", "echo_ignore_all")
-                .filter(setting -> setting.value != 0)
-                .ifPresent(setting ->
-                        add(to, INFO, LIMITS, setting, own, "as the holder of %s this node answers no ping", 0));
-    }
-
-    /** @param effect with {@code %s} for the VIPs */
-    private static void add(
-            List<Finding> to,
-            Severity severity,
-            String code,
-            Setting setting,
-            List<Use> uses,
-            String effect,
-            int better) {
-        if (!uses.isEmpty()) {
-            List<String> vips = names(uses);
-            to.add(Finding.of(
-                            severity,
-                            code,
-                            setting.name() + " is " + setting.value + ": " + effect.replace("%s", Names.listed(vips)),
-                            "run 'sysctl -w " + setting.name() + "=" + better + "', and correct /etc/sysctl.d")
-                    .forVips(vips));
-        }
+        new Rule(WARNING, BLOCKS_VIP, 0, "this node cannot bind the IPv6 addresses of %s")
+                .report(nonZero(IPV6, "conf", iface, "disable_ipv6"), own, to);
+        String proxies =
+                "if forwarding is on and 'ip -6 neigh show proxy' lists %s, this node answers even when it is not the holder";
+        new Rule(WARNING, ANSWERS, 0, proxies).report(on(IPV6, iface, "proxy_ndp"), uses, to);
+        IGNORES_ANNOUNCEMENTS.report(nonZero(IPV6, "conf", iface, "drop_unsolicited_na"), uses, to);
+        IGNORES_PING.report(nonZero(IPV6, "icmp", "echo_ignore_all"), own, to);
     }
 
     private static List<String> names(List<Use> uses) {
@@ -264,14 +207,21 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
     /** A switch is on if it is on for the interface or for all. */
     private List<Setting> on(String family, String iface, String name) {
         return Stream.of(iface, "all")
-                .flatMap(scope -> read(family, "conf", scope, name).stream())
-                .filter(setting -> setting.value != 0)
+                .flatMap(scope -> nonZero(family, "conf", scope, name).stream())
                 .toList();
     }
 
-    /** Of the values for the interface and for all, the higher one counts. */
-    private Optional<Setting> highest(String iface, String name) {
-        return on(IPV4, iface, name).stream().reduce((one, other) -> other.value > one.value ? other : one);
+    /** The setting that counts, if it has this value. Of those for the interface and for all, the higher one counts. */
+    private List<Setting> inEffect(String iface, String name, int value) {
+        return on(IPV4, iface, name).stream()
+                .reduce((one, other) -> other.value > one.value ? other : one)
+                .filter(setting -> setting.value == value)
+                .stream()
+                .toList();
+    }
+
+    private List<Setting> nonZero(String... path) {
+        return read(path).filter(setting -> setting.value != 0).stream().toList();
     }
 
     private Optional<Setting> read(String... path) {

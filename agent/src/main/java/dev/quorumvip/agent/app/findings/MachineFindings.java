@@ -39,14 +39,14 @@ public final class MachineFindings {
                     CRITICAL,
                     NO_QUORUM,
                     cause + "no majority of the voters confirms its lease",
-                    "if this lasts, check that the voters' agents run and that their cluster ports are open, and read the log");
+                    "if this persists, check that the voters' agents are running and their cluster ports are open. Then read the agent's log");
         }
         return Finding.of(
                 CRITICAL,
                 NO_QUORUM,
                 cause + "it reaches " + answering.size() + " of " + voters + " voters and needs " + (voters / 2 + 1)
                         + "; " + Names.with(silent, "does", "do") + " not answer",
-                "start the agents there, or repair the network; if they are gone for good, run 'quorumvip recover'");
+                "start the agents on those machines, or repair the network. If the machines are permanently lost, run 'quorumvip recover'");
     }
 
     /** One finding for each way in which a health check fails. */
@@ -69,7 +69,7 @@ public final class MachineFindings {
                         WARNING,
                         CHECK_FAILS,
                         "health check '" + failure.check + "' of " + Names.listed(vips) + " fails: " + failure.result,
-                        "repair the service; until then this node "
+                        "repair the service. Until then, this node "
                                 + (failure.decisive ? "is unhealthy and cannot take over" : "has a lower priority"))
                 .forVips(vips)));
         return findings;
@@ -84,7 +84,7 @@ public final class MachineFindings {
                 : List.of(Finding.of(
                         WARNING,
                         "UNKNOWN_VIP",
-                        "a hook names a virtual IP that does not exist: " + Names.listed(unknown),
-                        "compare with 'quorumvip vip list', and correct 'hooks' in the agent's file"));
+                        "a hook refers to a virtual IP that does not exist: " + Names.listed(unknown),
+                        "check the names with 'quorumvip vip list', and correct 'hooks' in the configuration file"));
     }
 }

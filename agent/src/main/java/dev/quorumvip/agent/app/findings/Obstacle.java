@@ -20,7 +20,7 @@ public record Obstacle(String text, String remedy) {
     private static final Obstacle SILENT = new Obstacle("does not answer", "start the agent on NODE");
     private static final Obstacle DRAINED = new Obstacle("drained", "run 'quorumvip node undrain NODE'");
     private static final Obstacle INELIGIBLE = new Obstacle(
-            "holds no virtual IPs (a witness, stopping, without its interface, or too slow)",
+            "holds no virtual IPs (it is a witness, is stopping, has no usable interface, or is too slow)",
             "run 'quorumvip doctor' on NODE");
     private static final String WIDEN = "change the definition with 'quorumvip vip edit'";
 
@@ -58,12 +58,13 @@ public record Obstacle(String text, String remedy) {
     static Optional<Obstacle> exclusion(MemberStatus member, VipStatus vip) {
         List<String> nodes = vip.spec().nodes();
         if (nodes != null && !nodes.contains(member.name())) {
-            return Optional.of(new Obstacle("not among its nodes (" + String.join(", ", nodes) + ")", WIDEN));
+            return Optional.of(
+                    new Obstacle("not in the virtual IP's list of nodes (" + String.join(", ", nodes) + ")", WIDEN));
         }
         Map<String, String> selector = Objects.requireNonNullElse(vip.spec().nodeSelector(), Map.of());
         return member.labels().entrySet().containsAll(selector.entrySet())
                 ? Optional.empty()
-                : Optional.of(new Obstacle("lacks a label of the nodeSelector", WIDEN));
+                : Optional.of(new Obstacle("does not match the nodeSelector", WIDEN));
     }
 
     /** What the node itself has reported. */
@@ -84,16 +85,19 @@ public record Obstacle(String text, String remedy) {
             case "NO_INTERFACE" ->
                 new Obstacle(
                         "the interface is missing, down or without carrier",
-                        "repair the interface on NODE, or limit the virtual IP's nodes");
+                        "repair the interface on NODE, or exclude NODE from the virtual IP's nodes");
             case "CUT_OFF" ->
-                new Obstacle("no other machine on the segment answers it", "check the switch port of NODE");
+                new Obstacle(
+                        "it cannot reach any other machine on the network segment", "check the switch port of NODE");
             case "BIND_FAILED" -> new Obstacle("the address could not be bound", log);
             case "NO_BGP_SESSION" ->
                 new Obstacle(
                         "it has no established BGP session",
                         "run 'birdc show protocols' or 'vtysh -c \"show bgp summary\"' on NODE");
             case "NO_PROVIDER" ->
-                new Obstacle("no provider is configured", "set 'provider' in the agent's file on NODE, and restart it");
+                new Obstacle(
+                        "no provider is configured",
+                        "set 'provider' in the configuration file on NODE, and restart the agent");
             case "ADVERTISE_FAILED" -> new Obstacle("the address could not be advertised", log);
             default -> new Obstacle(reason, log);
         };

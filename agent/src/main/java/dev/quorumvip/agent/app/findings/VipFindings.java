@@ -95,7 +95,7 @@ public final class VipFindings {
                     "VIP_MOVING",
                     "is",
                     (vip.state() == VipState.RELEASING ? "moving away from " : "moving to ") + holder.name(),
-                    "if this lasts, read the agent's log on " + holder.name());
+                    "if this persists, read the agent's log on " + holder.name());
         }
         unknownNames(vip);
     }
@@ -109,7 +109,7 @@ public final class VipFindings {
                 "an address conflict: " + conflict.address() + " is also at " + conflict.claimant() + ", noticed by "
                         + conflict.node(),
                 conflict.remedy() == null
-                        ? "remove the address from that machine, or choose another"
+                        ? "remove the address from that machine, or choose another address"
                         : "on " + conflict.member() + ", run '" + conflict.remedy() + "'");
     }
 
@@ -124,8 +124,8 @@ public final class VipFindings {
                 CRITICAL,
                 "VIP_UNASSIGNED",
                 "is",
-                "on no machine: " + (obstacles.isEmpty() ? "no live member has taken it yet" : text(obstacles)),
-                obstacles.isEmpty() ? "if this lasts, run 'quorumvip doctor' on the members" : remedies(obstacles));
+                "on no machine: " + (obstacles.isEmpty() ? "no live member has been assigned yet" : text(obstacles)),
+                obstacles.isEmpty() ? "if this persists, run 'quorumvip doctor' on the members" : remedies(obstacles));
     }
 
     private void held(VipStatus vip, String holder) {
@@ -145,7 +145,7 @@ public final class VipFindings {
                     "NO_STANDBY",
                     "has",
                     "no standby: the definition excludes all members but " + holder,
-                    "for a failover, widen nodes or nodeSelector with 'quorumvip vip edit %s'");
+                    "to allow failover, change 'nodes' or 'nodeSelector' with 'quorumvip vip edit %s'");
         }
         for (MemberStatus standby : standbys) {
             Optional<Obstacle> reported = Obstacle.reported(standby.name(), vip);
@@ -197,11 +197,11 @@ public final class VipFindings {
         own.or(() -> Optional.of(Obstacle.UNHEALTHY).filter(any -> stay.despite() == TransitionReason.UNHEALTHY))
                 .ifPresent(obstacle -> steps.add(obstacle.remedyFor(List.of(holder))));
         if (stay.reason() == Stay.Reason.PAUSED) {
-            steps.add("run 'quorumvip vip resume %s' to let it move");
+            steps.add("run 'quorumvip vip resume %s' to allow the move");
         } else if (stay.despite() == TransitionReason.MOVED) {
             steps.add("wait, or cancel the move with 'quorumvip vip move %s --to " + holder + "'");
         } else if (steps.isEmpty()) {
-            steps.add(others.isEmpty() ? "add a member that can hold it" : remedies(others));
+            steps.add(others.isEmpty() ? "add a member that can hold the virtual IP" : remedies(others));
         }
         add(
                 vip,
@@ -245,7 +245,7 @@ public final class VipFindings {
                     "UNKNOWN_MEMBER",
                     "names",
                     "a member that does not exist: " + Names.listed(unknown) + " in " + field,
-                    "compare with 'quorumvip members list', and correct it with 'quorumvip vip edit %s'");
+                    "check the names with 'quorumvip members list', and correct the definition with 'quorumvip vip edit %s'");
         }
     }
 

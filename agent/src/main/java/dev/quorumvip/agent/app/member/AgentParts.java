@@ -34,8 +34,8 @@ import java.util.SortedMap;
  * @param nodeDefault the interface for VIPs whose definition names none
  * @param advertisers the ways to advertise VIPs that this machine has besides layer 2
  * @param ports limits the ports of VIPs
- * @param sourceNat has what others send through this node leave with its VIPs
- * @param labels this node's labels, by which VIPs select nodes. A reload changes them, on the loop
+ * @param sourceNat source-NATs forwarded traffic to this node's VIPs
+ * @param labels the labels in this node's configuration. A reload updates this map in place, on the agent's loop
  * @param voterRules how many members, and which, become voters while this node leads
  * @param downgradeWindow while this node leads, the feature level does not rise for this long after any member has
  *     restarted

@@ -251,7 +251,7 @@ public final class ClusterMember implements SessionClient.Events {
         switch (message) {
             case Message.Renew renew
             when !renew.session().node().equals(sender) ->
-                LOG.atWarn().addKeyValue("node", sender).log("a node tried to renew another's session");
+                LOG.atWarn().addKeyValue("node", sender).log("a node tried to renew another node's session");
             case Message.Renew renew -> {
                 boolean eligibilityChanged =
                         peers.heard(renew, from, parts.loop().now());

@@ -43,7 +43,7 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
      */
     public static Fence arm(AgentConfig config, MonotonicClock clock) throws AgentStartException {
         if (config.iface().isNone()) {
-            return byAddressLifetime(config.timing(), "a witness holds nothing");
+            return byAddressLifetime(config.timing(), "a witness holds no VIPs");
         }
         if (config.kernelFence() == KernelFenceMode.OFF) {
             removeLeftover(config);
@@ -58,7 +58,7 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
             if (config.kernelFence() == KernelFenceMode.REQUIRED) {
                 throw new AgentStartException(
                         "the kernel fence is required (--kernel-fence) and cannot be armed: " + e.getMessage()
-                                + " (it needs CAP_NET_ADMIN, and a kernel with nf_tables for arp, ip and ip6, and nft_fib)",
+                                + " (the fence needs CAP_NET_ADMIN and a kernel with nft_fib and nf_tables for arp, ip and ip6)",
                         e);
             }
             removeLeftover(config);
@@ -80,7 +80,9 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
         try {
             return Optional.of(NftFence.open(tableOf(config) + "_warm_up", clock));
         } catch (NetlinkException e) {
-            LOG.atWarn().addKeyValue("reason", e.getMessage()).log("the first handover will be slower");
+            LOG.atWarn()
+                    .addKeyValue("reason", e.getMessage())
+                    .log("cannot warm up the kernel fence: the first handover will be slower");
             return Optional.empty();
         }
     }
@@ -94,7 +96,8 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
             LOG.atWarn()
                     .addKeyValue("table", tableOf(config))
                     .addKeyValue("reason", e.getMessage())
-                    .log("cannot look for the nftables table of a former run, which would block this node's VIPs");
+                    .log(
+                            "cannot check for an nftables table left by an earlier run: such a table would block this node's VIPs");
         }
     }
 
@@ -118,7 +121,7 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
                         true,
                         "the kernel removes the address " + plan.lifetime().toMillis() + " to "
                                 + FencePlan.offWithin(plan.lifetime()).toMillis()
-                                + " ms after the last renewal, with the agent dead or stopped"),
+                                + " ms after the last renewal, even if the agent is dead or stopped"),
                 new FenceLayer("start", true, "the agent removes leftover addresses at startup"));
     }
 

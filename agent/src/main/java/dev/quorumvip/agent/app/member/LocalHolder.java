@@ -232,7 +232,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
                     .log(
                             now
                                     ? "the interface can be used again"
-                                    : "the interface cannot be used: no VIP can be held here");
+                                    : "the interface cannot be used: this node cannot hold VIPs");
             session.renew();
         }
     }

@@ -32,12 +32,15 @@ import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
+import dev.quorumvip.agent.model.protocol.MessageType;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.net.datagram.DatagramKeys;
+import dev.quorumvip.agent.net.datagram.DropReason;
 import dev.quorumvip.agent.net.datagram.Opener;
 import dev.quorumvip.agent.net.datagram.Opening.Opened;
 import dev.quorumvip.agent.net.datagram.Sealer;
 import dev.quorumvip.agent.net.datagram.UdpDatagramPort;
+import dev.quorumvip.agent.net.datagram.UdpDatagramPort.DatagramCounters;
 import dev.quorumvip.agent.net.rest.ControlPlane;
 import dev.quorumvip.agent.net.rest.RestServer;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
@@ -331,7 +334,7 @@ public final class Agent implements AutoCloseable {
                 Thread.currentThread().interrupt();
             } catch (ExecutionException | TimeoutException e) {
                 LOG.warn(
-                        "the cluster did not confirm the released VIPs in time: they move when this node's session expires");
+                        "the cluster did not confirm the release in time: the VIPs will move when this node's session expires");
             }
         }
         residence = null;
@@ -365,7 +368,7 @@ public final class Agent implements AutoCloseable {
         } catch (IOException e) {
             throw new AgentStartException(
                     "cannot listen on " + what + ": " + e.getMessage()
-                            + " (is another agent running, and is the address this machine's?)",
+                            + " (check that no other agent is running and that the address belongs to this machine)",
                     e);
         }
     }
@@ -399,9 +402,9 @@ public final class Agent implements AutoCloseable {
         }
         Optional<Link> link = links.byName(config.iface().name());
         if (link.isEmpty()) {
-            throw new IOException(
-                    "there is no interface '" + config.iface().name() + "' on this machine (--iface); there are "
-                            + links.list().stream().map(Link::name).toList());
+            throw new IOException("there is no interface '" + config.iface().name()
+                    + "' on this machine (--iface); the available interfaces are "
+                    + links.list().stream().map(Link::name).toList());
         }
         return link;
     }
@@ -421,7 +424,7 @@ public final class Agent implements AutoCloseable {
             }
             LOG.atWarn()
                     .addKeyValue("interface", link.name())
-                    .log("the interface is down: no VIP can be held here until it is up");
+                    .log("the interface is down: this node cannot hold VIPs until the interface is up");
         }
     }
 
@@ -433,7 +436,7 @@ public final class Agent implements AutoCloseable {
         try {
             routes.removeOurs();
         } catch (IOException e) {
-            LOG.atWarn().setCause(e).log("routes that a former run of this agent had left may still exist");
+            LOG.atWarn().setCause(e).log("cannot remove the routes left by an earlier run of this agent");
         }
     }
 
@@ -450,7 +453,7 @@ public final class Agent implements AutoCloseable {
         try {
             return opening.open(Fence.tableOf(config));
         } catch (NetlinkException e) {
-            LOG.atWarn().setCause(e).log("nftables tables of a former run of this agent may still exist");
+            LOG.atWarn().setCause(e).log("cannot remove the nftables tables left by an earlier run of this agent");
             return none;
         }
     }
@@ -465,8 +468,8 @@ public final class Agent implements AutoCloseable {
             threads.check();
         } catch (IOException e) {
             throw new AgentStartException(
-                    "no real-time priority (--rt-priority " + config.rtPriority() + "): " + e.getMessage()
-                            + " (it needs CAP_SYS_NICE, or a limit RLIMIT_RTPRIO of that much)",
+                    "cannot set real-time priority (--rt-priority " + config.rtPriority() + "): " + e.getMessage()
+                            + " (the agent needs CAP_SYS_NICE, or an RLIMIT_RTPRIO of at least this priority)",
                     e);
         }
         return threads;
@@ -578,6 +581,47 @@ public final class Agent implements AutoCloseable {
             if (owner != null && speaker != null) {
                 owner.offer(() -> speaker.failed(failure));
             }
+        }
+    }
+
+    /** Counts datagrams in the agent's metrics. */
+    private record MetricCounters(AgentMetrics metrics) implements DatagramCounters {
+        @Override
+        public void sent(MessageType type) {
+            metrics.datagramSent(type.label());
+        }
+
+        @Override
+        public void sendFailed(MessageType type) {
+            metrics.datagramDropped("send_failed");
+        }
+
+        @Override
+        public void received(MessageType type) {
+            metrics.datagramReceived(type.label());
+        }
+
+        @Override
+        public void dropped(DropReason reason) {
+            metrics.datagramDropped(reason.name().toLowerCase(Locale.ROOT));
+        }
+    }
+
+    /** Reports changes of this node's certificate in the log and in the metrics. */
+    private record CertificateWatch(AgentMetrics metrics) implements TlsIdentity.Listener {
+
+        @Override
+        public void taken(Instant expires) {
+            metrics.certificateReloaded("taken");
+            LOG.atInfo().addKeyValue("expires", expires).log("new certificate in use");
+        }
+
+        @Override
+        public void refused(String reason) {
+            metrics.certificateReloaded("refused");
+            LOG.atWarn()
+                    .addKeyValue("reason", reason)
+                    .log("the changed certificate files cannot be used: the previous certificate stays in use");
         }
     }
 }

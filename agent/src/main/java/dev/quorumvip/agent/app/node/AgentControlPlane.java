@@ -45,6 +45,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -117,7 +118,7 @@ abstract class AgentControlPlane implements ControlPlane {
             throw new ConflictException(
                     "set",
                     ProblemReason.CONFLICT,
-                    "nothing was changed, because another change is still under way (" + refusal.get()
+                    "nothing was changed, because another change is still in progress (" + refusal.get()
                             + "): try again");
         }
         return changes.set().entrySet().stream()
@@ -134,7 +135,7 @@ abstract class AgentControlPlane implements ControlPlane {
                     "this agent's lease is "
                             + timing.leaseDuration().toMillis() + " ms, renewed every "
                             + timing.renewInterval().toMillis()
-                            + " ms, for all virtual IPs; change it with the agents' --failover-profile");
+                            + " ms, for all virtual IPs. To change the lease, set --failover-profile on the agents");
         }
     }
 
@@ -178,11 +179,11 @@ abstract class AgentControlPlane implements ControlPlane {
                 yield new ConflictException(
                         "address",
                         ProblemReason.ADDRESS_IN_USE,
-                        "another virtual IP has " + addresses + ", or has not released it yet"
+                        "another virtual IP has " + addresses + ", or is still releasing the address"
                                 + (definition.addresses().stream()
                                                 .anyMatch(
                                                         address -> address.ip().isLinkLocalAddress())
-                                        ? ". To share a link-local address, both must name different interfaces, at feature level 3"
+                                        ? ". To share a link-local address, the two virtual IPs must specify different interfaces. Sharing requires feature level 3"
                                         : ""));
             }
         };
@@ -198,7 +199,7 @@ abstract class AgentControlPlane implements ControlPlane {
         return new ConflictException(
                 "owner",
                 ProblemReason.OWNED,
-                "virtual IP '" + name + "' " + whose + ", who would undo this: change it there, or use takeOver=true");
+                "virtual IP '" + name + "' " + whose + ": make the change through the owner, or use takeOver=true");
     }
 
     private String generation(String name) {
@@ -229,11 +230,10 @@ abstract class AgentControlPlane implements ControlPlane {
         switch (refusal.get()) {
             case UNKNOWN_VIP -> throw new UnknownNameException("virtual IP", name);
             case UNKNOWN_MEMBER -> throw new UnknownNameException("member", idOrName);
-            case MEMBER_DRAINED -> throw refused("'" + idOrName + "' is drained; 'quorumvip node undrain' ends that");
+            case MEMBER_DRAINED -> throw refused("'" + idOrName + "' is drained: run 'quorumvip node undrain' first");
             case MEMBER_LEAVING -> throw refused("'" + idOrName + "' is leaving the cluster");
             case NOT_SELECTED ->
-                throw refused("'" + idOrName
-                        + "' lacks a label that the virtual IP's nodeSelector asks for, or is not among its nodes");
+                throw refused("'" + idOrName + "' is excluded by the virtual IP's 'nodeSelector' or 'nodes'");
             default -> throw new NoQuorumException("the cluster is not founded yet");
         }
     }
@@ -271,8 +271,13 @@ abstract class AgentControlPlane implements ControlPlane {
 
     @Override
     public void drainMember(String idOrName, boolean drained) throws UnknownNameException, NoQuorumException {
+        changeMember(idOrName, node -> new Command.DrainMember(node, drained));
+    }
+
+    private void changeMember(String idOrName, Function<NodeId, Command> change)
+            throws UnknownNameException, NoQuorumException {
         MemberStatus member = MemberLookup.find(members(), idOrName);
-        Optional<RefusalCause> refusal = propose(new Command.DrainMember(new NodeId(member.id()), drained));
+        Optional<RefusalCause> refusal = propose(change.apply(new NodeId(member.id())));
         if (refusal.filter(r -> r == RefusalCause.UNKNOWN_MEMBER).isPresent()) {
             throw new UnknownNameException("member", idOrName);
         }
@@ -304,12 +309,7 @@ abstract class AgentControlPlane implements ControlPlane {
     @Override
     public void labelMember(String idOrName, SortedMap<String, String> labels)
             throws UnknownNameException, NoQuorumException {
-        MemberStatus member = MemberLookup.find(members(), idOrName);
-        Optional<RefusalCause> refusal = propose(new Command.LabelMember(new NodeId(member.id()), labels));
-        if (refusal.filter(r -> r == RefusalCause.UNKNOWN_MEMBER).isPresent()) {
-            throw new UnknownNameException("member", idOrName);
-        }
-        foundedOrElse(refusal);
+        changeMember(idOrName, node -> new Command.LabelMember(node, labels));
     }
 
     @Override
@@ -337,7 +337,9 @@ abstract class AgentControlPlane implements ControlPlane {
             throw new UnknownNameException("member", idOrName);
         }
         throw new ConflictException(
-                "id", ProblemReason.MEMBER_NEEDED, "'" + idOrName + "' is the last member: a cluster has at least one");
+                "id",
+                ProblemReason.MEMBER_NEEDED,
+                "'" + idOrName + "' is the last member: a cluster needs at least one member");
     }
 
     @Override

@@ -68,12 +68,12 @@ final class ChangeSetCheck {
                 new ConflictException(
                         vip + ".owner",
                         ProblemReason.OWNED,
-                        "it belongs to an owner, who would undo this: change it there, or use 'vip set --take-over'");
+                        "the virtual IP belongs to an owner: make the change through the owner, or use 'vip set --take-over'");
             default ->
                 new ConflictException(
                         vip + ".address",
                         ProblemReason.ADDRESS_IN_USE,
-                        "another virtual IP has one of its addresses. To rename that one, delete it in the same step (--prune). To move an address, first apply its removal");
+                        "another virtual IP already uses one of these addresses. To rename a virtual IP, delete the old name in the same step (--prune). To move an address, first remove it from the other virtual IP");
         };
     }
 

@@ -32,10 +32,10 @@ import org.slf4j.LoggerFactory;
 public final class ClusterPort {
     /** For the status and for {@code doctor}. */
     public static final String OPEN =
-            "anyone who reaches the cluster's TCP port can write to the Raft log in plaintext, until feature level 3";
+            "until the cluster reaches feature level 3, anyone who can reach its TCP port can write to the Raft log in plaintext";
 
     public static final String REMEDY =
-            "run 0.3.0 or later on all members, and remove those that are gone; the level rises after downgrade-window";
+            "upgrade all members to 0.3.0 or later, and remove members that no longer exist. The level rises when downgrade-window has passed";
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterPort.class);
 
@@ -123,7 +123,8 @@ public final class ClusterPort {
         } catch (IOException e) {
             LOG.atWarn()
                     .addKeyValue("reason", e)
-                    .log("cannot record that TLS is required: the next start accepts plaintext for a moment");
+                    .log(
+                            "cannot record that TLS is required: the agent will briefly accept plaintext after its next start");
         }
     }
 

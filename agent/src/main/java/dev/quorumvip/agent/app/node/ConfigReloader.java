@@ -79,7 +79,7 @@ public final class ConfigReloader {
         } catch (AgentConfigException e) {
             return refuse(
                     e.problems().stream().map(ConfigProblem::toString).collect(Collectors.joining("; ")),
-                    "correct the file and reload again; the agent would not start with it");
+                    "correct the file and reload again. The agent cannot start with this file");
         }
         Optional<String> loss;
         try {
@@ -128,7 +128,7 @@ public final class ConfigReloader {
                         Severity.WARNING,
                         "RESTART_NEEDED",
                         "changed settings need a restart: " + String.join(", ", keys),
-                        "run 'systemctl restart quorumvip', which hands the virtual IPs over first"));
+                        "run 'systemctl restart quorumvip', which first hands over this node's virtual IPs"));
         warnIf(
                 config.foundingVipsChanged(),
                 VIPS,
@@ -136,7 +136,7 @@ public final class ConfigReloader {
                         Severity.WARNING,
                         "FOUNDING_VIPS_CHANGED",
                         "'vips:' has changed in the configuration file, but is read only when a cluster is created",
-                        "use 'quorumvip apply -f FILE'; this warning ends with the agent's next start"));
+                        "use 'quorumvip apply -f FILE' to apply the change. This warning clears when the agent restarts"));
     }
 
     private void warnIf(boolean applies, String key, Finding finding) {

@@ -12,13 +12,13 @@ final class FeatureLevelText {
 
     /** @param cluster null if the leader runs 0.1.0, which has no feature levels */
     static String refusal(LaterField field, @Nullable FeatureLevelStatus cluster) {
-        String needs = "'" + field.name() + "' needs feature level " + field.level() + ", and the cluster has "
+        String needs = "'" + field.name() + "' needs feature level " + field.level() + ", but the cluster is at level "
                 + (cluster == null ? 1 : cluster.level()) + ": ";
         if (cluster == null) {
-            return needs + "its leader runs an older release; upgrade that";
+            return needs + "the leader runs an older release. Upgrade the leader";
         }
         if (cluster.keptDownBy().isEmpty()) {
-            return needs + "all members can read it, and the level rises " + when(cluster);
+            return needs + "all members support the new level, and the level rises " + when(cluster);
         }
         return needs
                 + cluster.keptDownBy().stream().map(FeatureLevelText::hindrance).collect(Collectors.joining("; "));
@@ -26,7 +26,7 @@ final class FeatureLevelText {
 
     private static String hindrance(LaggingMember member) {
         return member.reason().equals("SILENT")
-                ? "member " + member.name() + " does not answer: start it again, or remove it"
+                ? "member " + member.name() + " does not answer: start its agent, or remove the member"
                 : "member " + member.name() + " runs an older release: upgrade it";
     }
 

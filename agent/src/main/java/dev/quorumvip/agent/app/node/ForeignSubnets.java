@@ -4,11 +4,16 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.BoundAddress;
+import dev.quorumvip.agent.serving.address.Link;
+import dev.quorumvip.agent.serving.address.LinkTable;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.SubnetList;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -48,8 +53,29 @@ final class ForeignSubnets {
         return strange.entrySet().stream()
                 .map(subnet -> "no node is known to have an address in " + subnet.getKey() + ", the subnet of "
                         + String.join(", ", subnet.getValue())
-                        + ": if that is right, clients in other subnets need a route to it")
+                        + ": if the subnet is correct, make sure that clients in other subnets have a route to it")
                 .toList();
+    }
+
+    /** The subnets of this machine's interfaces, in which a virtual IP is not foreign. */
+    static SubnetList local(LinkTable links, AddressTable addresses) {
+        try {
+            List<BoundAddress> own = withSubnet(addresses);
+            Map<String, List<String>> subnets = new HashMap<>();
+            for (Link link : links.list()) {
+                subnets.put(
+                        link.name(),
+                        own.stream()
+                                .filter(address ->
+                                        address.interfaceIndex() == link.index() && address.prefixLength() > 0)
+                                .map(address -> subnet(new VipAddress(address.ip(), address.prefixLength())))
+                                .distinct()
+                                .toList());
+            }
+            return new SubnetList(subnets);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the interfaces cannot be listed", e);
+        }
     }
 
     private static String subnet(VipAddress vip) {
@@ -62,11 +88,15 @@ final class ForeignSubnets {
     }
 
     /** This machine's addresses, without virtual IPs, which agents bind as single addresses. */
+    private static List<BoundAddress> withSubnet(AddressTable own) throws IOException {
+        return own.list().stream()
+                .filter(address -> address.prefixLength() < address.ip().getAddress().length * Byte.SIZE)
+                .toList();
+    }
+
     private static List<BoundAddress> listed(AddressTable own) {
         try {
-            return own.list().stream()
-                    .filter(address -> address.prefixLength() < address.ip().getAddress().length * Byte.SIZE)
-                    .toList();
+            return withSubnet(own);
         } catch (IOException e) {
             return List.of();
         }

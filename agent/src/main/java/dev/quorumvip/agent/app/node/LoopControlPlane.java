@@ -45,7 +45,7 @@ final class LoopControlPlane extends AgentControlPlane {
     private final Supplier<HealthReport> health;
     private final EventLog events;
     private final NodeLifecycle residence;
-    private final Supplier<SubnetList> subnets;
+    private final AgentParts parts;
 
     LoopControlPlane(
             AgentParts parts,
@@ -60,7 +60,7 @@ final class LoopControlPlane extends AgentControlPlane {
         this.health = health;
         this.events = events;
         this.residence = residence;
-        this.subnets = () -> LocalSubnets.read(parts.links(), parts.addresses());
+        this.parts = parts;
         this.views = new Views(parts.self().value(), parts.consensus(), loop);
         this.machine = report.machineWatch(health);
         machine.start();
@@ -146,7 +146,7 @@ final class LoopControlPlane extends AgentControlPlane {
     Optional<Refusal> follow(Instruction instruction) throws NoQuorumException {
         CompletableFuture<Optional<Refusal>> told = loop.askForLater(() -> residence.instruct(instruction));
         return Views.waitFor(told.thenApply(Optional::of), Optional::<Optional<Refusal>>empty)
-                .orElseThrow(() -> new NoQuorumException("this node is starting, or its disk is slow: ask again"));
+                .orElseThrow(() -> new NoQuorumException("this node is starting, or its disk is slow: try again"));
     }
 
     private Optional<View> known() {
@@ -182,7 +182,7 @@ final class LoopControlPlane extends AgentControlPlane {
 
     @Override
     public SubnetList subnets() {
-        return subnets.get();
+        return ForeignSubnets.local(parts.links(), parts.addresses());
     }
 
     @Override

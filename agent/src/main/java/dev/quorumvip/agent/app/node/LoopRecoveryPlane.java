@@ -32,7 +32,7 @@ final class LoopRecoveryPlane implements RecoveryPlane {
     /** The server's own time limit for the whole request ends the wait earlier. */
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-    private static final String IN_NO_CLUSTER = "this node is in no cluster: recover on a surviving member";
+    private static final String IN_NO_CLUSTER = "this node is in no cluster: run the recovery on a surviving member";
 
     private final AgentParts parts;
     private final AgentLoop loop;
@@ -124,8 +124,7 @@ final class LoopRecoveryPlane implements RecoveryPlane {
             throw new ConflictException(
                     "clusterId",
                     ProblemReason.CONFLICT,
-                    "this node knows of no recovery. Run 'quorumvip recover' on a survivor first, and check that"
-                            + " UDP from that machine reaches this one's cluster port");
+                    "this node knows of no recovery. Run 'quorumvip recover' on a surviving member first. Check that UDP traffic from that member reaches this node's cluster port");
         }
         RecoveryRecord record = written();
         return new Recovered(
@@ -173,9 +172,9 @@ final class LoopRecoveryPlane implements RecoveryPlane {
             return answer.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NoQuorumException("the request was cancelled: ask again");
+            throw new NoQuorumException("the request was cancelled: try again");
         } catch (ExecutionException | TimeoutException e) {
-            throw new NoQuorumException("this node is restarting, or its disk is slow: ask again");
+            throw new NoQuorumException("this node is restarting, or its disk is slow: try again");
         }
     }
 }

@@ -15,6 +15,7 @@ import dev.quorumvip.agent.storage.StoredInstruction;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,12 +26,6 @@ final class NodeDirectory {
 
     private NodeDirectory() {}
 
-    /** Finds out whether another machine on the network has this node's address. */
-    @FunctionalInterface
-    interface Segment {
-        Optional<MacAddress> otherOwner();
-    }
-
     /**
      * Opens the directory. If this is the machine and the address at which its node ran before, the node continues.
      * Otherwise the directory may be a copy while the original still runs. Peers know a node by its address, so it
@@ -39,11 +34,16 @@ final class NodeDirectory {
      * instructions; and any node after {@code quorumvip recover}.
      *
      * @param here the marks that identify this machine
+     * @param otherOwner finds another machine on the network that has this node's address
      * @throws AgentStartException if this agent may not be the node of the directory, or the configuration contradicts
      *     what the node has begun already
      */
     static DataDirectory open(
-            AgentConfig config, MachineMarks here, Segment segment, RandomGenerator random, InstantSource clock)
+            AgentConfig config,
+            MachineMarks here,
+            Supplier<Optional<MacAddress>> otherOwner,
+            RandomGenerator random,
+            InstantSource clock)
             throws AgentStartException {
         DataDirectory data = DataDirectory.open(config.dataDir(), random, clock);
         try {
@@ -62,7 +62,7 @@ final class NodeDirectory {
                 data.close();
                 data = DataDirectory.open(config.dataDir(), random, clock);
             } else {
-                refuseOther(config, data, here, segment);
+                refuseOther(config, data, here, otherOwner);
             }
             data.settleAt(config.bindCluster());
             data.runsOn(here, config.bindCluster());
@@ -99,11 +99,13 @@ final class NodeDirectory {
                 || data.instruction().value().isPresent()
                 || hasPromised(data);
         return !committed && (moved || !data.knows(here))
-                ? Optional.of("this node is in no cluster yet, and its data directory came from elsewhere")
+                ? Optional.of(
+                        "this node is in no cluster yet, and its data directory was created on another machine or at another address")
                 : Optional.empty();
     }
 
-    private static void refuseOther(AgentConfig config, DataDirectory data, MachineMarks here, Segment segment)
+    private static void refuseOther(
+            AgentConfig config, DataDirectory data, MachineMarks here, Supplier<Optional<MacAddress>> otherOwner)
             throws AgentStartException {
         if (isRemoved(data) && !isReplaced(data)) {
             throw AgentStartException.notThisNode(
@@ -111,28 +113,28 @@ final class NodeDirectory {
         }
         if (hasMoved(config, data)) {
             throw AgentStartException.notThisNode(
-                    "the data directory is that of node " + data.identity().id() + " at "
+                    "the data directory belongs to node " + data.identity().id() + " at "
                             + data.lastAddress().or(data::birthplace).orElseThrow()
                             + ", but this agent is configured for "
                             + config.bindCluster()
-                            + ": the directory was copied, or this machine has another address now",
+                            + ": the directory was copied, or this machine's address has changed",
                     data.path());
         }
         if (data.knows(here)) {
             return;
         }
-        Optional<MacAddress> other = segment.otherOwner();
+        Optional<MacAddress> other = otherOwner.get();
         if (other.isPresent()) {
             throw AgentStartException.notThisNode(
                     "another machine, " + other.get() + ", has this node's address "
                             + config.bindCluster().ip().getHostAddress()
-                            + ": if this one is a copy of it, give it an address of its own",
+                            + ": if this machine is a clone, assign it a different address",
                     data.path());
         }
         LOG.atWarn()
                 .addKeyValue("node", data.identity().id())
                 .log(
-                        "the data directory was on another machine, or this machine was changed; no other agent has its address");
+                        "the data directory was moved, or this machine's identity has changed. The agent continues, because no other machine uses this node's address");
     }
 
     /**
@@ -202,14 +204,13 @@ final class NodeDirectory {
         Optional<Instruction> told = told(data);
         if (config.awaitFounding() && told.isEmpty() && hasPromised(data)) {
             throw new AgentStartException(
-                    "this node takes part in a founding by --initial-peers: start it with those again, or empty its data"
+                    "this node has begun to create a cluster with --initial-peers: start the agent with the same --initial-peers, or empty its data"
                             + " directory");
         }
         if (!config.awaitFounding()
                 && told.filter(before -> !agrees(config, before)).isPresent()) {
             throw new AgentStartException(
-                    "this node was told by POST /v1/cluster how to get into a cluster, and its configuration says"
-                            + " otherwise: start it with --await-founding, or empty its data directory");
+                    "the configuration conflicts with an earlier POST /v1/cluster request to this node: start the agent with --await-founding, or empty its data directory");
         }
     }
 

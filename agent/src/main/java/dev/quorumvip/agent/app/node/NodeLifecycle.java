@@ -4,6 +4,7 @@ import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.LiveConfig;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
+import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.app.recovery.RetirementNotices;
 import dev.quorumvip.agent.linux.connection.LinuxConnectionTable;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
@@ -25,6 +26,8 @@ import dev.quorumvip.agent.raft.SwitchedConsensus;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.runtime.FaultHandler;
+import dev.quorumvip.agent.runtime.MemberNames;
+import dev.quorumvip.agent.runtime.MemberNames.Named;
 import dev.quorumvip.agent.storage.BoundRecord;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.FoundingPromise;
@@ -364,7 +367,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
     /** Why this node is not in a cluster yet, as a text for users. */
     String waitingFor() {
         return foundingDelay().isPresent()
-                ? "founds the recovered cluster as soon as all leases of the lost one have expired"
+                ? "will create the recovered cluster when all leases of the lost cluster have expired"
                 : joining.waitingFor();
     }
 
@@ -442,7 +445,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
         cluster = inside;
         voterSetLearned(voters);
         recovery.joined(known.clusterId(), inside);
-        inside.onLeaderView(LogNames::learn);
+        inside.onLeaderView(NodeLifecycle::learnNames);
         inside.start();
         inside.watchConnections(new LinuxConnectionTable(), data.bound().value().orElse(BoundRecord.NONE));
         inside.watchPorts(new SocketConnector(address.ip()), raft::running);
@@ -490,7 +493,8 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
             LOG.atWarn()
                     .addKeyValue("node", sender)
                     .addKeyValue("address", from)
-                    .log("an agent of another cluster with the same secret sends datagrams to this one: dropped");
+                    .log(
+                            "an agent of another cluster with the same secret is sending datagrams to this node: the datagrams are dropped");
         }
     }
 
@@ -499,10 +503,26 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
                 .leadership(
                         parts.consensus().leadership().leading(),
                         parts.consensus().leadership().term());
-        LogNames.learn(parts.consensus().applied().state());
+        learnNames(parts.consensus().applied().state());
         if (cluster != null) {
             cluster.consensusMoved();
         }
+    }
+
+    /** Keeps the names in log lines current. */
+    private static void learnNames(ClusterState state) {
+        if (state.founded()) {
+            MemberNames.update(state.members().values().stream()
+                    .map(member -> new Named(
+                            member.id(), member.name(), member.address().toString()))
+                    .toList());
+        }
+    }
+
+    private static void learnNames(View view) {
+        MemberNames.update(view.members().stream()
+                .map(member -> new Named(new NodeId(member.id()), member.name(), member.address()))
+                .toList());
     }
 
     @Override
@@ -557,7 +577,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
         }
         removed = true;
         LOG.error(
-                "this node was removed from the cluster: it holds no VIPs. To join again, stop it and run 'quorumvip reset'");
+                "this node was removed from the cluster: it holds no VIPs. To join again, stop the agent and run 'quorumvip reset'");
         parts.journal()
                 .membership(
                         new Membership(known.clusterId(), known.contacts(), known.raftIncarnation(), true), raft::stop);

@@ -122,7 +122,7 @@ final class NodeRecovery implements RecoveryProtocol.Host {
         return protocol.replacedBy()
                 .map(
                         by -> "this node's cluster was replaced by 'quorumvip recover' on " + by.founder()
-                                + ", so this node holds nothing: run 'quorumvip recover --rejoin' here to join the new cluster");
+                                + ", so this node holds no VIPs: run 'quorumvip recover --rejoin' here to join the new cluster");
     }
 
     /** The newest definitions on disk, as they were a second ago at most. */

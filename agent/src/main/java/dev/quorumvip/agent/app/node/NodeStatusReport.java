@@ -305,8 +305,8 @@ final class NodeStatusReport {
             findings.add(Finding.of(
                     Severity.WARNING,
                     "NAME_NOT_CHANGED",
-                    "the cluster calls this node '" + name + "', and not '" + config.nodeName()
-                            + "' as its configuration does: another member has that name, or runs an older release",
+                    "this node cannot be renamed from '" + name + "' to '" + config.nodeName()
+                            + "': another member already has the new name or runs an older release",
                     "choose another node-name, or remove or upgrade that member"));
         }
         for (String vip : kept()) {
@@ -314,7 +314,7 @@ final class NodeStatusReport {
                             Severity.WARNING,
                             "KEPT_WITHOUT_QUORUM",
                             "virtual IP " + vip
-                                    + " is kept though no majority of the voters answers (onQuorumLoss: keep): another node may have it too",
+                                    + " is kept without a quorum (onQuorumLoss: keep): another node may also hold it",
                             "restore the quorum")
                     .forVips(List.of(vip)));
         }

@@ -10,7 +10,9 @@ import dev.quorumvip.agent.app.config.KernelFenceMode;
 import dev.quorumvip.agent.app.findings.MachineFindings;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.app.member.KnownVips;
+import dev.quorumvip.agent.model.check.AllowedCommands;
+import dev.quorumvip.agent.model.check.CheckPolicy;
+import dev.quorumvip.agent.model.check.ExecCheck;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.MemberStatus;
@@ -19,7 +21,6 @@ import dev.quorumvip.api.Severity;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Collects what is wrong on this node. Call it on the agent's loop. */
@@ -50,7 +51,7 @@ final class OwnFindings {
                 .ifPresent(why -> findings.add(Finding.of(
                         WARNING,
                         "PORTS_NOT_LIMITED",
-                        "other machines reach all ports of virtual IPs on this node, because limiting them failed: "
+                        "all ports of this node's virtual IPs are reachable, because the port filter could not be set up: "
                                 + why,
                         READ_LOG)));
         parts.sourceNat()
@@ -58,7 +59,7 @@ final class OwnFindings {
                 .ifPresent(why -> findings.add(Finding.of(
                         WARNING,
                         "NO_EGRESS",
-                        "connections through this node do not leave with virtual IPs as their source, because translating failed: "
+                        "outgoing connections do not use virtual IPs as their source address, because source NAT could not be set up: "
                                 + why,
                         READ_LOG)));
         node.portWarnings().forEach(sentence -> findings.add(split(WARNING, "CLUSTER_PORT", sentence)));
@@ -73,22 +74,22 @@ final class OwnFindings {
             to.add(Finding.of(
                     WARNING,
                     "INTERFACE_DOWN",
-                    "interface " + config.iface() + " is missing, down or without carrier: this node can hold no VIP",
-                    "check it with 'ip link', and its cable or switch port"));
+                    "interface " + config.iface() + " is missing, down or without carrier: this node cannot hold VIPs",
+                    "check the interface with 'ip link', then check its cable and switch port"));
         }
         cluster.answersAstray()
                 .forEach(sentence -> to.add(Finding.of(
                         WARNING,
                         "WRONG_RETURN_PATH",
                         sentence,
-                        "compare with 'ip rule' and 'ip route', and remove the route that comes first")));
+                        "find the conflicting route with 'ip rule' and 'ip route', and remove it")));
         cluster.segment()
                 .warnings()
                 .forEach(sentence -> to.add(Finding.of(
                         CRITICAL,
                         "ADDRESS_NOT_ADDED",
                         sentence,
-                        "free the address or repair the interface; the agent retries")));
+                        "free the address or repair the interface. The agent retries automatically")));
         cluster.defined()
                 .ifPresent(known -> to.addAll(MachineFindings.ofHooks(
                         parts.hooks().vips(), known.all().keySet())));
@@ -111,19 +112,31 @@ final class OwnFindings {
             to.add(Finding.of(
                     WARNING,
                     "NO_CLUSTER_SECRET",
-                    "there is no cluster secret, so anyone who reaches the cluster port can change the cluster",
-                    "give every node the same --cluster-secret-file"));
+                    "there is no cluster secret, so anyone who can reach the cluster port can change the cluster",
+                    "configure the same secret on every node with --cluster-secret-file"));
         }
-        to.addAll(ExecWarnings.of(
-                node.live().checkPolicy(),
-                node.cluster()
-                        .flatMap(ClusterMember::defined)
-                        .map(KnownVips::all)
-                        .map(Map::values)
-                        .orElse(List.of())));
+        CheckPolicy policy = node.live().checkPolicy();
+        if (policy.allowed().any()) {
+            to.add(Finding.of(
+                    WARNING,
+                    "ANY_PROGRAM_ALLOWED",
+                    "allow-exec-checks lets anyone who can change a virtual IP run any program on this node",
+                    "replace this setting in the configuration file with "
+                            + AllowedCommands.line(commandsInUse(policy))));
+        }
         if (config.restIsOpen()) {
             to.add(Finding.of(WARNING, "REST_OPEN", HttpAccess.OPEN, HttpAccess.REMEDY));
         }
+    }
+
+    /** What the health checks of all virtual IPs run on this node. */
+    private List<List<String>> commandsInUse(CheckPolicy policy) {
+        return node.cluster().flatMap(ClusterMember::defined).stream()
+                .flatMap(known -> known.all().values().stream())
+                .flatMap(vip -> vip.healthChecks().stream())
+                .filter(check -> check instanceof ExecCheck && policy.appliesTo(check))
+                .map(check -> ((ExecCheck) check).command())
+                .toList();
     }
 
     /** Why this node confirms nothing, which it cannot tell other members. */
@@ -136,13 +149,14 @@ final class OwnFindings {
                     CRITICAL,
                     "REMOVED",
                     "this node was removed from its cluster",
-                    "stop the agent; after 'quorumvip reset' it can join again"));
+                    "to join again, stop the agent and run 'quorumvip reset'"));
         } else if (cluster.isEmpty()) {
-            return Optional.of(Finding.of(
-                    CRITICAL,
-                    MachineFindings.NO_CLUSTER,
-                    "this node is in no cluster yet: it " + node.waitingFor(),
-                    "if this lasts, check that the other agents run with the same secret, and run 'quorumvip doctor'"));
+            return Optional.of(
+                    Finding.of(
+                            CRITICAL,
+                            MachineFindings.NO_CLUSTER,
+                            "this node is in no cluster yet: it " + node.waitingFor(),
+                            "if this persists, check that the other agents are running with the same secret. Then run 'quorumvip doctor'"));
         }
         return quorum ? Optional.empty() : Optional.of(noQuorum(cluster.get(), members));
     }

@@ -37,7 +37,7 @@ final class SecretWatch implements AutoCloseable {
                     known = now;
                     changed.accept(now);
                     LOG.info(
-                            "the cluster secret's file has changed: both secrets are accepted until this agent is restarted");
+                            "the cluster secret file has changed: both secrets are accepted until this agent is restarted");
                 }
             }
         } catch (InterruptedException e) {

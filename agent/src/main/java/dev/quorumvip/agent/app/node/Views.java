@@ -48,7 +48,7 @@ final class Views {
     /** Waits for the leader's own view. */
     static View own(CompletableFuture<View> view) {
         return waitFor(view, () -> {
-            throw new IllegalStateException("the leader cannot tell");
+            throw new IllegalStateException("the leader cannot report the cluster's state");
         });
     }
 

@@ -90,7 +90,8 @@ public final class NewestDefinitions {
             if (!saveFailed) {
                 LOG.atWarn()
                         .addKeyValue("reason", e.getMessage())
-                        .log("cannot save a copy of the definitions: a recovery on this node would use older ones");
+                        .log(
+                                "cannot save a copy of the VIP definitions: a recovery on this node would use outdated definitions");
             }
             saveFailed = true;
         }

@@ -53,24 +53,24 @@ public final class RecoveryPlans {
     private static List<String> warnings(List<Peer> members, SavedDefinitions own, boolean witness) {
         List<String> warnings = new ArrayList<>();
         peers(members, peer -> !peer.answers())
-                .ifPresent(silent -> warnings.add("make sure that these machines are switched off: " + silent
-                        + ". If they are only cut off from this one, an address can be on two machines until they"
-                        + " hear of the recovery. Each address is probed first, but a probe does not cross a"
-                        + " broken network"));
+                .ifPresent(
+                        silent -> warnings.add(
+                                "make sure that these machines are switched off: " + silent
+                                        + ". If they are running but unreachable, an address can be on two machines until they learn of the recovery. Each address is probed first, but a probe cannot cross a network partition"));
         warnings.add(
                 own.members().isEmpty()
-                        ? "this node has no definitions, so the new cluster starts without virtual IPs: recover on"
-                                + " another survivor, or apply a backup afterwards"
-                        : "changes that did not reach this node are lost: 'quorumvip vip list -o yaml' shows what it"
-                                + " has");
+                        ? "this node has no definitions, so the new cluster starts without virtual IPs: run the recovery on another surviving member, or apply a backup afterwards"
+                        : "changes that did not reach this node are lost: 'quorumvip vip list -o yaml' shows the definitions on this node");
         peers(members, Peer::newer)
-                .ifPresent(newer -> warnings.add("newer definitions are on " + newer + ": recover there instead"));
+                .ifPresent(newer ->
+                        warnings.add("newer definitions are on " + newer + ": run the recovery there instead"));
         vips(own, definition -> definition.conflictPolicy() == ConflictPolicy.REPORT)
                 .ifPresent(vips -> warnings.add(
-                        "by their conflict policy, these are claimed even if another machine answers the probe: "
+                        "because of their conflict policy, these virtual IPs are claimed even if another machine answers the probe: "
                                 + vips));
         vips(own, VipDefinition::paused)
-                .ifPresent(vips -> warnings.add("these are paused, and get no holder until they are resumed: " + vips));
+                .ifPresent(vips -> warnings.add(
+                        "these virtual IPs are paused and stay unassigned until you resume them: " + vips));
         if (witness) {
             warnings.add("this node is a witness: no virtual IP is served until another machine has joined");
         }

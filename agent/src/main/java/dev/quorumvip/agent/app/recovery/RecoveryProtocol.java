@@ -276,13 +276,15 @@ public final class RecoveryProtocol {
         }
         if (replacedBy().isPresent()) {
             return survey.anyThatAnswers()
-                    .flatMap(member -> refuse(
-                            ProblemReason.CONFLICT,
-                            "the cluster was recovered already, and " + member + " of the new one answers: join it"
-                                    + " with 'quorumvip recover --rejoin'"));
+                    .flatMap(
+                            member -> refuse(
+                                    ProblemReason.CONFLICT,
+                                    "the cluster was recovered already, and " + member
+                                            + " answers as a member of the new cluster: join that cluster with 'quorumvip recover --rejoin'"));
         }
         if (host.wasRemoved()) {
-            return refuse(ProblemReason.CONFLICT, "this node was removed from the cluster: recover on a member");
+            return refuse(
+                    ProblemReason.CONFLICT, "this node was removed from the cluster: run the recovery on a member");
         }
         if (host.hasQuorum()) {
             return majority("this node has a quorum");
@@ -300,8 +302,8 @@ public final class RecoveryProtocol {
     private static Optional<Refusal> majority(String evidence) {
         return refuse(
                 ProblemReason.MAJORITY_ANSWERS,
-                "a majority of the voters answers (" + evidence + "), so the cluster is not lost. Remove machines"
-                        + " that are gone with 'quorumvip members remove'");
+                "a majority of the voters answers (" + evidence
+                        + "), so the cluster is not lost. Remove permanently lost machines with 'quorumvip members remove'");
     }
 
     private static Optional<Refusal> refuse(ProblemReason reason, String message) {
@@ -338,7 +340,7 @@ public final class RecoveryProtocol {
             return refuse(
                     ProblemReason.CONFLICT,
                     "the agent at " + known.successor().founder() + ", on which the cluster was recovered, does not"
-                            + " answer. Start it; or stop this agent, run 'quorumvip reset', and join another member");
+                            + " answer. Start that agent. Alternatively, stop this agent, run 'quorumvip reset', and join another member");
         }
         write(known.withNext(Optional.of(new NextNode(self.value(), false, 0, definitions))));
         return Optional.empty();

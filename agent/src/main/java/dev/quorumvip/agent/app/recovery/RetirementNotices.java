@@ -88,16 +88,7 @@ public final class RetirementNotices {
 
     /** Answers a datagram of a replaced cluster. */
     void answer(NodeId sender, ClusterAddress from, UUID clusterId) {
-        RecoveryRecord known = record;
-        if (known == null) {
-            return;
-        }
-        known.retired(clusterId).ifPresent(retired -> {
-            outbox.send(from, new Recovery.Replaced(clusterId, known.successor()));
-            if (retired.olderReleases()) {
-                outbox.send(from, removal(clusterId, sender, from));
-            }
-        });
+        send(new Recipient(from, clusterId), removal(clusterId, sender, from));
     }
 
     /** Notifies that address now, if it has not acknowledged. */
@@ -126,6 +117,12 @@ public final class RetirementNotices {
     }
 
     private void send(Recipient to) {
+        // Older releases answer this with a beacon. That gives their node id for the removal.
+        send(to, new Message.Founding.Hello(self, address));
+    }
+
+    /** @param forOlderReleases is sent too if the cluster may have agents that drop the notice */
+    private void send(Recipient to, Message forOlderReleases) {
         RecoveryRecord known = record;
         if (known == null) {
             return;
@@ -133,8 +130,7 @@ public final class RetirementNotices {
         known.retired(to.clusterId()).ifPresent(retired -> {
             outbox.send(to.address(), new Recovery.Replaced(to.clusterId(), known.successor()));
             if (retired.olderReleases()) {
-                // They drop the notice, but answer this with a beacon. That gives their node id for the removal.
-                outbox.send(to.address(), new Message.Founding.Hello(self, address));
+                outbox.send(to.address(), forOlderReleases);
             }
         });
     }

@@ -24,13 +24,11 @@ public final class DatagramKeys {
     private static final byte[] INSECURE_SALT = ascii("quorum-vip datagram 1 insecure");
 
     private final SecretKey pseudoRandomKey;
-    private final boolean secure;
 
-    private DatagramKeys(byte[] secret, byte[] salt, boolean secure) {
+    private DatagramKeys(byte[] secret, byte[] salt) {
         this.pseudoRandomKey = derive(
                 "Generic",
                 HKDFParameterSpec.ofExtract().addIKM(secret).addSalt(salt).extractOnly());
-        this.secure = secure;
     }
 
     /**
@@ -43,7 +41,7 @@ public final class DatagramKeys {
             throw new IllegalArgumentException("a cluster secret of " + secret.length + " bytes is shorter than "
                     + MIN_SECRET_BYTES + " and could be guessed");
         }
-        return new DatagramKeys(secret, SALT, true);
+        return new DatagramKeys(secret, SALT);
     }
 
     /**
@@ -52,12 +50,7 @@ public final class DatagramKeys {
      * has one.
      */
     public static DatagramKeys insecure() {
-        return new DatagramKeys(new byte[0], INSECURE_SALT, false);
-    }
-
-    /** Whether the keys come from a secret. */
-    public boolean secure() {
-        return secure;
+        return new DatagramKeys(new byte[0], INSECURE_SALT);
     }
 
     /** The key with which {@code sender} seals its datagrams in this boot. */

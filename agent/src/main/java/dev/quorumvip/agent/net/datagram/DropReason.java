@@ -13,19 +13,20 @@ public enum DropReason {
     /** The node id, the boot or the counter is out of range. */
     BAD_HEADER(Advice.NOT_AN_AGENT),
     /** It was sealed with another secret, or changed on the way. */
-    BAD_SEAL("the sender has another cluster secret: give all agents the same"),
+    BAD_SEAL("the sender has another cluster secret: configure the same secret on all agents"),
     /** The sender has restarted since it sent this. */
-    OLD_BOOT("an old datagram came late, or the sender's data directory was restored from a backup"),
+    OLD_BOOT("an old datagram arrived late, or the sender's data directory was restored from a backup"),
     /** It was received before, or is too old to tell. */
     REPLAYED("the network duplicated or delayed a datagram, or it was replayed"),
     /** It comes from another address than the one at which the cluster knows and hears this member. */
-    COPIED_NODE("the sender has a copy of another node's data directory: 'quorumvip reset' there makes it a new node"),
+    COPIED_NODE(
+            "the sender has a copy of another node's data directory: run 'quorumvip reset' on the sender to make it a new node"),
     /** It is authentic, but this release does not know the message. */
     MALFORMED(Advice.OTHER_RELEASE);
 
     private static final class Advice {
-        static final String NOT_AN_AGENT = "another program sends to the cluster port";
-        static final String OTHER_RELEASE = "the sender runs another release: upgrade the older of the two";
+        static final String NOT_AN_AGENT = "another program is sending to the cluster port";
+        static final String OTHER_RELEASE = "the sender runs a different release: upgrade the older agent";
     }
 
     private final String advice;

@@ -101,24 +101,24 @@ public final class Opener {
     /** Opens a datagram. It may have any content and come from anywhere. */
     public Opening open(byte[] datagram, InetAddress from, long nowNanos) {
         if (datagram.length < DatagramHeader.MIN_DATAGRAM_BYTES) {
-            return dropped(DropReason.TOO_SHORT, datagram.length + " bytes");
+            return new Dropped(DropReason.TOO_SHORT, datagram.length + " bytes");
         }
         if (datagram.length > DatagramHeader.MAX_DATAGRAM_BYTES) {
-            return dropped(DropReason.TOO_LONG, datagram.length + " bytes");
+            return new Dropped(DropReason.TOO_LONG, datagram.length + " bytes");
         }
         ByteBuffer in = ByteBuffer.wrap(datagram);
         if (in.getInt() != DatagramHeader.MAGIC) {
-            return dropped(DropReason.NOT_OURS, "");
+            return new Dropped(DropReason.NOT_OURS, "");
         }
         int version = in.get() & 0xff;
         if (version != DatagramHeader.FORMAT_VERSION) {
-            return dropped(DropReason.UNKNOWN_VERSION, "format " + version);
+            return new Dropped(DropReason.UNKNOWN_VERSION, "format " + version);
         }
         long sender = in.getLong();
         long boot = in.getLong();
         long counter = in.getLong();
         if (sender < 1 || sender > NodeId.MAX_VALUE || boot < 1 || counter < 1) {
-            return dropped(DropReason.BAD_HEADER, "sender " + sender + ", boot " + boot + ", counter " + counter);
+            return new Dropped(DropReason.BAD_HEADER, "sender " + sender + ", boot " + boot + ", counter " + counter);
         }
         return open(new DatagramHeader(new NodeId(sender), boot, counter), datagram, from, nowNanos);
     }
@@ -136,12 +136,12 @@ public final class Opener {
         }
         if (sender != null && sender.home().isPresent() != home.isPresent()) {
             if (sender.home().isPresent() && nowNanos - sender.heardNanos() < AT_HOME_FOR.toNanos()) {
-                return dropped(DropReason.COPIED_NODE, "node " + id + " is heard elsewhere");
+                return new Dropped(DropReason.COPIED_NODE, "node " + id + " is active at another address");
             }
             sender = null;
         }
         if (sender != null && header.boot() < sender.boot()) {
-            return dropped(DropReason.OLD_BOOT, "boot " + header.boot() + " after " + sender.boot());
+            return new Dropped(DropReason.OLD_BOOT, "boot " + header.boot() + " after " + sender.boot());
         }
         if (sender == null || header.boot() > sender.boot()) {
             sender = new Sender(header.boot(), keys, keys.of(id, header.boot()), new ReplayWindow(), home, nowNanos);
@@ -151,7 +151,7 @@ public final class Opener {
             sender = sender.with(id, keys);
         }
         if (!sender.window().isNew(header.counter())) {
-            return dropped(DropReason.REPLAYED, "sender " + id + ", counter " + header.counter());
+            return new Dropped(DropReason.REPLAYED, "sender " + id + ", counter " + header.counter());
         }
         byte[] plain = decrypt(header, sender.key(), datagram);
         if (plain == null && also != null) {
@@ -159,7 +159,7 @@ public final class Opener {
             plain = decrypt(header, sender.key(), datagram);
         }
         if (plain == null) {
-            return dropped(DropReason.BAD_SEAL, "said to be from " + id);
+            return new Dropped(DropReason.BAD_SEAL, "claims to be from " + id);
         }
         sender.window().add(header.counter());
         senders.putLast(id, sender.heardAt(nowNanos));
@@ -172,7 +172,7 @@ public final class Opener {
         try {
             return new Opened(id, header.boot(), header.counter(), MessageCodec.decode(plain));
         } catch (PacketFormatException e) {
-            return dropped(DropReason.MALFORMED, "from " + id + ": " + e.getMessage());
+            return new Dropped(DropReason.MALFORMED, "from " + id + ": " + e.getMessage());
         }
     }
 
@@ -187,9 +187,5 @@ public final class Opener {
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("AES-GCM refused to open", e);
         }
-    }
-
-    private static Dropped dropped(DropReason reason, String detail) {
-        return new Dropped(reason, detail);
     }
 }

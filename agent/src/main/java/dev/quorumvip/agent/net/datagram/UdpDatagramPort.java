@@ -284,15 +284,15 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     private void otherSecret(InetSocketAddress from, int length, long now) {
         problems.report(
                 from.getAddress(),
-                "the agent at " + from.getAddress().getHostAddress() + " has another cluster secret, so the two"
-                        + " ignore each other: give all agents the same cluster-secret-file");
+                "the agent at " + from.getAddress().getHostAddress()
+                        + " has another cluster secret, so its messages are ignored: configure the same secret on all agents with cluster-secret-file");
         Open sockets = open;
         if (sockets != null && length > DatagramHeader.MIN_DATAGRAM_BYTES && now - nextNoticeNanos >= 0) {
             nextNoticeNanos = now + NOTICE_EACH.toNanos();
             try {
                 sockets.channel().send(ByteBuffer.wrap(sealer.unsealed()), from);
             } catch (IOException e) {
-                log.atDebug().addKeyValue("reason", e).log("cannot notify an agent with another secret");
+                log.atDebug().addKeyValue("reason", e).log("cannot notify an agent that has a different secret");
             }
         }
     }
@@ -339,7 +339,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     private static void awaitEnd(Thread thread) {
         try {
             if (!thread.join(CLOSE_WITHIN)) {
-                log.atWarn().log("a datagram listener does not return; closing without it");
+                log.atWarn().log("a datagram listener did not finish in time: closing the port anyway");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

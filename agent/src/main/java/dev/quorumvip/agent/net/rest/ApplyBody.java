@@ -55,7 +55,7 @@ record ApplyBody(VipChangeSet changes, boolean dryRun) {
         body.check();
         if (set.isEmpty() && delete.isEmpty()) {
             throw new InvalidRequestException(
-                    "set", ProblemReason.MISSING_FIELD, "there is nothing to apply: give 'set' or 'delete'");
+                    "set", ProblemReason.MISSING_FIELD, "there is nothing to apply: specify 'set' or 'delete'");
         }
         return new ApplyBody(new VipChangeSet(set, delete), dryRun);
     }

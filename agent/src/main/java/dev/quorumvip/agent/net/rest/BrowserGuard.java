@@ -11,7 +11,7 @@ import java.net.InetAddress;
  */
 record BrowserGuard(String ownHost) {
     static final String DENIAL =
-            "a web page of another site may not make changes. A proxy that authenticates its users must serve HTTPS, or remove the header Origin";
+            "cross-site requests from a browser may not make changes. An authenticating proxy must either serve HTTPS or remove the Origin header";
 
     boolean isCrossSite(Headers request) {
         String origin = request.getFirst("Origin");

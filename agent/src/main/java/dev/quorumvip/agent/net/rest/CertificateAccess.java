@@ -32,7 +32,7 @@ record CertificateAccess(TlsIdentity identity) implements AccessPolicy {
             return new Access(
                     Level.PROBES,
                     "no certificate",
-                    "this needs a client certificate of this installation's CA; without one you can only read /livez,"
+                    "this request needs a client certificate signed by the cluster's CA. Without a certificate, you can only read /livez,"
                             + " /readyz, /metrics and /holder/NAME");
         }
         String client = "certificate " + chain[0].getSubjectX500Principal().getName() + ", serial "
@@ -48,14 +48,14 @@ record CertificateAccess(TlsIdentity identity) implements AccessPolicy {
             return new Access(
                     Level.READ,
                     client,
-                    "the certificate of an agent allows only reading; changes need one with the DNS name "
+                    "the certificate of an agent allows only reading. Changes need a certificate with the DNS name "
                             + TlsRole.OPERATOR.dnsName());
         }
         return new Access(
                 Level.PROBES,
                 client,
-                "the client certificate has neither the DNS name " + TlsRole.OPERATOR.dnsName()
-                        + ", which allows changes, nor " + TlsRole.AGENT.dnsName() + ", which allows reading");
+                "the client certificate grants no access. Changes need the DNS name " + TlsRole.OPERATOR.dnsName()
+                        + ", and reading needs that name or " + TlsRole.AGENT.dnsName());
     }
 
     private boolean isTrusted(SSLSession session, X509Certificate[] chain) {

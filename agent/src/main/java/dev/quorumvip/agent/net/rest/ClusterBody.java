@@ -23,10 +23,10 @@ final class ClusterBody {
             fields.problem(
                     JOIN,
                     ProblemReason.INVALID_VALUE,
-                    "give '" + INITIAL_PEERS + "' or '" + JOIN + "', not both: a node founds a cluster or joins one");
+                    "specify '" + INITIAL_PEERS + "' or '" + JOIN + "', but not both");
         } else if (!joins && !fields.has(INITIAL_PEERS)) {
             fields.problem(
-                    INITIAL_PEERS, ProblemReason.MISSING_FIELD, "give '" + INITIAL_PEERS + "' or '" + JOIN + "'");
+                    INITIAL_PEERS, ProblemReason.MISSING_FIELD, "specify '" + INITIAL_PEERS + "' or '" + JOIN + "'");
         }
         object.check();
         List<ClusterAddress> addresses = joins
@@ -38,7 +38,8 @@ final class ClusterBody {
 
     private static List<ClusterAddress> addresses(ObjectFields fields, String name, int most) {
         if (fields.isEmptyList(name)) {
-            fields.problem(name, ProblemReason.OUT_OF_RANGE, "'" + name + "' is empty, and must have 1 to " + most);
+            fields.problem(
+                    name, ProblemReason.OUT_OF_RANGE, "'" + name + "' is empty: list 1 to " + most + " addresses");
         }
         List<ClusterAddress> addresses = new ArrayList<>();
         fields.texts(name, most).forEach((i, text) -> {

@@ -23,7 +23,7 @@ public sealed interface DeleteClaim {
         Optional<String> owner = fields.find("owner");
         Optional<String> problem = owner.flatMap(Owner::problemOf);
         if (problem.isEmpty() && takeOver && owner.isPresent()) {
-            problem = Optional.of("give 'owner', or 'takeOver' to delete it whoever owns it, not both");
+            problem = Optional.of("specify 'owner' or 'takeOver', but not both");
         }
         if (problem.isPresent()) {
             throw new InvalidRequestException("owner", ProblemReason.INVALID_VALUE, problem.get());

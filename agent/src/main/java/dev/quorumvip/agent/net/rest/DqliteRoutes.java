@@ -57,7 +57,8 @@ record DqliteRoutes(ControlPlane plane, VipRequestValidator validator, SharedRea
             throw new InvalidRequestException(
                     VIP,
                     ProblemReason.MISSING_FIELD,
-                    "'" + VIP + "' is missing: give {\"vip\":\"192.0.2.5/24\"}, or {\"vip\":\"\"} for none");
+                    "'" + VIP
+                            + "' is missing: send {\"vip\":\"192.0.2.5/24\"}, or {\"vip\":\"\"} to remove the virtual IP");
         }
         JsonNode vip = given.getFirst().getValue();
         if (!vip.isTextual() && !vip.isNull()) {

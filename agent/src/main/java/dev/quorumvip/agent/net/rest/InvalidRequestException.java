@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /** Fields of the request are wrong, whatever the cluster's state. The answer is 400. */
 public final class InvalidRequestException extends ControlPlaneException {
-    private final String field;
+
     private final transient List<FieldError> errors;
 
     /**
@@ -17,14 +17,14 @@ public final class InvalidRequestException extends ControlPlaneException {
      */
     public InvalidRequestException(String field, ProblemReason reason, String message) {
         super(reason, message);
-        this.field = field;
+
         this.errors = List.of(new FieldError(field, reason, message));
     }
 
     /** Reports several wrong fields, at least one. {@link #field} and {@link #reason} are those of the first. */
     public InvalidRequestException(List<FieldProblem> problems) {
         super(problems.getFirst().reason(), message(problems));
-        this.field = problems.getFirst().field();
+
         this.errors = problems.stream()
                 .map(problem -> new FieldError(problem.field(), problem.reason(), problem.message()))
                 .toList();
@@ -38,7 +38,7 @@ public final class InvalidRequestException extends ControlPlaneException {
     }
 
     public String field() {
-        return field;
+        return errors.getFirst().field();
     }
 
     public List<FieldError> errors() {

@@ -74,7 +74,7 @@ record JsonBody(ObjectFields fields, List<FieldProblem> problems) {
                 throw malformed("the body is empty");
             }
             if (parser.nextToken() != null) {
-                throw malformed("something follows the JSON object");
+                throw malformed("the body has extra content after the JSON object");
             }
             return tree;
         } catch (JsonProcessingException e) {

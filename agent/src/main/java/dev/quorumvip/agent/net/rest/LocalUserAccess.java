@@ -14,7 +14,7 @@ import java.util.function.LongPredicate;
  */
 record LocalUserAccess(Optional<LongPredicate> administrators, BrowserGuard browsers) implements AccessPolicy {
     private static final String ONLY_ADMINS =
-            "changes are for root, the agent's user and the group quorumvip on the agent's machine (http-access: admins)";
+            "only root, the agent's user and the group quorumvip on the agent's machine may make changes (http-access: admins)";
 
     @Override
     public Access accessOf(HttpExchange exchange) {
@@ -23,7 +23,7 @@ record LocalUserAccess(Optional<LongPredicate> administrators, BrowserGuard brow
             return new Access(Level.ALL, "anyone", "");
         }
         OptionalLong uid = OptionalLong.empty();
-        String unknown = "this connection belongs to no process on that machine";
+        String unknown = "this connection does not come from a local process";
         try {
             uid = SocketOwners.of(exchange.getRemoteAddress(), exchange.getLocalAddress());
         } catch (IOException e) {

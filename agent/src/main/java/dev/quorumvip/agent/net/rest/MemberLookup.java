@@ -32,7 +32,7 @@ public final class MemberLookup {
             throw new ConflictException(
                     "id",
                     ProblemReason.AMBIGUOUS_NAME,
-                    "several members are called '" + idOrName + "': name the one you mean by its number, " + numbers);
+                    "several members are called '" + idOrName + "': specify one of the member IDs " + numbers);
         }
         return find(all, idOrName);
     }

@@ -40,7 +40,7 @@ final class Problems {
         return unavailable(
                 ProblemReason.BUSY,
                 "all " + HttpLimits.STREAMS
-                        + " streams of this agent are in use; ask another agent, or add follow=false");
+                        + " streams of this agent are in use; use another agent, or add follow=false");
     }
 
     static Response forbidden(String why) {
@@ -48,7 +48,8 @@ final class Problems {
     }
 
     static Response noSuchPath() {
-        return problem(404, ProblemReason.UNKNOWN_PATH, "there is no such path; GET /openapi.json lists them", null);
+        return problem(
+                404, ProblemReason.UNKNOWN_PATH, "there is no such path; GET /openapi.json lists all paths", null);
     }
 
     /** RFC 9110 §15.5.6: a 405 must have the header {@code Allow}. */

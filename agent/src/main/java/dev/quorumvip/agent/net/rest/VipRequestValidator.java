@@ -69,7 +69,7 @@ record VipRequestValidator(NodeAddresses nodeAddresses) {
                         addresses.size() == 1 ? "address" : "addresses[" + i + "]",
                         ProblemReason.NODE_ADDRESS,
                         "'" + addresses.get(i)
-                                + "': a cluster node has this address as its own; give one that no machine has"));
+                                + "': this address belongs to a cluster node. Choose an unused address"));
             }
         }
         return problems;

@@ -80,7 +80,7 @@ class AgentConfigLoaderTest {
             net.ipNear("address add 192.0.2.1/32 dev lo");
             assertThat(net.inNear(AgentConfigLoaderTest::problemsWithAuto))
                     .singleElement(as(STRING))
-                    .contains("the address of 'bind-cluster' is on lo: name the interface for");
+                    .contains("the address of 'bind-cluster' is on lo, which cannot carry virtual IPs");
             net.ipNear("address del 192.0.2.1/32 dev lo");
             net.ipNear("address add 192.0.2.1/32 dev " + VethPair.INTERFACE);
             assertThat(net.inNear(() -> withAuto().load().iface().name())).isEqualTo(VethPair.INTERFACE);
@@ -108,11 +108,11 @@ class AgentConfigLoaderTest {
         assertThat(founders.load().bindCluster()).hasToString("127.0.0.1:8801");
         assertThat(founders.flag(ConfigKey.INITIAL_PEERS, "192.0.2.1:8800").problems())
                 .containsExactly(
-                        "initial-peers (--initial-peers): names no address of this machine: choose one with bind-cluster");
+                        "initial-peers (--initial-peers): lists no address of this machine: set bind-cluster to the address that this agent should use");
         assertThat(founders.flag(ConfigKey.INITIAL_PEERS, "127.0.0.1:1,127.0.0.1:2,192.0.2.1:3")
                         .problems())
                 .singleElement(as(STRING))
-                .contains("names several addresses of this machine, [127.0.0.1:1, 127.0.0.1:2]");
+                .contains("lists several addresses of this machine, [127.0.0.1:1, 127.0.0.1:2]");
         assertThat(ConfigFixture.complete()
                         .without(ConfigKey.BIND_CLUSTER)
                         .flag(ConfigKey.JOIN, "192.0.2.1:8800,127.0.0.1:8801")
@@ -181,13 +181,13 @@ class AgentConfigLoaderTest {
                         .flag(ConfigKey.JOIN, "192.0.2.2:8800")
                         .problems())
                 .singleElement(as(STRING))
-                .startsWith("await-founding (--await-founding): cannot be given together with join (--join)");
+                .startsWith("await-founding (--await-founding): cannot be combined with join (--join)");
         assertThat(ConfigFixture.complete()
                         .flag(ConfigKey.AWAIT_FOUNDING, "true")
                         .env("QUORUMVIP_INITIAL_PEERS", "192.0.2.1:8800")
                         .problems())
                 .singleElement(as(STRING))
-                .contains("cannot be given together with initial-peers (QUORUMVIP_INITIAL_PEERS)");
+                .contains("cannot be combined with initial-peers (QUORUMVIP_INITIAL_PEERS)");
         assertThat(ConfigFixture.complete()
                         .flag(ConfigKey.AWAIT_FOUNDING, "false")
                         .flag(ConfigKey.JOIN, "192.0.2.2:8800")
@@ -202,7 +202,7 @@ class AgentConfigLoaderTest {
             assertThat(ConfigFixture.complete()
                             .flag(ConfigKey.MAX_VOTERS, wrong)
                             .problems())
-                    .containsExactly("max-voters (--max-voters): '" + wrong + "' is none of 1, 3, 5 and 7");
+                    .containsExactly("max-voters (--max-voters): '" + wrong + "' is not one of 1, 3, 5 or 7");
         }
         assertThat(ConfigFixture.complete().flag(ConfigKey.ZONE_LABEL, "a b").problems())
                 .singleElement(as(STRING))
@@ -220,7 +220,7 @@ class AgentConfigLoaderTest {
                         empty -> assertThat(empty).isEqualTo("labels (--labels): '=a' is not KEY=VALUE"),
                         key -> assertThat(key).startsWith("labels (--labels): '-x' is not a label key"),
                         value -> assertThat(value).startsWith("labels (--labels): 'b c' is not a label value"),
-                        two -> assertThat(two).isEqualTo("labels (--labels): gives k two values"),
+                        two -> assertThat(two).isEqualTo("labels (--labels): sets k to two different values"),
                         exec -> assertThat(exec)
                                 .isEqualTo(
                                         "allow-exec-checks (--allow-exec-checks): 'maybe' is neither true nor false"));
@@ -264,7 +264,7 @@ class AgentConfigLoaderTest {
         assertThat(ConfigFixture.complete().config(file.toString()).problems())
                 .singleElement()
                 .asString()
-                .contains("vips.api.failoverProfile is fast, and this agent's lease is 500 ms, renewed every 100 ms");
+                .contains("vips.api.failoverProfile is fast, but this agent's lease is 500 ms, renewed every 100 ms");
     }
 
     private static VipDefinition founding(AgentConfig config, String vip) {
@@ -289,7 +289,7 @@ class AgentConfigLoaderTest {
                         network -> assertThat(network).startsWith("vips.web.address (" + file + " line 3): "),
                         delay ->
                                 assertThat(delay).startsWith("vips.web.lockDelay (" + file + " line 3): 'soon' is not"),
-                        twice -> assertThat(twice).contains("vips.b (", "192.0.2.60/32 is an address of 'a' too"),
+                        twice -> assertThat(twice).contains("vips.b (", "192.0.2.60/32 is already an address of 'a'"),
                         five -> assertThat(five)
                                 .startsWith("vips.c.body (" + file + " line 8): expected a JSON object"));
         Path list = Files.writeString(temp.resolve("list.yaml"), "vips: [a, b]\n");
@@ -387,12 +387,11 @@ class AgentConfigLoaderTest {
                         "data-dir (default): is required: give --data-dir, QUORUMVIP_DATA_DIR or 'data-dir:' in the"
                                 + " YAML file",
                         "bind-cluster (--bind-cluster): 0.0.0.0 is the wildcard address, which peers cannot connect to: give a specific IP address",
-                        "iface (" + file + " line 1): 'a/b' is not an interface name: at most 15 bytes, without '/',"
-                                + " ':' and spaces",
+                        "iface (" + file
+                                + " line 1): 'a/b' is not an interface name: use at most 15 bytes, without '/', ':' or spaces",
                         "failover-profile (--failover-profile): 'slow' is none of fast, balanced, conservative",
                         "lease-duration (--lease-duration): '500' has no unit: write 500ms or 500s",
-                        "rt-priority (--rt-priority): '100' is not a real-time priority: 1 (low) to 99 (high), or 0 for"
-                                + " none",
+                        "rt-priority (--rt-priority): '100' is not a real-time priority: use 1 (low) to 99 (high), or 0 for normal scheduling",
                         "log-format (QUORUMVIP_LOG_FORMAT): 'xml' is none of text, json");
     }
 

@@ -65,7 +65,8 @@ class ClusterSecretFileTest {
     void refusesLargeFile() throws IOException {
         write("x".repeat(4097), "rw-------");
 
-        assertThat(problems()).containsExactly(message(file + " is larger than 4096 bytes: is it the right file?"));
+        assertThat(problems())
+                .containsExactly(message(file + " is larger than 4096 bytes: check that the path is correct"));
     }
 
     @Test
@@ -84,7 +85,8 @@ class ClusterSecretFileTest {
         write("0123456789abcdef", "rw-r--r--");
 
         assertThat(fixture().warnings())
-                .containsExactly(message(file + " can be read by every user of this machine: chmod 0600 " + file));
+                .containsExactly(
+                        message(file + " can be read by every user of this machine: run 'chmod 0600 " + file + "'"));
     }
 
     @Test

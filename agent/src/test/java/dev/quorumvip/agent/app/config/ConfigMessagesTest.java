@@ -72,33 +72,35 @@ class ConfigMessagesTest {
                 arguments(
                         ConfigKey.BIND_HTTP,
                         "9900",
-                        "'9900' has no host: write 127.0.0.1:9900, or :9900 for all addresses"),
+                        "'9900' has no host: write 127.0.0.1:9900, or :9900 to listen on all addresses"),
                 arguments(ConfigKey.BIND_HTTP, "127.0.0.300:9900", "'127.0.0.300' is not an IP address"),
                 arguments(ConfigKey.BIND_HTTP, "my_host:9900", "'my_host' is neither a host name nor an IP address"),
                 arguments(
                         ConfigKey.BIND_HTTP,
                         "0.0.0.0:8800",
-                        "0.0.0.0:8800 and bind-cluster 192.0.2.1:8800 use the same TCP port: change one of them"),
+                        "0.0.0.0:8800 and bind-cluster 192.0.2.1:8800 use the same TCP port: change one of the ports"),
                 arguments(
                         ConfigKey.BIND_HTTP,
                         "192.0.2.1:8800",
-                        "192.0.2.1:8800 and bind-cluster 192.0.2.1:8800 use the same TCP port: change one of them"),
+                        "192.0.2.1:8800 and bind-cluster 192.0.2.1:8800 use the same TCP port: change one of the ports"),
                 arguments(
                         ConfigKey.IFACE,
                         "sixteencharacter",
-                        "'sixteencharacter' is not an interface name: at most 15 bytes, without '/', ':' and spaces"),
+                        "'sixteencharacter' is not an interface name: use at most 15 bytes, without '/', ':' or spaces"),
                 arguments(
                         ConfigKey.IFACE,
                         "eth0:1",
-                        "'eth0:1' is not an interface name: at most 15 bytes, without '/', ':' and spaces"),
+                        "'eth0:1' is not an interface name: use at most 15 bytes, without '/', ':' or spaces"),
                 arguments(
                         ConfigKey.IFACE,
                         "..",
-                        "'..' is not an interface name: at most 15 bytes, without '/', ':' and spaces"),
+                        "'..' is not an interface name: use at most 15 bytes, without '/', ':' or spaces"),
                 arguments(ConfigKey.JOIN, "192.0.2.2:8800,", "has an empty entry"),
-                arguments(ConfigKey.JOIN, "192.0.2.2:8800,192.0.2.2:8800", "names 192.0.2.2:8800 twice"),
+                arguments(ConfigKey.JOIN, "192.0.2.2:8800,192.0.2.2:8800", "lists 192.0.2.2:8800 twice"),
                 arguments(
-                        ConfigKey.JOIN, "192.0.2.1:8800", "names only this agent itself: name a member of the cluster"),
+                        ConfigKey.JOIN,
+                        "192.0.2.1:8800",
+                        "lists only this agent's own address: add the address of a cluster member"),
                 arguments(
                         ConfigKey.JOIN,
                         "[2001:db8::2]:8800",
@@ -111,15 +113,15 @@ class ConfigMessagesTest {
                 arguments(
                         ConfigKey.INITIAL_PEERS,
                         "192.0.2.1:8800,192.0.2.2:8800,192.0.2.2:8800",
-                        "names 192.0.2.2:8800 twice"),
+                        "lists 192.0.2.2:8800 twice"),
                 arguments(
                         ConfigKey.INITIAL_PEERS,
                         "192.0.2.1:1,192.0.2.1:2,192.0.2.1:3,192.0.2.1:4,192.0.2.1:5,192.0.2.1:6,192.0.2.1:7,"
                                 + "192.0.2.1:8800",
-                        "names 8 peers, but at most 7 found a cluster; further nodes join it"),
-                arguments(ConfigKey.NODE_NAME, "Node1", "'Node1' is not a node's name: " + NodeName.RULE),
-                arguments(ConfigKey.NODE_NAME, "a..b", "'a..b' is not a node's name: " + NodeName.RULE),
-                arguments(ConfigKey.NODE_NAME, "a-", "'a-' is not a node's name: " + NodeName.RULE),
+                        "lists 8 peers, but the maximum is 7: add the other nodes with 'join'"),
+                arguments(ConfigKey.NODE_NAME, "Node1", "'Node1' is not a valid node name: " + NodeName.RULE),
+                arguments(ConfigKey.NODE_NAME, "a..b", "'a..b' is not a valid node name: " + NodeName.RULE),
+                arguments(ConfigKey.NODE_NAME, "a-", "'a-' is not a valid node name: " + NodeName.RULE),
                 arguments(
                         ConfigKey.FAILOVER_PROFILE,
                         "fasst",
@@ -130,7 +132,7 @@ class ConfigMessagesTest {
                 arguments(
                         ConfigKey.LEASE_DURATION,
                         "200ms",
-                        "renew-interval, as the profile balanced sets it, is 100ms, but must be at most a fifth of the"
+                        "renew-interval (set by the profile balanced) is 100ms, but must be at most a fifth of the"
                                 + " lease duration of 200ms, that is 40ms: set renew-interval too"),
                 arguments(ConfigKey.RENEW_INTERVAL, "1ms", "is 1ms, but must be at least 10ms"),
                 arguments(
@@ -169,8 +171,8 @@ class ConfigMessagesTest {
                         .flag(ConfigKey.INITIAL_PEERS, "192.0.2.1:8800")
                         .env("QUORUMVIP_JOIN", "192.0.2.2:8800")
                         .problems())
-                .containsExactly("initial-peers (--initial-peers): cannot be given together with join"
-                        + " (QUORUMVIP_JOIN): a node founds a cluster or joins one");
+                .containsExactly("initial-peers (--initial-peers): cannot be combined with join"
+                        + " (QUORUMVIP_JOIN): remove one of the two settings");
     }
 
     @Test
@@ -179,15 +181,16 @@ class ConfigMessagesTest {
                         .flag(ConfigKey.BIND_CLUSTER, "127.0.0.1:9900")
                         .problems())
                 .containsExactly(
-                        "bind-http (default): 127.0.0.1:9900 and bind-cluster 127.0.0.1:9900 use the same TCP port: change one of them");
+                        "bind-http (default): 127.0.0.1:9900 and bind-cluster 127.0.0.1:9900 use the same TCP port: change one of the ports");
     }
 
     @Test
     void refusesHostNameThatIsNoNodeName() {
         assertThat(ConfigFixture.complete().hostName("my_host").problems())
-                .containsExactly("node-name (default): the host name 'my_host' is not a node's name: labels of 1 to 63"
-                        + " lower-case letters, digits and hyphens, no hyphen at a label's ends, joined by dots, 253"
-                        + " characters at most; give a name with --node-name");
+                .containsExactly(
+                        "node-name (default): the host name 'my_host' is not a valid node name: labels of 1 to 63"
+                                + " lower-case letters, digits and hyphens, no hyphen at a label's ends, joined by dots, 253"
+                                + " characters at most; set a name with --node-name");
     }
 
     @Test
@@ -195,8 +198,8 @@ class ConfigMessagesTest {
         assertThat(ConfigFixture.complete()
                         .flag(ConfigKey.INITIAL_PEERS, "192.0.2.1:8800,192.0.2.2:8800")
                         .warnings())
-                .contains("initial-peers (--initial-peers): names 2 peers, which tolerate no more failures than 1"
-                        + " do: an odd number is better");
+                .contains("initial-peers (--initial-peers): lists 2 peers, which tolerate no more failures than 1"
+                        + ": use an odd number of peers");
     }
 
     @Test
@@ -205,7 +208,7 @@ class ConfigMessagesTest {
 
         assertThat(fixture.load().join()).extracting(ClusterAddress::toString).containsExactly("192.0.2.2:8800");
         assertThat(fixture.warnings())
-                .contains("join (--join): 192.0.2.1:8800 is this agent itself, which is left out");
+                .contains("join (--join): 192.0.2.1:8800 is this agent's own address and is ignored");
     }
 
     @Test
@@ -223,8 +226,8 @@ class ConfigMessagesTest {
         assertThat(ConfigFixture.complete()
                         .flag(ConfigKey.INITIAL_PEERS, "192.0.2.1:8800,192.0.2.2:8800,192.0.2.3:8800")
                         .warnings())
-                .containsExactly("cluster-secret-file (default): no secret was given: anybody who can send to this"
-                        + " agent's cluster port can take its VIPs; give every agent the same secret file with"
-                        + " --cluster-secret-file");
+                .containsExactly(
+                        "cluster-secret-file (default): no secret is set, so anyone who can reach this agent's cluster port can take over its VIPs. Configure the same secret on every agent with"
+                                + " --cluster-secret-file");
     }
 }

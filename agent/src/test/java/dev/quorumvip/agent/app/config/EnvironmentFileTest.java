@@ -61,7 +61,7 @@ class EnvironmentFileTest {
                         .problems())
                 .singleElement()
                 .asString()
-                .contains("'eth0 # the uplink'", "a comment has a line to itself");
+                .contains("'eth0 # the uplink'", "put comments on a separate line");
     }
 
     private Map<String, String> under(Map<String, String> environment) {

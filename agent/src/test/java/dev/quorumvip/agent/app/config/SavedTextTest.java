@@ -31,8 +31,8 @@ class SavedTextTest {
     @Test
     void namesTheLineInALegacyCodePage() {
         assertThat(refused(TEXT.getBytes(Charset.forName("windows-1252"))))
-                .hasToString("2: is not UTF-8: save the file in that encoding");
-        assertThat(refused("a\0b".getBytes(UTF_8))).hasToString("1: is not text: is it the right file?");
+                .hasToString("2: is not UTF-8: save the file as UTF-8");
+        assertThat(refused("a\0b".getBytes(UTF_8))).hasToString("1: is not text: check that the path is correct");
     }
 
     @Test

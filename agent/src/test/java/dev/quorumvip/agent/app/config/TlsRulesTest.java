@@ -43,13 +43,13 @@ class TlsRulesTest {
 
         assertThat(given(files).without(ConfigKey.TLS_KEY_FILE).problems())
                 .containsExactly(
-                        "tls-key-file (default): is needed with tls-cert-file: TLS takes all three files, or none");
+                        "tls-key-file (default): is required with tls-cert-file: TLS needs a certificate, a key and a CA file");
         assertThat(given(files)
                         .without(ConfigKey.TLS_CERT_FILE)
                         .without(ConfigKey.TLS_CA_FILE)
                         .problems())
                 .hasSize(2)
-                .allMatch(problem -> problem.contains("is needed with tls-key-file"));
+                .allMatch(problem -> problem.contains("is required with tls-key-file"));
         assertThat(given(files).without(ConfigKey.TLS_KEY_FILE).inspect().tls()).isEmpty();
     }
 

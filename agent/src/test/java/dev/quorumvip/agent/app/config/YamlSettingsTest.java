@@ -64,8 +64,8 @@ class YamlSettingsTest {
                         .problems())
                 .extracting(ConfigProblem::toString)
                 .containsExactly(
-                        "iface (" + file + " line 2): has no value: give one, or leave the key out",
-                        "node-name (" + file + " line 1): has no value: give one, or leave the key out");
+                        "iface (" + file + " line 2): has no value: specify a value, or remove the key",
+                        "node-name (" + file + " line 1): has no value: specify a value, or remove the key");
     }
 
     @Test
@@ -81,7 +81,7 @@ class YamlSettingsTest {
 
         assertThat(problems())
                 .containsExactly(
-                        "join (" + file + " line 1): is an empty list: name at least one peer, or leave it out");
+                        "join (" + file + " line 1): is an empty list: list at least one peer, or remove the setting");
     }
 
     @Test
@@ -91,7 +91,7 @@ class YamlSettingsTest {
         assertThat(problems())
                 .containsExactly(
                         "join (" + file + " line 4): must be a plain value or a list of plain values",
-                        "join (" + file + " line 5): has no value: give one, or leave the key out",
+                        "join (" + file + " line 5): has no value: specify a value, or remove the key",
                         "node-name (" + file + " line 1): must be a plain value or a list of plain values");
     }
 
@@ -186,7 +186,7 @@ class YamlSettingsTest {
                 .containsExactlyInAnyOrder(
                         "provider.program" + at
                                 + "unknown field 'program'; there are command, timeout, check-interval, give-up-after",
-                        "provider.command" + at + "is missing: name the program, such as [/path/of/program]",
+                        "provider.command" + at + "is missing: specify the program, such as [/path/of/program]",
                         "provider.give-up-after" + at + "'give-up-after' is 1h, and must be 100ms to 10m");
 
         write("provider: {command: [cloud]}\n");
@@ -252,7 +252,7 @@ class YamlSettingsTest {
     @Test
     void refusesEmptyOrImpossiblePath() {
         assertThat(ConfigFixture.complete().config("").problems())
-                .containsExactly("config (--config): is empty: give the path of a YAML file, or leave it out");
+                .containsExactly("config (--config): is empty: specify the path of a YAML file, or remove the setting");
         assertThat(ConfigFixture.complete().env("QUORUMVIP_CONFIG", "a\0b").problems())
                 .containsExactly("config (QUORUMVIP_CONFIG): is not a path: Nul character not allowed: a\0b");
     }

@@ -45,12 +45,6 @@ class DatagramKeysTest {
     }
 
     @Test
-    void knowsWhetherItHasASecret() {
-        assertThat(DatagramKeys.of(new byte[16]).secure()).isTrue();
-        assertThat(DatagramKeys.insecure().secure()).isFalse();
-    }
-
-    @Test
     void refusesASecretThatCouldBeGuessed() {
         assertThatIllegalArgumentException().isThrownBy(() -> DatagramKeys.of(new byte[15]));
     }

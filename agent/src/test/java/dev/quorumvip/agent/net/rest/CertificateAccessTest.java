@@ -103,7 +103,7 @@ class CertificateAccessTest {
                 HttpClient other = client(caller)) {
             assertThat(readable(other)).containsExactlyElementsOf(PROBES);
             assertThat(changes(other)).isEmpty();
-            assertThat(refused(other, "GET", "/v1/status")).contains("has neither the DNS name");
+            assertThat(refused(other, "GET", "/v1/status")).contains("grants no access");
         }
     }
 

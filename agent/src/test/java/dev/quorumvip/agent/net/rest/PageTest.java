@@ -98,14 +98,14 @@ class PageTest {
 
     @Test
     void showsHoldersAndWhetherAllIsWell() throws Exception {
-        assertThat(machine(1)).contains("node-1", "answers", "shows this page", "vip-0", "10.0.0.0");
+        assertThat(machine(1)).contains("node-1", "answers", "serves this page", "vip-0", "10.0.0.0");
         assertThat(machine(2)).contains("node-2", "leads", "no virtual IP");
         assertThat(text("summary")).isEqualTo("1 virtual IP held. 3 of 3 machines answer.");
         assertThat(text("moves")).contains("node-3 → node-1", "dead, cut off or paused", "31 ms");
 
         tell(status(List.of(vip(0, 0))));
         browser.await(HEADLINE + " === 'vip-0 is on no machine'");
-        assertThat(text("findings")).contains("no live member has taken it yet");
+        assertThat(text("findings")).contains("no live member has been assigned yet");
         assertThat(browser.complaints()).as("errors in the browser").isEmpty();
     }
 
@@ -220,7 +220,7 @@ class PageTest {
         int port = server.address().getPort();
         server.close();
         browser.await(HEADLINE + " === 'This agent does not answer'");
-        assertThat(text("summary")).contains("may be true no more");
+        assertThat(text("summary")).contains("may be out of date");
 
         // An agent that has just started has no copy of the log yet, and refuses to report events.
         plane.followsLog = false;
