@@ -69,7 +69,9 @@ final class GroupChanges implements AutoCloseable {
         }
         if (next.isEmpty() || difference.size() > 1) {
             return CompletableFuture.failedFuture(new RaftChangeException(
-                    Reason.REFUSED, "peers change one at a time, and this changes " + difference, null));
+                    Reason.REFUSED,
+                    "only one Raft peer can change at a time, but this request changes " + difference,
+                    null));
         }
         SetConfigurationRequest.Arguments arguments = SetConfigurationRequest.Arguments.newBuilder()
                 .setServersInNewConf(next)
@@ -95,7 +97,7 @@ final class GroupChanges implements AutoCloseable {
         if (failure == Reason.TIMED_OUT && local.info().isLeader()) {
             log.atWarn()
                     .addKeyValue("peers", changed)
-                    .log("a change of Raft's peers does not end: stepping down, so that the next leader can make it");
+                    .log("a Raft membership change is stuck: stepping down, so that the next leader can retry it");
             var unused = stepDown();
         }
         if (failure == Reason.TIMED_OUT || failure == Reason.NOT_CAUGHT_UP) {
@@ -163,8 +165,8 @@ final class GroupChanges implements AutoCloseable {
                         done.completeExceptionally(failure(reply.getException()));
                     }
                 } catch (TimeoutException e) {
-                    done.completeExceptionally(
-                            new RaftChangeException(Reason.TIMED_OUT, "no end within " + limit.toMillis() + " ms", e));
+                    done.completeExceptionally(new RaftChangeException(
+                            Reason.TIMED_OUT, "not finished within " + limit.toMillis() + " ms", e));
                 } catch (InterruptedException e) {
                     done.completeExceptionally(new RaftChangeException(Reason.NOT_LEADER, "closed meanwhile", e));
                 } catch (ExecutionException | IOException | RuntimeException e) {

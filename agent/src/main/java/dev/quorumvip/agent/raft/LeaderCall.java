@@ -209,7 +209,9 @@ final class LeaderCall {
                     }
                 }
                 problem = new IOException(from.getAddress() + " does not lead"
-                        + (leader == null ? " and knows no leader" : " and points at " + leader.getAddress()));
+                        + (leader == null
+                                ? " and knows no leader"
+                                : " and reports that the leader is " + leader.getAddress()));
             }
             default -> problem = new IOException(from.getAddress() + ": " + refusal.getMessage(), refusal);
         }

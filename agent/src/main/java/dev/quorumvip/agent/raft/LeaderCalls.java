@@ -89,7 +89,7 @@ final class LeaderCalls implements AutoCloseable {
         CompletableFuture<T> answer = new CompletableFuture<>();
         if (!inFlight.tryAcquire()) {
             answer.completeExceptionally(NoQuorumException.notSent(
-                    IN_FLIGHT_MAX + " requests are waiting for the leader already: this one was not sent"));
+                    IN_FLIGHT_MAX + " requests are already waiting for the leader, so this request was not sent"));
             return answer;
         }
         LeaderCall call =

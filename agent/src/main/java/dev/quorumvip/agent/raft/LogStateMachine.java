@@ -146,7 +146,7 @@ final class LogStateMachine extends BaseStateMachine {
             return at.getIndex();
         }
         if (wrong) {
-            throw new IOException("this replica has applied what is not committed");
+            throw new IOException("this replica has applied an uncommitted entry");
         }
         try {
             return snapshots.write(at, LogCodec.encodeSnapshot(newest.state()))
@@ -176,8 +176,8 @@ final class LogStateMachine extends BaseStateMachine {
                     LogCodec.decodeEntry(request.getMessage().getContent().toByteArray());
             for (Command command : proposal) {
                 if (!state.level().covers(command.neededLevel())) {
-                    throw new UnknownEntryException("this needs feature level " + command.neededLevel()
-                            + ", and the cluster has " + state.level() + ": not all members can read it yet");
+                    throw new UnknownEntryException("this change needs feature level " + command.neededLevel()
+                            + ", but the cluster is at level " + state.level() + ": upgrade all members first");
                 }
             }
             events.objection(state, proposal)
@@ -194,7 +194,7 @@ final class LogStateMachine extends BaseStateMachine {
         byte[] stored = entry.getStateMachineLogEntry().getLogData().toByteArray();
         List<Outcome> outcomes = new ArrayList<>();
         if (wrong) {
-            throw new IllegalStateException("this replica has applied what is not committed");
+            throw new IllegalStateException("this replica has applied an uncommitted entry");
         }
         ClusterState before = applied.state();
         ClusterState state = before;
@@ -223,8 +223,10 @@ final class LogStateMachine extends BaseStateMachine {
     public CompletableFuture<Void> truncate(long index) {
         if (index <= applied.index()) {
             wrong = true;
-            events.failed(new ConsensusFailure("Raft log entry " + index
-                    + " was applied here and is not committed: restart the agent, which then has the right state"));
+            events.failed(
+                    new ConsensusFailure(
+                            "Raft log entry " + index
+                                    + " was applied on this node but is not committed: restart the agent to restore the correct state"));
         }
         return CompletableFuture.completedFuture(null);
     }

@@ -80,7 +80,8 @@ final class RaftDirectory {
             }
         } catch (IOException e) {
             throw new ConsensusFailure(
-                    "cannot use the Raft directory " + directory + ": " + e + ": it must be writable, with free space",
+                    "cannot use the Raft directory " + directory + ": " + e
+                            + ": the directory must be writable and have free space",
                     e);
         }
     }
@@ -230,5 +231,5 @@ final class RaftDirectory {
     }
 
     /** What to do when a log is gone or damaged. */
-    static final String WIPE = "wipe the whole data directory of this agent, the node then joins as a new member";
+    static final String WIPE = "wipe the whole data directory of this agent, so that the node joins as a new member";
 }

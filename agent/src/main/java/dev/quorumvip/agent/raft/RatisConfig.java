@@ -71,8 +71,8 @@ public record RatisConfig(
 
         public Timing {
             if (electionMin.toMillis() < 20 || electionMax.compareTo(electionMin) <= 0) {
-                throw new IllegalArgumentException(
-                        "election time-outs " + electionMin + " and " + electionMax + " are no range from 20 ms");
+                throw new IllegalArgumentException("election time-outs " + electionMin + " and " + electionMax
+                        + " must form a range that starts at 20 ms or more");
             }
             if (!proposal.isPositive() || !membership.isPositive() || !transfer.isPositive()) {
                 throw new IllegalArgumentException("time-outs must be positive");

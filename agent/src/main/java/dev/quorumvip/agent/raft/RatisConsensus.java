@@ -97,7 +97,7 @@ public final class RatisConsensus implements Consensus {
             directory.markStarted();
         } catch (IOException | TimeoutException | ExecutionException e) {
             close();
-            throw new ConsensusFailure("the Raft log in " + config.directory() + " cannot be begun: " + e, e);
+            throw new ConsensusFailure("cannot create the Raft log in " + config.directory() + ": " + e, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             close();
@@ -154,7 +154,7 @@ public final class RatisConsensus implements Consensus {
         byte[] entry = LogCodec.encodeEntry(commands);
         if (commands.isEmpty() || entry.length > RatisSettings.ENTRY_BYTES_MAX) {
             return CompletableFuture.failedFuture(new IllegalArgumentException(commands.size() + " commands in "
-                    + entry.length + " bytes are no log entry: it has at least one, in at most "
+                    + entry.length + " bytes are not a valid log entry: an entry has at least one command and at most "
                     + RatisSettings.ENTRY_BYTES_MAX + " bytes"));
         }
         return running().calls().call(RaftClientRequest.writeRequestType(), entry, LogCodec::decodeOutcomes);
@@ -223,7 +223,8 @@ public final class RatisConsensus implements Consensus {
 
     @Override
     public Duration paceHeartbeats() {
-        return running().peer().rpc().pace().look();
+        running().peer().rpc().loop().runs();
+        return LoopWatch.REPORT_INTERVAL;
     }
 
     @Override

@@ -29,7 +29,8 @@ final class StartFailure {
             }
             if (words.contains("no space left") || words.contains("disk quota")) {
                 return new ConsensusFailure(
-                        "no space left for the Raft log in " + storage + ": free some, then start the agent again",
+                        "no space left for the Raft log in " + storage
+                                + ": free some disk space, then start the agent again",
                         thrown);
             }
             if (cause instanceof AccessDeniedException

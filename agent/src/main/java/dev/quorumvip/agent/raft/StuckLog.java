@@ -36,7 +36,7 @@ final class StuckLog {
     boolean givesUp(long flushIndex, boolean waits, long now) {
         if (!waits || flushIndex != flushed) {
             if (warned) {
-                log.info("the Raft log is written again");
+                log.info("the Raft log is writable again");
             }
             warned = false;
             flushed = flushIndex;

@@ -155,7 +155,7 @@ public final class SwitchedConsensus implements Consensus {
     private <T> CompletableFuture<T> none() {
         return CompletableFuture.failedFuture(NoQuorumException.notSent(
                 starting.getCount() > 0
-                        ? "this node's Raft peer is being started: ask again"
+                        ? "this node's Raft peer is starting: try again"
                         : "this node belongs to no cluster yet"));
     }
 }

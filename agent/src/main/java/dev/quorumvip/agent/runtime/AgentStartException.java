@@ -29,8 +29,8 @@ public final class AgentStartException extends Exception {
     /** The agent must never run as the node of this data directory. */
     public static AgentStartException notThisNode(String why, Path dataDir) {
         return new AgentStartException(
-                why + ". 'quorumvip reset --data-dir " + dataDir
-                        + "' makes it a new node, which joins as a new member (--join)",
+                why + ". Run 'quorumvip reset --data-dir " + dataDir
+                        + "', then start the agent with --join to add it as a new member",
                 NOT_THIS_NODE);
     }
 

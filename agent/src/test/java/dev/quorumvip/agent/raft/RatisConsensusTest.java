@@ -668,7 +668,7 @@ class RatisConsensusTest {
                         .get(60, TimeUnit.SECONDS))
                 .cause()
                 .isInstanceOf(RaftChangeException.class)
-                .hasMessageContaining("REFUSED: peers change one at a time");
+                .hasMessageContaining("REFUSED: only one Raft peer can change at a time");
         assertThatThrownBy(() -> two.consensus.changeRaftMembers(members(two)).get(60, TimeUnit.SECONDS))
                 .cause()
                 .isInstanceOf(RaftChangeException.class)

@@ -45,6 +45,6 @@ class SwitchedConsensusTest {
 
         consensus.awaitStart(Duration.ofMillis(1));
 
-        assertThatThrownBy(consensus.query(new byte[0])::get).hasMessageContaining("is being started: ask again");
+        assertThatThrownBy(consensus.query(new byte[0])::get).hasMessageContaining("is starting: try again");
     }
 }

@@ -63,7 +63,7 @@ public final class PortSecurity {
         return new PortSecurity(
                 client -> client ? identity.clientEngine() : identity.serverEngine(),
                 true,
-                "it has another cluster secret or uses certificates; give all agents the same");
+                "it has another cluster secret or uses certificates; configure all agents with the same credentials");
     }
 
     /** Ends plaintext for good, also on open connections. Does nothing without keys. */

@@ -102,14 +102,14 @@ public final class AgentMetrics {
                 registry,
                 "member",
                 "quorumvip.feature.level.kept.down",
-                "1 for each member that keeps the feature level from rising");
+                "1 for each member that prevents a feature level upgrade");
         holders = new LabelledGauges(
                 registry, "vip", "quorumvip.vip.holder", "1 while this node holds the virtual IP under a valid lease");
         kept = new LabelledGauges(
                 registry,
                 "vip",
                 "quorumvip.vip.kept.without.quorum",
-                "1 while this node keeps the virtual IP without a quorum. Another node may have it too");
+                "1 while this node keeps the virtual IP without a quorum. Another node may also hold the address");
         healthy = new LabelledGauges(
                 registry, "vip", "quorumvip.vip.healthy", "1 while the virtual IP's health checks pass on this node");
         lastOutage = new LabelledGauges(
@@ -379,7 +379,7 @@ public final class AgentMetrics {
     public void fenceLayer(String layer, boolean armed) {
         meters.gauge(
                 "quorumvip.fence.layer.armed",
-                "1 if this layer of the fence works, which stops serving an address when the lease ends",
+                "1 if this fence layer works. The fence blocks an address when the lease ends",
                 () -> armed ? 1 : 0,
                 "layer",
                 layer);

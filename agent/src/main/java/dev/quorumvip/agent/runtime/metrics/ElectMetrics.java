@@ -16,8 +16,7 @@ public final class ElectMetrics {
         meters = new Meters(registry);
         leader = meters.gauge("quorumvip.elect.leader", "1 while this node is the leader");
         bound = meters.gauge("quorumvip.elect.bound", "1 while this node has the VIP on its interface, with --bind");
-        session = meters.gauge(
-                "quorumvip.elect.session", "1 while this node has a session that is valid as far as known");
+        session = meters.gauge("quorumvip.elect.session", "1 while this node considers its Consul session valid");
         meters.gauge(
                 "quorumvip.elect.renewal.age.seconds",
                 "Time since the last successful renewal of the session was sent",
@@ -29,7 +28,7 @@ public final class ElectMetrics {
         if (leader.getAndSet(is ? 1 : 0) != (is ? 1 : 0)) {
             meters.count(
                     "quorumvip.elect.transitions",
-                    "How often this node became the leader or stopped being it",
+                    "Times that this node gained or lost leadership",
                     "to",
                     is ? "leader" : "follower");
         }
