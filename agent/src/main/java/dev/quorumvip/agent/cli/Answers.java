@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.api.EventList;
-import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.MemberList;
 import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipStatus;
@@ -11,13 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /** What an agent tells, as text for people. */
 final class Answers {
-    static final String EVENTS = "/v1/events";
-    static final String EVENTS_SO_FAR = EVENTS + "?follow=false";
-    static final String HEALTH = "/v1/health";
+
     static final String STATUS = "/v1/status";
 
     private Answers() {}
@@ -41,16 +36,6 @@ final class Answers {
 
     static String members(AgentClient agent) throws AgentCallException {
         return MemberText.of(agent.get(MembersCommand.PATH, MemberList.class).members());
-    }
-
-    static String health(AgentClient agent, Instant now) throws AgentCallException {
-        return HealthText.of(agent.get(HEALTH, HealthReport.class), now);
-    }
-
-    static String events(AgentClient agent) throws AgentCallException {
-        return agent.get(EVENTS_SO_FAR, EventList.class).events().stream()
-                .map(EventText::of)
-                .collect(Collectors.joining("\n"));
     }
 
     /** What is asked of an agent until the answer is yes. */

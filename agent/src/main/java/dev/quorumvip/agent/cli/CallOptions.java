@@ -12,7 +12,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** How long to wait for an agent, and who the user is towards one that speaks HTTPS. */
@@ -21,37 +20,34 @@ final class CallOptions {
             names = "--timeout",
             paramLabel = "TIME",
             defaultValue = "5s",
-            converter = TimeoutConverter.class,
             description = "how long to wait for an answer, such as 500ms, 5s or 1m; default: ${DEFAULT-VALUE}")
     private Duration timeout = Duration.ofSeconds(5);
 
     @Option(
             names = "--tls-cert-file",
             paramLabel = "FILE",
-            defaultValue = "${env:QUORUMVIP_TLS_CERT_FILE}",
+            defaultValue = "${env:QUORUMVIP_TLS_CERT_FILE:-}",
             description =
                     "PEM file with your certificate, for agents that use TLS. A certificate for the DNS name operator.quorumvip allows changes; a certificate for agent.quorumvip is read-only. Requires --tls-key-file and --tls-ca-file (env QUORUMVIP_TLS_CERT_FILE)")
-    private @Nullable String certificate;
+    private String certificate = "";
 
     @Option(
             names = "--tls-key-file",
             paramLabel = "FILE",
-            defaultValue = "${env:QUORUMVIP_TLS_KEY_FILE}",
+            defaultValue = "${env:QUORUMVIP_TLS_KEY_FILE:-}",
             description = "PEM file with the certificate's private key (env QUORUMVIP_TLS_KEY_FILE)")
-    private @Nullable String key;
+    private String key = "";
 
     @Option(
             names = "--tls-ca-file",
             paramLabel = "FILE",
-            defaultValue = "${env:QUORUMVIP_TLS_CA_FILE}",
+            defaultValue = "${env:QUORUMVIP_TLS_CA_FILE:-}",
             description = "PEM file with the CA that signed the agents' certificates (env QUORUMVIP_TLS_CA_FILE)")
-    private @Nullable String authorities;
+    private String authorities = "";
 
     /** A client of that agent, over HTTPS if there are files for it. */
     AgentClient client(Endpoint endpoint) {
-        List<Path> files = Stream.of(
-                        Optional.ofNullable(certificate), Optional.ofNullable(key), Optional.ofNullable(authorities))
-                .flatMap(Optional::stream)
+        List<Path> files = Stream.of(certificate, key, authorities)
                 .filter(file -> !file.isBlank())
                 .map(Path::of)
                 .toList();

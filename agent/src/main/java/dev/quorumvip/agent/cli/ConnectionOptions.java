@@ -11,7 +11,6 @@ final class ConnectionOptions {
             names = "--http",
             paramLabel = "HOST:PORT",
             defaultValue = "${env:QUORUMVIP_HTTP:-127.0.0.1:9900}",
-            converter = EndpointConverter.class,
             description = "the agent's HTTP address (env QUORUMVIP_HTTP); default: ${DEFAULT-VALUE}")
     private Endpoint endpoint = Endpoint.http("127.0.0.1:9900");
 

@@ -11,18 +11,14 @@ import org.jspecify.annotations.Nullable;
 
 /** One event, one line: when, what, of which VIP or member, from where to where, why, and how long it took. */
 final class EventText {
-    /** {@code 2026-01-01T10:00:00.123Z} */
-    private static final int TIME_WIDTH = 24;
-
-    /** {@code session-expired} and its like. */
-    private static final int TYPE_WIDTH = 15;
+    /** Wide enough for {@code 2026-01-01T10:00:00.123Z} and {@code session-expired}. */
+    private static final String TIME_AND_TYPE = "%-24s  %-15s";
 
     private EventText() {}
 
     static String of(ClusterEvent event) {
         List<String> words = new ArrayList<>();
-        words.add(padded(time(event.at()), TIME_WIDTH));
-        words.add(padded(event.type().word(), TYPE_WIDTH));
+        words.add(TIME_AND_TYPE.formatted(time(event.at()), event.type().word()));
         add(words, event.vip());
         add(words, event.member());
         if (event.from() != null || event.to() != null) {
@@ -77,9 +73,5 @@ final class EventText {
         if (word != null) {
             words.add(TextTable.clean(word));
         }
-    }
-
-    private static String padded(String word, int width) {
-        return word + " ".repeat(Math.max(0, width - word.length()));
     }
 }

@@ -54,7 +54,6 @@ final class EventsCommand extends PrintingCommand {
             paramLabel = "HOST:PORT",
             split = ",",
             defaultValue = "${env:QUORUMVIP_HTTP:-127.0.0.1:9900}",
-            converter = EndpointConverter.class,
             description = "the agent's HTTP address, or several, which are tried in turn until one answers (env "
                     + "QUORUMVIP_HTTP); default: ${DEFAULT-VALUE}")
     private List<Endpoint> endpoints = List.of();
@@ -136,7 +135,7 @@ final class EventsCommand extends PrintingCommand {
                 if (e.lasting() || turn == agents.size() - 1) {
                     throw e;
                 }
-                say(Answers.failure(e));
+                warn(Answers.failure(e));
             }
         }
     }
@@ -150,7 +149,7 @@ final class EventsCommand extends PrintingCommand {
             AgentClient agent = agents.get(turn % agents.size());
             try (EventFeed feed = agent.follow(path(true), last)) {
                 if (turn > 0) {
-                    say("continuing with " + agent
+                    warn("continuing with " + agent
                             + last.map(id -> " after " + id).orElse(""));
                 }
                 everHeard = true;
@@ -160,12 +159,12 @@ final class EventsCommand extends PrintingCommand {
                     last = Optional.of(block.get().id()).filter(id -> !id.isEmpty());
                     block = feed.next(silence);
                 }
-                say("the agent at " + agent + " has ended the stream");
+                warn("the agent at " + agent + " has ended the stream");
             } catch (AgentCallException e) {
                 if (e.lasting() || (!everHeard && turn == agents.size() - 1)) {
                     throw e;
                 }
-                say(Answers.failure(e));
+                warn(Answers.failure(e));
             }
             turn++;
         } while (pause.over());
@@ -187,10 +186,10 @@ final class EventsCommand extends PrintingCommand {
         if (vip != null) {
             query.add("vip=" + AgentClient.segment(vip));
         }
-        return Answers.EVENTS + "?" + String.join("&", query);
+        return "/v1/events?" + String.join("&", query);
     }
 
-    private void say(String what) {
+    private void warn(String what) {
         printError("events: " + what);
     }
 }

@@ -1,14 +1,20 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.api.CheckStatus;
+import dev.quorumvip.api.HealthReport;
+import dev.quorumvip.api.VipHealthStatus;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
 import java.time.Instant;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code quorumvip health}. */
 @Command(name = "health", description = "Show the health checks that the agent runs, and their results.")
 final class HealthCommand extends PrintingCommand {
+    private static final String PATH = "/v1/health";
+
     @Mixin
     private ConnectionOptions connection = new ConnectionOptions();
 
@@ -18,6 +24,29 @@ final class HealthCommand extends PrintingCommand {
     @Override
     void run() throws AgentCallException {
         AgentClient client = connection.client();
-        print(output.json() ? Answers.json(client, Answers.HEALTH) : Answers.health(client, Instant.now()));
+        print(output.json() ? Answers.json(client, PATH) : table(client.get(PATH, HealthReport.class), Instant.now()));
+    }
+
+    private static String table(HealthReport report, Instant now) {
+        if (report.vips().isEmpty()) {
+            return "No virtual IP that this node may hold has health checks.";
+        }
+        TextTable table =
+                new TextTable().row("VIP", "HEALTH", "CHECK", "KIND", "STATE", "PASSED", "FAILED", "LAST", "SINCE");
+        for (VipHealthStatus vip : report.vips()) {
+            for (CheckStatus check : vip.checks()) {
+                table.row(
+                        vip.vip(),
+                        vip.health(),
+                        check.name(),
+                        check.kind(),
+                        check.state(),
+                        String.valueOf(check.passed()),
+                        String.valueOf(check.failed()),
+                        Objects.requireNonNullElse(check.lastResult(), ""),
+                        Ago.text(check.since(), now));
+            }
+        }
+        return table.toString();
     }
 }

@@ -3,14 +3,13 @@ package dev.quorumvip.agent.cli;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.PatternLayout;
 import ch.qos.logback.classic.encoder.JsonEncoder;
+import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
-import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 import dev.quorumvip.agent.app.config.LogFormat;
@@ -77,7 +76,7 @@ public final class LogSetup {
 
     static void apply(LoggerContext context, LogFormat format, org.slf4j.event.Level level, OutputStream out) {
         context.reset();
-        Encoder<ILoggingEvent> encoder = format == LogFormat.JSON ? json() : text(context);
+        Encoder<ILoggingEvent> encoder = format == LogFormat.JSON ? json() : text();
         encoder.setContext(context);
         encoder.start();
         OutputStreamAppender<ILoggingEvent> stderr = new OutputStreamAppender<>();
@@ -85,9 +84,7 @@ public final class LogSetup {
         stderr.setContext(context);
         stderr.setEncoder(encoder);
         stderr.setOutputStream(out);
-        stderr.addFilter(new RehearsalFilter());
-        stderr.addFilter(new NotReadyFilter());
-        stderr.addFilter(new NameFilter());
+        stderr.addFilter(new LineFilter());
         stderr.start();
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.addAppender(stderr);
@@ -96,34 +93,28 @@ public final class LogSetup {
         context.getLogger(ONLY_ERRORS).setLevel(Level.ERROR);
     }
 
-    /** An agent goes through handovers of virtual IPs that there are not, and what is said of them is for nobody. */
-    private static final class RehearsalFilter extends Filter<ILoggingEvent> {
-        @Override
-        public FilterReply decide(ILoggingEvent event) {
-            return WarmUp.UNHEARD_THREAD.equals(event.getThreadName()) ? FilterReply.DENY : FilterReply.NEUTRAL;
-        }
-    }
+    /** Drops noise, and replaces node ids with names. A filter is Logback's only hook that serves both text and JSON. */
+    private static final class LineFilter extends Filter<ILoggingEvent> {
+        private static final String NOT_READY = "org.apache.ratis.protocol.exceptions.ServerNotReadyException";
 
-    /** Rejects nothing. A filter is Logback's only hook that serves both text and JSON. */
-    private static final class NameFilter extends Filter<ILoggingEvent> {
         @Override
         public FilterReply decide(ILoggingEvent event) {
+            // The warm-up hands over virtual IPs that do not exist.
+            if (WarmUp.UNHEARD_THREAD.equals(event.getThreadName()) || isFromClosingPeer(event)) {
+                return FilterReply.DENY;
+            }
             if (event instanceof LoggingEvent line && line.getKeyValuePairs() != null) {
                 line.setKeyValuePairs(MemberNames.resolve(line.getKeyValuePairs()));
             }
             return FilterReply.NEUTRAL;
         }
-    }
 
-    /** Ratis logs an error when a request reaches a peer that is closing. That is a part of any normal stop. */
-    private static final class NotReadyFilter extends Filter<ILoggingEvent> {
-        private static final String NOT_READY = "org.apache.ratis.protocol.exceptions.ServerNotReadyException";
-
-        @Override
-        public FilterReply decide(ILoggingEvent event) {
+        /** Ratis logs an error when a request reaches a peer that is closing. That is a part of any normal stop. */
+        private static boolean isFromClosingPeer(ILoggingEvent event) {
             IThrowableProxy cause = event.getThrowableProxy();
-            boolean notReady = cause != null && cause.getClassName().equals(NOT_READY);
-            return notReady && event.getLoggerName().startsWith(ONLY_ERRORS) ? FilterReply.DENY : FilterReply.NEUTRAL;
+            return cause != null
+                    && cause.getClassName().equals(NOT_READY)
+                    && event.getLoggerName().startsWith(ONLY_ERRORS);
         }
     }
 
@@ -143,16 +134,13 @@ public final class LogSetup {
         }
     }
 
-    private static Encoder<ILoggingEvent> text(LoggerContext context) {
-        PatternLayout layout = new PatternLayout();
-        layout.setPattern(
+    private static Encoder<ILoggingEvent> text() {
+        PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+        encoder.setPattern(
                 isJournal(Path.of("/proc/self/fd/2"), System.getenv("JOURNAL_STREAM"))
                         ? JOURNAL_PATTERN
                         : TEXT_PATTERN);
-        layout.setContext(context);
-        layout.start();
-        LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
-        encoder.setLayout(layout);
+
         return encoder;
     }
 

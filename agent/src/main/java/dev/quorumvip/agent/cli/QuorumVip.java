@@ -13,12 +13,14 @@ import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Help;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The root command: {@code quorumvip COMMAND}. Every command takes {@code --help} and {@code --version} from here. */
 @Command(
@@ -76,25 +78,38 @@ public final class QuorumVip implements Runnable {
         return type;
     }
 
-    /** A refusal is one line; only a fault of the program itself shows where it came from. */
+    /** Adds the converters and the error handlers. */
     static CommandLine configured(CommandLine commandLine) {
-        IExecutionExceptionHandler oneLine = (failure, command, parsed) -> {
-            String said = switch (failure) {
-                case AgentCallException call -> Answers.failure(call);
-                case CommandFailedException failed -> failed.getMessage();
-                case IOException refused -> refused.getMessage();
-                case StorageException refused -> refused.getMessage();
-                default -> throw failure;
-            };
-            PrintWriter err = command.getErr();
-            err.println("error: " + said);
-            err.flush();
-            return failure instanceof CommandFailedException failed ? failed.exitCode() : CommandLine.ExitCode.SOFTWARE;
-        };
-        return ScalarConverters.register(commandLine)
+        return Converters.register(commandLine)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setExecutionExceptionHandler(oneLine)
-                .setParameterExceptionHandler(new WrongUsage());
+                .setExecutionExceptionHandler((failure, command, _) -> reportFailure(failure, command.getErr()))
+                .setParameterExceptionHandler((wrong, _) -> reportWrongUsage(wrong));
+    }
+
+    /** A refusal is one line. Only a bug is thrown again, so that it shows its stack trace. */
+    private static int reportFailure(Exception failure, PrintWriter err) throws Exception {
+        String message = switch (failure) {
+            case AgentCallException call -> Answers.failure(call);
+            case CommandFailedException _, IOException _, StorageException _ -> failure.getMessage();
+            default -> throw failure;
+        };
+        err.println("error: " + message);
+        err.flush();
+        return failure instanceof CommandFailedException failed ? failed.exitCode() : ExitCode.SOFTWARE;
+    }
+
+    /** Prints a short synopsis, and the error last. */
+    private static int reportWrongUsage(ParameterException wrong) {
+        CommandLine command = wrong.getCommandLine();
+        String name = command.getCommandSpec().qualifiedName();
+        PrintWriter err = command.getErr();
+        command.getCommandSpec().usageMessage().abbreviateSynopsis(true);
+        err.print("Usage: " + new Help(command.getCommandSpec()).synopsis("Usage: ".length()));
+        err.println("Run '" + name + " --help' for details.");
+        UnmatchedArgumentException.printSuggestions(wrong, err);
+        err.println("error: " + wrong.getMessage());
+        err.flush();
+        return ExitCode.USAGE;
     }
 
     @Override

@@ -22,7 +22,7 @@ final class RebalanceCommand extends PrintingCommand {
             paramLabel = "once|always|never",
             description = "once: now; always: from now on, whenever they are uneven; never: stop rebalancing; default: "
                     + "once")
-    private @Nullable String policy;
+    private String policy = "once";
 
     @Option(
             names = "--together",
@@ -37,13 +37,13 @@ final class RebalanceCommand extends PrintingCommand {
     }
 
     private RebalancePolicy asked() {
-        String word = policy == null ? "once" : policy;
+
         for (RebalancePolicy known : RebalancePolicy.values()) {
-            if (known.name().toLowerCase(Locale.ROOT).equals(word)) {
+            if (known.name().toLowerCase(Locale.ROOT).equals(policy)) {
                 return known;
             }
         }
-        throw wrongUsage("--policy: '" + TextTable.clean(word) + "' is unknown; there is once, always, never");
+        throw wrongUsage("--policy: '" + TextTable.clean(policy) + "' is unknown; there is once, always, never");
     }
 
     private static String done(RebalancePolicy policy) {

@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.cli;
 
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -13,7 +12,7 @@ import picocli.CommandLine.Parameters;
  * need, for the ahead-of-time cache.
  */
 @Command(name = "rehearse", hidden = true, description = "Run several daily commands in one process.")
-final class RehearseCommand implements Callable<Integer> {
+final class RehearseCommand implements Runnable {
     @Parameters(arity = "1..*", paramLabel = "COMMAND", description = "such as 'vip list'")
     private List<String> commands = List.of();
 
@@ -21,16 +20,15 @@ final class RehearseCommand implements Callable<Integer> {
     private String agent = "";
 
     @Override
-    public Integer call() {
+    public void run() {
         for (String command : commands) {
-            run(Stream.concat(Stream.of(command.split(" ")), Stream.of("--http", agent))
+            execute(Stream.concat(Stream.of(command.split(" ")), Stream.of("--http", agent))
                     .toArray(String[]::new));
         }
-        run("--help");
-        return ExitCode.OK;
+        execute("--help");
     }
 
-    private static void run(String... words) {
+    private static void execute(String... words) {
         int exitCode = QuorumVip.commandLine(words).execute(words);
         if (exitCode != ExitCode.OK) {
             throw new CommandFailedException("'quorumvip " + String.join(" ", words) + "' exited with " + exitCode);

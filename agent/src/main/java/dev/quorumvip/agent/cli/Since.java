@@ -10,10 +10,9 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * From where on events are wanted: after the one with an id, or since a point in time.
@@ -30,19 +29,21 @@ record Since(Optional<String> id, Optional<Instant> moment) {
      * @param now with the zone that times of day are in
      */
     static Since parse(String text, ZonedDateTime now) {
-        return Stream.<Function<String, Optional<Instant>>>of(
-                        word -> day(word, now),
-                        word -> before(word, now),
-                        word -> at(() -> Instant.parse(word)),
-                        word -> at(() -> LocalDateTime.parse(word.replace(' ', 'T'))
-                                .atZone(now.getZone())
-                                .toInstant()),
-                        word -> at(() -> start(LocalDate.parse(word), now.getZone())),
-                        word -> at(() -> now.with(LocalTime.parse(word)).toInstant()))
-                .flatMap(reading -> reading.apply(text).stream())
-                .findFirst()
-                .map(moment -> new Since(Optional.empty(), Optional.of(moment)))
-                .orElseGet(() -> new Since(Optional.of(text), Optional.empty()));
+        ZoneId zone = now.getZone();
+        List<Supplier<Instant>> forms = List.of(
+                () -> now.toInstant().minus(DurationText.parse(text)),
+                () -> Instant.parse(text),
+                () -> LocalDateTime.parse(text.replace(' ', 'T')).atZone(zone).toInstant(),
+                () -> day(text, now.toLocalDate()).atStartOfDay(zone).toInstant(),
+                () -> now.with(LocalTime.parse(text)).toInstant());
+        for (Supplier<Instant> form : forms) {
+            try {
+                return new Since(Optional.empty(), Optional.of(form.get()));
+            } catch (IllegalArgumentException | DateTimeParseException e) {
+                // The next form may fit.
+            }
+        }
+        return new Since(Optional.of(text), Optional.empty());
     }
 
     boolean includes(ClusterEvent event) {
@@ -50,31 +51,11 @@ record Since(Optional<String> id, Optional<Instant> moment) {
         return moment.isEmpty() || at == null || !at.isBefore(moment.get());
     }
 
-    private static Optional<Instant> day(String word, ZonedDateTime now) {
-        return switch (ScalarText.word(word)) {
-            case "today" -> Optional.of(start(now.toLocalDate(), now.getZone()));
-            case "yesterday" -> Optional.of(start(now.toLocalDate().minusDays(1), now.getZone()));
-            default -> Optional.empty();
+    private static LocalDate day(String text, LocalDate today) {
+        return switch (ScalarText.word(text)) {
+            case "today" -> today;
+            case "yesterday" -> today.minusDays(1);
+            default -> LocalDate.parse(text);
         };
-    }
-
-    private static Optional<Instant> before(String word, ZonedDateTime now) {
-        try {
-            return Optional.of(now.toInstant().minus(DurationText.parse(word)));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static Optional<Instant> at(Supplier<Instant> reading) {
-        try {
-            return Optional.of(reading.get());
-        } catch (DateTimeParseException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static Instant start(LocalDate day, ZoneId zone) {
-        return day.atStartOfDay(zone).toInstant();
     }
 }

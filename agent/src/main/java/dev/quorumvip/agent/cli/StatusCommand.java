@@ -40,7 +40,6 @@ final class StatusCommand extends PrintingCommand {
             arity = "0..1",
             paramLabel = "INTERVAL",
             fallbackValue = "1s",
-            converter = TimeoutConverter.class,
             description = "refresh every second, or every INTERVAL such as 200ms or 5s, until Ctrl-C")
     private @Nullable Duration watch;
 

@@ -101,11 +101,7 @@ final class VipCommand extends PrintingCommand {
                                             + " output of 'vip show -o yaml' and '-o json'")
                     @Nullable
                     Path file,
-            @Option(
-                            names = "--take-over",
-                            description =
-                                    "replace the virtual IP even if it has an owner, such as a VirtualIP in Kubernetes")
-                    boolean takeOver,
+            @Option(names = "--take-over", description = OWNED) boolean takeOver,
             @Mixin VipSetOptions options,
             @Mixin ConnectionOptions connection)
             throws AgentCallException, IOException {
@@ -300,11 +296,7 @@ final class VipCommand extends PrintingCommand {
     @Command(name = "delete", description = "Delete a virtual IP, and wait until its holder has released it.")
     void delete(
             @Parameters(paramLabel = "NAME", description = "its name") String name,
-            @Option(
-                            names = "--take-over",
-                            description =
-                                    "delete the virtual IP even if it has an owner, such as a VirtualIP in Kubernetes")
-                    boolean takeOver,
+            @Option(names = "--take-over", description = OWNED) boolean takeOver,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
         AgentClient client = connection.client();

@@ -68,9 +68,8 @@ final class SessionOpener {
         String id = reports ? run : Integer.toHexString((config.key() + ' ' + config.hostname()).hashCode());
         this.own = new OwnChecks(
                 OwnChecks.SERVICE + "-" + id,
-                // A tenth less than the option says, because the servers learn of a failing check a little later, and
-                // nodes
-                // that wait for the lock try it only at times.
+                // A tenth less than the option says: the servers learn of a failing check a little later,
+                // and nodes that wait for the lock try it only at times.
                 config.livenessTtl().multipliedBy(9).dividedBy(10),
                 config.checkUrl(),
                 config.checkInterval());

@@ -12,6 +12,7 @@ import java.util.Optional;
 /** Whether this agent's certificate, its key and the CA can be used together, and for how long. */
 record CertificateCheck(TlsFiles files, InstantSource wallClock) implements Check {
     private static final String WHAT = "certificate";
+    private static final String RENEW = "replace it and its key: the agent needs no restart";
 
     /** Who renews certificates by itself does so well before the last tenth of their life. */
     private static final int LAST_PART = 10;
@@ -27,15 +28,14 @@ record CertificateCheck(TlsFiles files, InstantSource wallClock) implements Chec
             if (now.isBefore(begins)) {
                 return Finding.fail(WHAT, span, "set this machine's clock, or wait");
             }
+
             if (!now.isBefore(expires)) {
-                return Finding.fail(WHAT, span, "replace it and its key: the agent needs no restart");
+                return Finding.fail(WHAT, span, RENEW);
             }
             boolean soon = Duration.between(now, expires)
                             .compareTo(Duration.between(begins, expires).dividedBy(LAST_PART))
                     < 0;
-            return soon
-                    ? Finding.warn(WHAT, span, "replace it and its key: the agent needs no restart")
-                    : Finding.ok(WHAT, span);
+            return soon ? Finding.warn(WHAT, span, RENEW) : Finding.ok(WHAT, span);
         } catch (TlsFilesException e) {
             return Finding.fail(WHAT, String.valueOf(e.getMessage()), "get an agent certificate from the CA");
         }

@@ -46,7 +46,7 @@ public final class Checks {
         }
         addConfiguration(config, privileged, agent.status().isPresent(), checks);
         KernelChecks kernel = new KernelChecks(host);
-        checks.add(() -> ProcessChecks.java(Runtime.version()));
+        checks.add(() -> Finding.ok("java", Runtime.version().toString()));
         TranslationChecks translations = new TranslationChecks(host);
         if (!config.witness()) {
             if (privileged) {
@@ -91,10 +91,7 @@ public final class Checks {
 
     /** Whether this user is root, or owns or may write the directory, or the one in which it will be created. */
     private static boolean isOfThisUser(Path dataDir) {
-        Path directory = dataDir.toAbsolutePath();
-        while (!Files.exists(directory) && directory.getParent() != null) {
-            directory = directory.getParent();
-        }
+        Path directory = DataDirectoryCheck.nearestExisting(dataDir);
         String user = System.getProperty("user.name");
         try {
             return user.equals("root")

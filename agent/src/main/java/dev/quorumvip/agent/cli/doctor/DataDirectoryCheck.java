@@ -28,10 +28,7 @@ record DataDirectoryCheck(Path dataDir, LongSupplier nanos) implements Check {
 
     @Override
     public Finding run() {
-        Path directory = dataDir.toAbsolutePath();
-        while (!Files.exists(directory) && directory.getParent() != null) {
-            directory = directory.getParent();
-        }
+        Path directory = nearestExisting(dataDir);
         if (!Files.isDirectory(directory)) {
             return Finding.fail(WHAT, directory + " is not a directory", "name another --data-dir");
         }
@@ -74,5 +71,14 @@ record DataDirectoryCheck(Path dataDir, LongSupplier nanos) implements Check {
         } finally {
             Files.delete(probe);
         }
+    }
+
+    /** The directory itself, or the one in which it will be created. */
+    static Path nearestExisting(Path dataDir) {
+        Path directory = dataDir.toAbsolutePath();
+        while (!Files.exists(directory) && directory.getParent() != null) {
+            directory = directory.getParent();
+        }
+        return directory;
     }
 }

@@ -8,7 +8,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 
 /**
- * Whether a peer can be reached over TCP. {@link ClusterPortsCheck} covers UDP and the other direction.
+ * Whether a peer can be reached over TCP. {@link RunningAgent} covers UDP and the other direction.
  *
  * @param patience how long to wait for an answer
  */

@@ -9,7 +9,6 @@ import java.util.function.LongSupplier;
 
 /** What this process, and so an agent, can do here: found out by doing it. */
 final class ProcessChecks {
-    private static final int NEEDED_JAVA = 25;
 
     /** Debian calls it 0.8 for its first ABI; others follow upstream. */
     static final List<String> LIBPCAP = List.of("libpcap.so.0.8", "libpcap.so.1", "libpcap.so");
@@ -26,17 +25,6 @@ final class ProcessChecks {
     private static final long COARSEST_CLOCK_STEP_NANOS = 5_000_000;
 
     private ProcessChecks() {}
-
-    /**
-     * Whether this Java is new enough.
-     *
-     * @param version as {@link Runtime#version()}
-     */
-    static Finding java(Runtime.Version version) {
-        return version.feature() >= NEEDED_JAVA
-                ? Finding.ok("java", version.toString())
-                : Finding.fail("java", version + " is too old", "install a Java runtime " + NEEDED_JAVA + " or newer");
-    }
 
     /**
      * Whether the dynamic linker finds libpcap, through which the agent announces addresses.

@@ -3,8 +3,11 @@ package dev.quorumvip.agent.cli.doctor;
 import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.app.config.HostPort;
 import dev.quorumvip.agent.app.findings.Diagnosis;
+import dev.quorumvip.agent.app.member.PortReport;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.StorageException;
+import dev.quorumvip.api.BlockedPort;
+import dev.quorumvip.api.MembershipState;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.Verdict;
 import dev.quorumvip.client.AgentCallException;
@@ -29,6 +32,7 @@ import java.util.Optional;
  * @param whyNot why there is no status
  */
 record RunningAgent(Optional<NodeStatus> status, String whyNot) {
+    private static final String PORTS = "cluster ports";
     private static final String NONE = "no agent runs here";
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -53,7 +57,7 @@ record RunningAgent(Optional<NodeStatus> status, String whyNot) {
             return List.of(
                     Finding.warn("cluster", "not checked: " + whyNot, "run doctor again when the agent answers"));
         }
-        List<Finding> lines = new ArrayList<>(List.of(ClusterPortsCheck.of(status.get())));
+        List<Finding> lines = new ArrayList<>(List.of(clusterPorts(status.get())));
         Objects.requireNonNull(status.get().findings()).stream()
                 .filter(finding -> !finding.code().equals(Diagnosis.PORT_BLOCKED))
                 .forEach(finding -> lines.add(Finding.of(finding.subject(), finding)));
@@ -75,5 +79,26 @@ record RunningAgent(Optional<NodeStatus> status, String whyNot) {
                 TlsIdentity.open(tls.get(), Optional.empty(), InstantSource.system(), new TlsIdentity.Listener() {})) {
             return new AgentClient(Endpoint.https(hostPort), PATIENCE, Optional.of(ClientTls.of(identity)));
         }
+    }
+
+    /** Only running agents can test each other's cluster ports in both directions, by TCP and UDP. */
+    private static Finding clusterPorts(NodeStatus status) {
+        List<BlockedPort> blocked = status.blockedPorts();
+        if (status.state() != MembershipState.MEMBER) {
+            return Finding.warn(
+                    PORTS,
+                    "not tested: the agent is in no cluster",
+                    "if it should be a member, check the secret, and that UDP is open to its peers and to "
+                            + status.node().clusterAddress());
+        }
+        if (blocked == null) {
+            return Finding.warn(
+                    PORTS,
+                    "no result: the test still runs, or the leader is unreachable or older than 0.3.0",
+                    "run doctor again in a few seconds");
+        }
+        return blocked.isEmpty()
+                ? Finding.ok(PORTS, "open between the running members, TCP and UDP, in both directions")
+                : Finding.fail(PORTS, String.join("; ", PortReport.sentences(blocked)), "");
     }
 }

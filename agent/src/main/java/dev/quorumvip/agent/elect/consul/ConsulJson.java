@@ -89,7 +89,7 @@ final class ConsulJson {
         return Optional.of(new KeyState.Entry(
                 // An unsigned 64-bit number
                 entry.path("Flags").bigIntegerValue().longValue(),
-                entry.path("Value").isNull() ? "" : value,
+                value,
                 entry.path("Session").asText(""),
                 entry.path("ModifyIndex").asLong()));
     }

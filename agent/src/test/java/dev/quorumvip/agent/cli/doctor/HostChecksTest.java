@@ -47,12 +47,6 @@ class HostChecksTest {
         assertThat(finding.detail()).contains(release);
     }
 
-    @ParameterizedTest
-    @CsvSource({"25, OK", "26-ea, OK", "24.0.1, FAIL"})
-    void javaMustBeNewEnough(String version, Level level) {
-        assertThat(ProcessChecks.java(Runtime.Version.parse(version)).level()).isEqualTo(level);
-    }
-
     @Test
     void libpcapIsFoundUnderAnyOfItsNames() {
         assertThat(ProcessChecks.libpcap(List.of("libquorumvip-none.so.7")))
