@@ -37,17 +37,20 @@ record Admission(AgentClient agent, ClusterAddress own, ClusterAddress member) {
             return Optional.empty();
         }
         if (hasOtherSecret(status)) {
-            return Optional.of("wrong token: " + member
-                    + " has another cluster secret. 'quorumvip members add' on that machine prints the right command");
+            return Optional.of(
+                    "wrong token: " + member
+                            + " has another cluster secret. To get the correct command, run 'quorumvip members add' on that machine");
         }
         return status.warnings().stream()
                 .filter(warning -> warning.contains(LAST_ANSWER))
                 .map(warning -> member + " did not admit this machine: "
                         + warning.substring(warning.indexOf(LAST_ANSWER) + LAST_ANSWER.length()))
                 .findFirst()
-                .or(() -> Optional.of(member + " answers on TCP, but not on UDP: open UDP port " + member.port()
-                        + " there, and UDP port " + own.port()
-                        + " here. Agents before 0.3.0 also do not answer if the token is wrong"));
+                .or(
+                        () -> Optional.of(
+                                member + " answers on TCP, but not on UDP: open UDP port " + member.port()
+                                        + " on that machine, and UDP port " + own.port()
+                                        + " on this machine. If the member's version is older than 0.3.0, a wrong token also causes this error"));
     }
 
     private boolean hasOtherSecret(NodeStatus status) {
@@ -67,11 +70,11 @@ record Admission(AgentClient agent, ClusterAddress own, ClusterAddress member) {
             throw new CommandFailedException(
                     "this machine is a member, but is not fully working:\n  "
                             + String.join("\n  ", PortReport.sentences(blocked(status)))
-                            + "\nThe agent keeps running and needs no restart. 'quorumvip status' shows when all ports are open.");
+                            + "\nThe agent keeps running and needs no restart. Open the ports, then check with 'quorumvip status'.");
         }
         if (!isMember(status)) {
-            throw new CommandFailedException("this machine is a member, but has reached no quorum within a minute. "
-                    + "The agent keeps trying; 'quorumvip status' shows why");
+            throw new CommandFailedException("this machine is a member, but has reached no quorum within a minute. The "
+                    + "agent keeps trying. Run 'quorumvip status' to see the cause");
         }
         return Optional.ofNullable(status.failureTolerance());
     }

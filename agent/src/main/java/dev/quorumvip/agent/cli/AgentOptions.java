@@ -26,14 +26,15 @@ final class AgentOptions implements IModelTransformer {
         if (command.findOption(ConfigFlags.CONFIG_FLAG) == null) {
             command.addOption(text(
                             "FILE",
-                            "YAML file with any of these settings, each named like its option, without the leading dashes. Options override QUORUMVIP_* environment variables (QUORUMVIP_BIND_CLUSTER for "
-                                    + "--bind-cluster), which override the file. Default, if no setting is given at all: "
-                                    + "/etc/quorumvip/quorumvip.yaml",
+                            "YAML file with settings. Each key is an option name without the leading dashes. Environment "
+                                    + "variables, such as QUORUMVIP_BIND_CLUSTER for --bind-cluster, override the file. Options override "
+                                    + "both. If you give no settings at all, the agent reads /etc/quorumvip/quorumvip.yaml.",
                             ConfigFlags.CONFIG_FLAG)
                     .build());
             command.addOption(text(
                             "FILE",
-                            "File with QUORUMVIP_* variables, one NAME=VALUE per line, such as the systemd unit's environment file. Variables that are already set override it.",
+                            "File with QUORUMVIP_* variables, one NAME=VALUE per line. Variables that"
+                                    + " are already set in the environment override the file.",
                             EnvironmentFile.FLAG)
                     .build());
             Stream.of(ConfigKey.values()).map(AgentOptions::option).forEach(command::addOption);

@@ -116,8 +116,8 @@ final class AgentService {
         }
         if (setting(ConfigKey.TLS_CERT_FILE).isPresent()) {
             throw CommandFailedException.usage(
-                    file + " sets tls-cert-file, and 'init' and 'join' do not use"
-                            + " certificates: set initial-peers or join in that file, and run 'systemctl enable --now quorumvip'");
+                    file + " sets tls-cert-file, but 'init' and 'join' do not support certificates. Set "
+                            + "'initial-peers' or 'join' in that file, then run 'systemctl enable --now quorumvip'");
         }
     }
 
@@ -289,9 +289,9 @@ final class AgentService {
     private static CommandFailedException failure(Path file, IOException e) {
         return new CommandFailedException(
                 switch (e) {
-                    case AccessDeniedException denied -> denied.getFile() + ": access denied; run this as root";
+                    case AccessDeniedException denied -> denied.getFile() + ": access denied. Run the command as root";
                     case UserPrincipalNotFoundException missing ->
-                        "there is no user '" + missing.getName() + "': is the package installed?";
+                        "there is no user '" + missing.getName() + "'. Check that the quorumvip package is installed";
                     default -> file + ": " + e;
                 });
     }

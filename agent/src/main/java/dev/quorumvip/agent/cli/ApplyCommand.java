@@ -24,9 +24,9 @@ import picocli.CommandLine.Option;
 /** {@code quorumvip apply}. */
 @Command(
         name = "apply",
-        description =
-                "Create or update virtual IPs from files: all changes, or none. A file has definitions by name under"
-                        + " 'vips:', as 'quorumvip vip list -o yaml' prints them; VirtualIP manifests; or a single definition that is named after the file. '-f -' reads standard input.")
+        description = "Create or update virtual IPs from files. The command applies either all changes or none. A "
+                + "file can contain the output of 'quorumvip vip list -o yaml', VirtualIP manifests, or a single"
+                + " definition. A single definition takes its name from the file name.")
 final class ApplyCommand extends PrintingCommand {
     private static final String PATH = "/v1/apply";
 
@@ -34,15 +34,17 @@ final class ApplyCommand extends PrintingCommand {
             names = {"-f", "--file"},
             paramLabel = "FILE|DIR",
             required = true,
-            description = "a YAML or JSON file, or a directory with such files; may be repeated")
+            description =
+                    "A YAML or JSON file, or a directory of such files. Use '-f -' to read standard input. Can be repeated.")
     private List<Path> files = List.of();
 
     @Option(
             names = "--prune",
-            description = "delete virtual IPs that are in none of the files, unless they have an owner")
+            description = "Delete the virtual IPs that the files do not define. Virtual IPs that have"
+                    + " an owner, such as a VirtualIP in Kubernetes, are kept.")
     private boolean prune;
 
-    @Option(names = "--dry-run", description = "check and print the changes without making them")
+    @Option(names = "--dry-run", description = "Validate and print the changes, but do not apply them.")
     private boolean dryRun;
 
     @Mixin
@@ -94,7 +96,7 @@ final class ApplyCommand extends PrintingCommand {
             }
             if (!plan.sharingAnAddress().isEmpty()) {
                 throw new CommandFailedException("nothing was changed: " + String.join(", ", plan.sharingAnAddress())
-                        + " share an address, and the agent is too old to change them together: upgrade it");
+                        + " share an address, and the agent is too old to change them together. Upgrade the agent");
             }
         }
         return warnings;
@@ -118,8 +120,8 @@ final class ApplyCommand extends PrintingCommand {
                 }
             }
         } catch (AgentCallException e) {
-            throw new CommandFailedException(
-                    Answers.failure(e) + (inSteps ? "; some changes may have been made: run this command again" : ""));
+            throw new CommandFailedException(Answers.failure(e)
+                    + (inSteps ? ". Some changes may have been applied. Run this command again" : ""));
         }
         return warnings;
     }
@@ -163,7 +165,7 @@ final class ApplyCommand extends PrintingCommand {
             }
         }
         if (problems.isEmpty() && wanted.isEmpty()) {
-            problems.add("the files define no virtual IP; 'quorumvip vip delete' deletes the last one");
+            problems.add("the files define no virtual IP. To delete the last virtual IP, use 'quorumvip vip delete'");
         }
         if (!problems.isEmpty()) {
             throw CommandFailedException.usage("nothing was changed\n  " + String.join("\n  ", problems));

@@ -20,29 +20,31 @@ final class CallOptions {
             names = "--timeout",
             paramLabel = "TIME",
             defaultValue = "5s",
-            description = "how long to wait for an answer, such as 500ms, 5s or 1m; default: ${DEFAULT-VALUE}")
+            description = "How long to wait for the agent's answer, such as 500ms, 5s or 1m. Default: ${DEFAULT-VALUE}")
     private Duration timeout = Duration.ofSeconds(5);
 
     @Option(
             names = "--tls-cert-file",
             paramLabel = "FILE",
             defaultValue = "${env:QUORUMVIP_TLS_CERT_FILE:-}",
-            description =
-                    "PEM file with your certificate, for agents that use TLS. A certificate for the DNS name operator.quorumvip allows changes; a certificate for agent.quorumvip is read-only. Requires --tls-key-file and --tls-ca-file (env QUORUMVIP_TLS_CERT_FILE)")
+            description = "PEM file with your certificate, for agents that use TLS. A certificate for the DNS name "
+                    + "operator.quorumvip allows changes. A certificate for agent.quorumvip allows only reading. Requires"
+                    + " --tls-key-file and --tls-ca-file. Environment variable: QUORUMVIP_TLS_CERT_FILE")
     private String certificate = "";
 
     @Option(
             names = "--tls-key-file",
             paramLabel = "FILE",
             defaultValue = "${env:QUORUMVIP_TLS_KEY_FILE:-}",
-            description = "PEM file with the certificate's private key (env QUORUMVIP_TLS_KEY_FILE)")
+            description = "PEM file with the certificate's private key. Environment variable: QUORUMVIP_TLS_KEY_FILE")
     private String key = "";
 
     @Option(
             names = "--tls-ca-file",
             paramLabel = "FILE",
             defaultValue = "${env:QUORUMVIP_TLS_CA_FILE:-}",
-            description = "PEM file with the CA that signed the agents' certificates (env QUORUMVIP_TLS_CA_FILE)")
+            description =
+                    "PEM file with the CA that signed the agents' certificates. Environment variable: QUORUMVIP_TLS_CA_FILE")
     private String authorities = "";
 
     /** A client of that agent, over HTTPS if there are files for it. */
@@ -56,7 +58,7 @@ final class CallOptions {
         }
         if (files.size() < 3) {
             throw CommandFailedException.usage(
-                    "--tls-cert-file, --tls-key-file and --tls-ca-file: give all three, or none");
+                    "--tls-cert-file, --tls-key-file and --tls-ca-file: give all three options, or none");
         }
         ClientTls tls = identity(new TlsFiles(files.get(0), files.get(1), files.get(2)));
         return new AgentClient(Endpoint.https(endpoint.hostPort()), timeout, Optional.of(tls));

@@ -47,8 +47,8 @@ record CheckOption(Map<String, Object> json) {
                 // Falls through to the one message for every wrong form.
             }
             throw new TypeConversionException("'" + text
-                    + "' is not NAME=URL with a port, such as primary=http://127.0.0.1:8008/primary or"
-                    + " db=tcp://127.0.0.1:5432, nor like web=listening:443 or proxy=process:haproxy");
+                    + "' is not NAME=URL with a port. Examples: primary=http://127.0.0.1:8008/primary, "
+                    + "db=tcp://127.0.0.1:5432, web=listening:443, proxy=process:haproxy");
         }
 
         private static CheckOption of(String name, String kind, Map<String, Object> target) {

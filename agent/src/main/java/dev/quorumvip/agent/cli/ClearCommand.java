@@ -24,8 +24,9 @@ import picocli.CommandLine.Command;
 /** {@code quorumvip clear}. */
 @Command(
         name = "clear",
-        description = "Remove addresses, routes and nftables tables left by a stopped or killed agent. "
-                + "This also removes the kernel fence, so run it only if no agent will start here again.")
+        description = "Remove addresses, routes and nftables tables left by a stopped or killed agent. The "
+                + "command also removes the kernel fence, which stops a former holder from serving a virtual "
+                + "IP. Run the command only if no agent will start on this machine again.")
 final class ClearCommand extends PrintingCommand {
     private static final int USUAL_PORT = 8800;
 
@@ -37,7 +38,8 @@ final class ClearCommand extends PrintingCommand {
         config.dataDir()
                 .map(DataDirectory::holder)
                 .ifPresent(holder -> holder.ifPresent(process -> {
-                    throw new CommandFailedException("an agent runs here, process " + process + ": stop it first");
+                    throw new CommandFailedException(
+                            "an agent is running on this machine as process " + process + ". Stop the agent first");
                 }));
         try (RtnlAddressTable addresses = RtnlAddressTable.open();
                 RtnlLinkTable links = RtnlLinkTable.open();
@@ -51,7 +53,7 @@ final class ClearCommand extends PrintingCommand {
             removeTablesOfStoppedElectors();
         } catch (IOException e) {
             throw new CommandFailedException(
-                    "not everything could be removed: " + e.getMessage() + "; is this run as root?");
+                    "the cleanup is incomplete: " + e.getMessage() + ". Make sure that you run the command as root");
         }
     }
 

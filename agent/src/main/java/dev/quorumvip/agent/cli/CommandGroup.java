@@ -45,7 +45,7 @@ record CommandGroup(String heading, List<Class<?>> commands) {
                             RehearseCommand.class)));
 
     private static final String MORE =
-            "%nRun 'quorumvip COMMAND --help' for a command's options, and 'man quorumvip' for%nexamples.%n";
+            "%nRun 'quorumvip COMMAND --help' for a command's options.%nRun 'man quorumvip' for examples.%n";
 
     /** Replaces the program's list of commands. Call it after they were added, or they would inherit it. */
     static void listIn(CommandLine program) {

@@ -11,7 +11,7 @@ final class ConnectionOptions {
             names = "--http",
             paramLabel = "HOST:PORT",
             defaultValue = "${env:QUORUMVIP_HTTP:-127.0.0.1:9900}",
-            description = "the agent's HTTP address (env QUORUMVIP_HTTP); default: ${DEFAULT-VALUE}")
+            description = "The agent's HTTP address. Environment variable: QUORUMVIP_HTTP. Default: ${DEFAULT-VALUE}")
     private Endpoint endpoint = Endpoint.http("127.0.0.1:9900");
 
     @Mixin

@@ -18,15 +18,15 @@ import picocli.CommandLine.Spec;
 /** {@code quorumvip doctor}: looks for whatever would keep an agent from working on this machine, one line each. */
 @Command(
         name = "doctor",
-        description =
-                "Check whether an agent can work on this machine, and show the findings of the running agent. Takes the options of start, reads the "
-                        + "same environment and file, and skips checks for which a setting is missing. Run it as "
-                        + "root, or with the agent's user and capabilities.",
+        description = "Check whether an agent can work on this machine. If an agent is running, the command also "
+                + "shows the problems that the agent reports. The command reads the same options, environment "
+                + "variables and file as 'quorumvip start'. A check that needs a missing setting is skipped. Run"
+                + " the command as root, or with the agent's user and capabilities.",
         mixinStandardHelpOptions = true,
         modelTransformer = AgentOptions.class,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:nothing failed", "1:at least one line says FAIL"})
+        exitCodeList = {"0:No check failed.", "1:At least one check failed."})
 public final class DoctorCommand implements Callable<Integer> {
     private final AgentConfigLoader loader;
     private final Function<ConfigInspection, List<Check>> checks;

@@ -26,20 +26,23 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "elect",
         description = {
-            "Decide by a lock in Consul which machine holds a VIP. vip-manager follows that decision. With --bind, this command holds the VIP itself. The command needs no quorum-vip cluster.",
-            "Flags override Consul's environment variables (CONSUL_HTTP_ADDR, CONSUL_HTTP_TOKEN, CONSUL_HTTP_TOKEN_FILE,"
-                    + " CONSUL_HTTP_SSL, CONSUL_HTTP_SSL_VERIFY, CONSUL_CACERT, CONSUL_CAPATH, CONSUL_CLIENT_CERT,"
-                    + " CONSUL_CLIENT_KEY, CONSUL_TLS_SERVER_NAME, CONSUL_NAMESPACE), which override vip-manager's file."
-                    + " Durations use Go syntax: 10s, 1m30s, 500ms."
+            "Use a Consul lock to elect the machine that holds a VIP. By default, vip-manager"
+                    + " adds the VIP to the elected machine. With --bind, this command adds the VIP "
+                    + "itself. The command does not need a quorum-vip cluster.",
+            "Options override Consul's environment variables, and the variables override "
+                    + "vip-manager's file. The variables are CONSUL_HTTP_ADDR, CONSUL_HTTP_TOKEN, "
+                    + "CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP_SSL, CONSUL_HTTP_SSL_VERIFY, CONSUL_CACERT, "
+                    + "CONSUL_CAPATH, CONSUL_CLIENT_CERT, CONSUL_CLIENT_KEY, CONSUL_TLS_SERVER_NAME and "
+                    + "CONSUL_NAMESPACE. Durations use Go syntax, such as 10s, 1m30s or 500ms."
         },
         modelTransformer = ElectCommand.ElectOptions.class,
         mixinStandardHelpOptions = true,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:stopped; the lock and the session were released",
-            "1:the command could not start, had to give up, or the key is no lock",
-            "2:the configuration is wrong; every problem has been printed"
+            "0:The command was stopped, and released the lock and the session.",
+            "1:The command failed, or the Consul key exists but is not a lock.",
+            "2:The configuration is invalid. The output lists every problem."
         })
 public final class ElectCommand implements Callable<Integer> {
     private static final Logger log = LoggerFactory.getLogger(ElectCommand.class);

@@ -26,7 +26,10 @@ import picocli.CommandLine.Option;
  * <p>Following, it outlives the agent that it reads from: it goes on with the next one that it was told of, or the same
  * again, after the last event it has seen. Every agent tells the same events under the same ids.
  */
-@Command(name = "events", description = "Show what has happened in the cluster. With --follow, also show new events.")
+@Command(
+        name = "events",
+        description =
+                "Show the cluster's past events, such as failovers. With --follow, the command also prints new events.")
 final class EventsCommand extends PrintingCommand {
     /** Two heartbeats of an agent, and some more. */
     private static final Duration SILENCE = Duration.ofSeconds(40);
@@ -54,8 +57,8 @@ final class EventsCommand extends PrintingCommand {
             paramLabel = "HOST:PORT",
             split = ",",
             defaultValue = "${env:QUORUMVIP_HTTP:-127.0.0.1:9900}",
-            description = "the agent's HTTP address, or several, which are tried in turn until one answers (env "
-                    + "QUORUMVIP_HTTP); default: ${DEFAULT-VALUE}")
+            description = "The agent's HTTP address. If you list several addresses, the command uses the first agent "
+                    + "that answers. Environment variable: QUORUMVIP_HTTP. Default: ${DEFAULT-VALUE}")
     private List<Endpoint> endpoints = List.of();
 
     @Mixin
@@ -63,26 +66,26 @@ final class EventsCommand extends PrintingCommand {
 
     @Option(
             names = {"-f", "--follow"},
-            description =
-                    "show new events until Ctrl-C; if the agent becomes unavailable, continue with the next agent")
+            description = "Print new events until you press Ctrl-C. If the agent becomes "
+                    + "unavailable, the command continues with the next agent in --http.")
     private boolean follow;
 
     @Option(
             names = "--since",
             paramLabel = "ID|TIME",
-            description = "only events after this event id or time: 2h, 09:30, yesterday, 2026-01-31,"
-                    + " 2026-01-31T09:30; default: all that the agent remembers")
+            description = "Show only events after this event ID or time, such as 2h, 09:30, yesterday, "
+                    + "2026-01-31 or 2026-01-31T09:30. Default: all stored events")
     private @Nullable String since;
 
-    @Option(names = "--vip", paramLabel = "NAME", description = "only events of this virtual IP")
+    @Option(names = "--vip", paramLabel = "NAME", description = "Show only the events of this virtual IP.")
     private @Nullable String vip;
 
     @Option(
             names = {"-o", "--output"},
             paramLabel = "text|json",
             defaultValue = "text",
-            description = "text: one line per event, for people. json: exactly as the agent sent it, with --follow "
-                    + "one line per event; default: ${DEFAULT-VALUE}")
+            description = "The output format. 'text' prints one line per event. 'json' prints the agent's response,"
+                    + " or one JSON object per line with --follow. Default: ${DEFAULT-VALUE}")
     private Form form = Form.TEXT;
 
     EventsCommand() {

@@ -36,7 +36,8 @@ record ExistingMember(AgentService service, Optional<NodeStatus> status) {
         boolean removed =
                 status.filter(now -> now.state() == MembershipState.REMOVED).isPresent();
         if (removed) {
-            text.append("this machine was removed from its cluster, and still has its data. Nothing was changed.\n");
+            text.append(
+                    "this machine was removed from its cluster, but still has the cluster's data. Nothing was changed.\n");
         } else {
             text.append("this machine already belongs to a cluster. Nothing was changed.\n")
                     .append(status.isEmpty() ? "To start its agent:      systemctl start quorumvip\n" : "")

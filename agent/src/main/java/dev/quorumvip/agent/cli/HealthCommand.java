@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code quorumvip health}. */
-@Command(name = "health", description = "Show the health checks that the agent runs, and their results.")
+@Command(name = "health", description = "Show the results of the agent's health checks.")
 final class HealthCommand extends PrintingCommand {
     private static final String PATH = "/v1/health";
 
@@ -29,7 +29,7 @@ final class HealthCommand extends PrintingCommand {
 
     private static String table(HealthReport report, Instant now) {
         if (report.vips().isEmpty()) {
-            return "No virtual IP that this node may hold has health checks.";
+            return "This node runs no health checks.";
         }
         TextTable table =
                 new TextTable().row("VIP", "HEALTH", "CHECK", "KIND", "STATE", "PASSED", "FAILED", "LAST", "SINCE");

@@ -29,9 +29,9 @@ import picocli.CommandLine.Parameters;
 /** {@code quorumvip init}. */
 @Command(
         name = "init",
-        description =
-                "Create a cluster on this machine. Adds the agent's settings to its configuration file, creates a "
-                        + "secret, starts the service, sets the virtual IP, and prints the command that other machines run to join.")
+        description = "Create a cluster on this machine. The command writes the agent's configuration and"
+                + " a cluster secret, and starts the service. Then it creates the virtual IP, and "
+                + "prints the 'quorumvip join' command for the other machines.")
 final class InitCommand extends PrintingCommand {
     /** The default cluster port. */
     static final int PORT = 8800;
@@ -44,22 +44,23 @@ final class InitCommand extends PrintingCommand {
     @Parameters(
             paramLabel = "ADDRESS/PREFIX",
             arity = "0..*",
-            description =
-                    "the first virtual IP, such as 192.0.2.5/24; several addresses are always on the same machine")
+            description = "The address of the first virtual IP, such as 192.0.2.5/24. If you "
+                    + "give several addresses, they always move together.")
     private List<String> addresses = List.of();
 
     @Option(
             names = "--name",
             paramLabel = "NAME",
             defaultValue = "default",
-            description = "the name of the virtual IP; default: ${DEFAULT-VALUE}")
+            description = "The name of the virtual IP. Default: ${DEFAULT-VALUE}")
     private String name = "default";
 
     @Option(
             names = "--bind-cluster",
             paramLabel = "IP:PORT",
-            description =
-                    "this machine's cluster address; default: bind-cluster in the configuration file, or else this machine's address in the virtual IP's subnet with port 8800")
+            description = "The address at which other agents reach this machine. Default: bind-cluster "
+                    + "from the configuration file. Without that setting, the command uses port 8800 "
+                    + "and this machine's address in the virtual IP's subnet.")
     private @Nullable String bindCluster;
 
     InitCommand() {
@@ -99,9 +100,10 @@ final class InitCommand extends PrintingCommand {
         print("");
         print("    " + joining(own, secret));
         print("");
-        print("Three machines survive the loss of one. A machine that should only vote joins with --witness.");
-        print("The token is the cluster secret: anyone who has it and can reach port " + own.port()
-                + " can take the virtual IPs.");
+        print("A cluster needs three machines to survive a failure. To add a "
+                + "machine that only votes, join with --witness.");
+        print("Keep the token secret. Anyone who has the token and can reach port " + own.port()
+                + " can take over the virtual IPs.");
     }
 
     private void found(NewMember member, ClusterAddress own, String secret) throws AgentCallException, IOException {
@@ -136,9 +138,9 @@ final class InitCommand extends PrintingCommand {
         Answers.await(() -> !client.has(path), client.timeout(), ASK_AGAIN);
         throw new CommandFailedException(vip.map(VipStatus::addressConflict)
                         .map(conflict -> conflict.address() + " is already in use by " + conflict.claimant()
-                                + ": choose a free address, or remove it from that machine")
+                                + ": choose a free address, or remove the address from that machine")
                         .orElseGet(() -> "this machine cannot hold " + all + inabilities(vip)
-                                + ": 'quorumvip doctor' and 'journalctl -u quorumvip' show why")
+                                + ". To see the cause, run 'quorumvip doctor' or 'journalctl -u quorumvip'")
                 + ".\nThe cluster is running without a virtual IP. Run 'quorumvip init ADDRESS/PREFIX' again.");
     }
 

@@ -20,15 +20,16 @@ import picocli.CommandLine.Parameters;
 /** {@code quorumvip join}. */
 @Command(
         name = "join",
-        description =
-                "Add this machine to a cluster. Adds the agent's settings to its configuration file and starts the "
-                        + "service. 'quorumvip init' and 'quorumvip members add' print the whole command.")
+        description = "Add this machine to a cluster. The command writes the agent's configuration and starts the "
+                + "service. To get the complete command line, run 'quorumvip members add' on a member.")
 final class JoinCommand extends PrintingCommand {
     private final AgentService service;
     private final Endpoint agent;
     private final MemberPort port;
 
-    @Parameters(paramLabel = "MEMBER", description = "the address of a member, with :PORT if that is not 8800")
+    @Parameters(
+            paramLabel = "MEMBER",
+            description = "The address of any cluster member, as HOST or HOST:PORT. The default port is 8800.")
     private String member = "";
 
     @Option(
@@ -37,21 +38,23 @@ final class JoinCommand extends PrintingCommand {
             required = true,
             arity = "0..1",
             interactive = true,
-            description = "the cluster secret; --token without a value prompts for it")
+            description =
+                    "The cluster secret. If you give --token without a value, the command prompts for the secret.")
     private String token = "";
 
     @Option(
             names = "--witness",
             description =
-                    "vote, but hold no virtual IP, for example as a third machine beside two servers; a witness needs no "
-                            + "interface in their network")
+                    "Join as a witness, which votes but never holds a virtual IP. Use a witness as the third machine "
+                            + "beside two servers. A witness does not need an interface in the virtual IP's network.")
     private boolean witness;
 
     @Option(
             names = "--bind-cluster",
             paramLabel = "IP:PORT",
-            description =
-                    "this machine's cluster address; default: bind-cluster in the configuration file, or else the source address of the route to MEMBER with MEMBER's port")
+            description = "The address at which other agents reach this machine. Default: bind-cluster "
+                    + "from the configuration file. Without that setting, the command uses MEMBER's "
+                    + "port and the source address of the route to MEMBER.")
     private @Nullable String bindCluster;
 
     JoinCommand() {
@@ -69,7 +72,7 @@ final class JoinCommand extends PrintingCommand {
         ClusterAddress other = other();
         ClusterAddress own = own(other);
         if (token.strip().length() < ClusterSecret.MIN_BYTES) {
-            throw wrongUsage("--token: a token has at least " + ClusterSecret.MIN_BYTES + " characters");
+            throw wrongUsage("--token: the token must have at least " + ClusterSecret.MIN_BYTES + " characters");
         }
         Endpoint endpoint = service.agent(agent);
         if (service.isMember()) {

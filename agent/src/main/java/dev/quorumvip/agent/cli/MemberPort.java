@@ -21,19 +21,19 @@ interface MemberPort {
     void requireOpen(ClusterAddress own, ClusterAddress member);
 
     static void connect(ClusterAddress own, ClusterAddress member) {
-        String firewall = "port " + member.port() + ", TCP and UDP";
+        String firewall = "port " + member.port() + " (TCP and UDP)";
         try (Socket socket = new Socket()) {
             socket.bind(new InetSocketAddress(own.ip(), 0));
             socket.connect(member.toSocketAddress(), Math.toIntExact(TIMEOUT.toMillis()));
         } catch (BindException e) {
             throw CommandFailedException.usage("bind-cluster: " + own + " is not an address of this machine");
         } catch (SocketTimeoutException e) {
-            throw new CommandFailedException(member + " does not answer on TCP: check the address, and open " + firewall
-                    + ", in the firewalls. Nothing was changed.");
+            throw new CommandFailedException(member + " does not answer on TCP. Check the address, and open " + firewall
+                    + " in the firewalls. Nothing was changed.");
         } catch (IOException e) {
             throw new CommandFailedException("cannot connect to " + member + " (" + e.getMessage()
-                    + "): check the address, that the agent runs there ('systemctl status quorumvip'), and that its"
-                    + " firewall allows " + firewall + ". Nothing was changed.");
+                    + "). Check the address, and run 'systemctl status quorumvip' on that machine. Its firewall must allow "
+                    + firewall + ". Nothing was changed.");
         }
     }
 }

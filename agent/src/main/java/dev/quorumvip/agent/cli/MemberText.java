@@ -11,7 +11,7 @@ final class MemberText {
 
     static String of(List<MemberStatus> members) {
         if (members.isEmpty()) {
-            return "This node belongs to no cluster yet.";
+            return "This node does not belong to a cluster yet.";
         }
         boolean labelled = members.stream().anyMatch(member -> !member.labels().isEmpty());
         TextTable table =

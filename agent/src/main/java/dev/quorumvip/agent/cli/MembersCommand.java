@@ -30,7 +30,7 @@ final class MembersCommand extends PrintingCommand {
 
     @Override
     void run() {
-        throw wrongUsage("missing command: list, add, remove or readdress?");
+        throw wrongUsage("missing command: list, add, remove or readdress");
     }
 
     @Command(name = "list", description = "List the members.")
@@ -41,29 +41,31 @@ final class MembersCommand extends PrintingCommand {
 
     @Command(
             name = "add",
-            description =
-                    "Print the command for another machine to join. The output contains the cluster secret. Run it as root on a member.")
+            description = "Print the command that adds another machine to the cluster. The output "
+                    + "contains the cluster secret. Run 'members add' as root on a member.")
     void add(@Mixin ConnectionOptions connection) throws AgentCallException {
         String secret = AgentService.ofThisMachine()
                 .secret()
                 .filter(text -> text.matches("[!-~]+"))
                 .orElseThrow(() -> new CommandFailedException(
-                        "this machine has no cluster secret in text form: copy the secret and the"
-                                + " configuration to the other machine"));
+                        "this machine has no cluster secret in text form. Copy the secret file "
+                                + "and the configuration file to the other machine instead"));
         ClusterStanding standing = connection.client().get("/v1/cluster", ClusterStanding.class);
         print(InitCommand.joining(ClusterAddress.parse(standing.node().clusterAddress()), secret));
     }
 
     @Command(
             name = "remove",
-            description = "Remove a member for good. The machine can come back only as a new member, with an empty "
-                    + "data directory. Waits until the member's vote has moved.")
+            description = "Remove a member permanently. If the member is a voter, the command waits until the member "
+                    + "no longer votes. To join again, the machine needs an empty data directory.")
     void remove(
-            @Parameters(paramLabel = "ID|NAME", description = "the member's number or name, as 'members list' shows it")
+            @Parameters(
+                            paramLabel = "ID|NAME",
+                            description = "The member's ID or name, as shown by 'quorumvip members list'.")
                     String idOrName,
             @Option(
                             names = {"-y", "--yes"},
-                            description = "do not ask for confirmation before removing a running member")
+                            description = "Do not ask for confirmation before removing a running member.")
                     boolean yes,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
@@ -71,12 +73,13 @@ final class MembersCommand extends PrintingCommand {
         if (!yes
                 && asking.canAsk()
                 && isAlive(client, idOrName)
-                && !asking.agrees("member " + idOrName
-                        + " is alive. Remove it for good? 'quorumvip node drain' is for maintenance")) {
+                && !asking.agrees(
+                        "member " + idOrName
+                                + " is alive. For maintenance, use 'quorumvip node drain' instead. Remove the member permanently?")) {
             throw new CommandFailedException("nothing was changed");
         }
         client.delete(path(idOrName));
-        print("member " + idOrName + " is being removed; 'quorumvip members list' shows when it is gone");
+        print("member " + idOrName + " is being removed. Run 'quorumvip members list' to check the progress");
         new VoteWait(client, idOrName).afterRemoval().ifPresent(this::print);
     }
 

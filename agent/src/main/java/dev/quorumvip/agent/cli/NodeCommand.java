@@ -11,32 +11,37 @@ import picocli.CommandLine.Parameters;
 final class NodeCommand extends PrintingCommand {
     @Override
     void run() {
-        throw wrongUsage("missing command: drain or undrain?");
+        throw wrongUsage("missing command: drain or undrain");
     }
 
     @Command(
             name = "drain",
-            description = "Move a node's virtual IPs to other nodes, one after the other, and give it no new ones "
-                    + "until undrain. The node keeps those that no other node can have. If the cluster needs the node's "
-                    + "vote, waits until that has moved to another node.")
+            description =
+                    "Move a node's virtual IPs to other nodes, one at a time. The node receives no new virtual IPs "
+                            + "until you undrain it. A virtual IP that no other node can hold stays on the node. If the cluster "
+                            + "needs the node's vote, the command waits until another node votes instead.")
     void drain(
-            @Parameters(paramLabel = "ID|NAME", description = "the member's number or name, as 'members list' shows it")
+            @Parameters(
+                            paramLabel = "ID|NAME",
+                            description = "The node's ID or name, as shown by 'quorumvip members list'.")
                     String idOrName,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
         AgentClient agent = connection.client();
         agent.post(MembersCommand.path(idOrName) + "/drain");
-        print("node " + idOrName + " is being drained; 'quorumvip status' shows what it still holds");
+        print("node " + idOrName + " is being drained. Run 'quorumvip status' to check the progress");
         new VoteWait(agent, idOrName).afterDrain().ifPresent(this::print);
     }
 
     @Command(name = "undrain", description = "Allow a node to hold virtual IPs again.")
     void undrain(
-            @Parameters(paramLabel = "ID|NAME", description = "the member's number or name, as 'members list' shows it")
+            @Parameters(
+                            paramLabel = "ID|NAME",
+                            description = "The node's ID or name, as shown by 'quorumvip members list'.")
                     String idOrName,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
         connection.client().post(MembersCommand.path(idOrName) + "/undrain");
-        print("node " + idOrName + " can be given virtual IPs again");
+        print("node " + idOrName + " can hold virtual IPs again");
     }
 }

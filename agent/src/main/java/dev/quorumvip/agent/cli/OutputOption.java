@@ -14,7 +14,7 @@ final class OutputOption {
             names = {"-o", "--output"},
             paramLabel = "table|json",
             defaultValue = "table",
-            description = "table for people, or json exactly as the agent sent it; default: ${DEFAULT-VALUE}")
+            description = "The output format. 'json' prints the agent's response unchanged. Default: ${DEFAULT-VALUE}")
     private Form form = Form.TABLE;
 
     /** Whether the agent's bytes are to be shown as they are. */

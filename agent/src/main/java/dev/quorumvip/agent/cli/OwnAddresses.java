@@ -33,9 +33,10 @@ final class OwnAddresses {
                 .filter(own -> isIn(own, vip))
                 .map(InterfaceAddress::getAddress)
                 .findFirst()
-                .orElseThrow(() -> new CommandFailedException(
-                        "no interface of this machine has an address in the subnet of " + vip + "; it has " + text(all)
-                                + ". Check the address, or give this machine's address with --bind-cluster IP:PORT"));
+                .orElseThrow(
+                        () -> new CommandFailedException("no interface of this machine has an address in the subnet of "
+                                + vip + ". This machine has " + text(all)
+                                + ". Check the virtual IP, or set the cluster address with --bind-cluster IP:PORT"));
     }
 
     /** The only one that is there, apart from loopback. */
@@ -57,7 +58,8 @@ final class OwnAddresses {
             socket.connect(other.toSocketAddress());
             InetAddress own = socket.getLocalAddress();
             if (own.equals(other.ip())) {
-                throw new CommandFailedException(other + " is this machine itself: name a member of the cluster");
+                throw new CommandFailedException(
+                        other + " is this machine itself: give the address of a cluster member");
             }
             return own;
         } catch (IOException | IllegalArgumentException e) {

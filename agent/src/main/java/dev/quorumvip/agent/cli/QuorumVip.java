@@ -25,7 +25,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** The root command: {@code quorumvip COMMAND}. Every command takes {@code --help} and {@code --version} from here. */
 @Command(
         name = "quorumvip",
-        description = "A virtual IP that is on exactly one of a set of Linux machines, and never on two.",
+        description = "Keep a virtual IP (VIP) on exactly one of several Linux machines, and never on two.",
         scope = ScopeType.INHERIT,
         mixinStandardHelpOptions = true,
         versionProvider = QuorumVip.VersionLine.class,

@@ -15,8 +15,8 @@ import picocli.CommandLine.Parameters;
 /** {@code quorumvip members readdress}. */
 @Command(
         name = "readdress",
-        description =
-                "Change this machine's cluster address. Run this as root on one machine at a time, while a majority of the voters is reachable at their current addresses.")
+        description = "Change this machine's cluster address. Run the command as root, on one machine at a time."
+                + " A majority of the voters must be reachable at their current addresses.")
 final class ReaddressCommand extends PrintingCommand {
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
@@ -26,8 +26,8 @@ final class ReaddressCommand extends PrintingCommand {
     @Parameters(
             paramLabel = "IP[:PORT]",
             arity = "0..1",
-            description =
-                    "the new cluster address; default: the source address of the route to the other members, with the current port")
+            description = "The new cluster address. By default, the command keeps the port and uses"
+                    + " the source address of the route to the other members.")
     private @Nullable String address;
 
     ReaddressCommand() {
@@ -43,19 +43,19 @@ final class ReaddressCommand extends PrintingCommand {
     void run() throws AgentCallException, IOException {
         Whereabouts cluster = service.cluster();
         ClusterAddress former = cluster.own()
-                .orElseThrow(
-                        () -> new CommandFailedException("the agent has not run since it was upgraded: start it once"));
+                .orElseThrow(() -> new CommandFailedException(
+                        "the agent has not run since it was upgraded. Start the agent once, then try again"));
         List<ClusterAddress> others = answering(cluster, former);
         ClusterAddress own = own(former, others.getFirst());
         if (own.equals(former)) {
-            throw new CommandFailedException("this machine is a member at " + former
-                    + " already, and still has that address. Give the new address");
+            throw new CommandFailedException("this machine is already a member at " + former
+                    + ", and still has that address. Give the new address as an argument");
         }
         service.startAt(own, others);
         try (NewMember member = new NewMember(service.agent(agent))) {
             if (!member.joined()) {
-                throw new CommandFailedException("the agent runs at " + own + ", and " + others
-                        + " have not admitted it within a minute; it keeps trying. " + member.waitingFor());
+                throw new CommandFailedException("the agent is running at " + own + ", but " + others
+                        + " did not admit it within a minute. The agent keeps trying. " + member.waitingFor());
             }
             boolean replaced = member.replaced(former, cluster.voters().size());
             print("This machine is in the cluster at " + own + ":\n");
@@ -63,7 +63,7 @@ final class ReaddressCommand extends PrintingCommand {
             if (!replaced) {
                 print("\nBefore you readdress another machine, wait until " + former
                         + " is gone from 'quorumvip members list' and "
-                        + cluster.voters().size() + " members vote.");
+                        + cluster.voters().size() + " members are voters.");
             }
         }
     }
@@ -76,11 +76,11 @@ final class ReaddressCommand extends PrintingCommand {
                 .toList();
         int majority = cluster.voters().size() / 2 + 1;
         if (others.size() < majority) {
-            throw new CommandFailedException(
-                    "nothing was changed: without this machine " + others.size() + " of "
-                            + cluster.voters().size() + " voters can be reached, " + cluster.voters() + ", and "
-                            + majority
-                            + " are needed to admit it again. If other machines have new addresses too, add each machine's former address back, and run this on one machine at a time");
+            throw new CommandFailedException("nothing was changed: only " + others.size() + " of the voters "
+                    + cluster.voters()
+                    + " can be reached, not counting this machine. Admitting this machine again requires " + majority
+                    + " voters. If other machines also have new addresses, restore their former addresses first."
+                    + " Then readdress one machine at a time");
         }
         return others;
     }

@@ -10,9 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code quorumvip rebalance}. */
-@Command(
-        name = "rebalance",
-        description = "Spread virtual IPs evenly over the nodes that can have them: once, or from now on.")
+@Command(name = "rebalance", description = "Spread the virtual IPs evenly over the nodes that can hold them.")
 final class RebalanceCommand extends PrintingCommand {
     @Mixin
     private ConnectionOptions connection = new ConnectionOptions();
@@ -20,14 +18,14 @@ final class RebalanceCommand extends PrintingCommand {
     @Option(
             names = "--policy",
             paramLabel = "once|always|never",
-            description = "once: now; always: from now on, whenever they are uneven; never: stop rebalancing; default: "
-                    + "once")
+            description = "When to rebalance. 'once' rebalances now. 'always' rebalances whenever the virtual "
+                    + "IPs are spread unevenly. 'never' stops rebalancing. Default: once")
     private String policy = "once";
 
     @Option(
             names = "--together",
             paramLabel = "N",
-            description = "how many may move at the same time, 1 to 100; default: 1")
+            description = "How many virtual IPs may move at the same time, from 1 to 100. Default: 1")
     private @Nullable Integer together;
 
     @Override
@@ -43,14 +41,14 @@ final class RebalanceCommand extends PrintingCommand {
                 return known;
             }
         }
-        throw wrongUsage("--policy: '" + TextTable.clean(policy) + "' is unknown; there is once, always, never");
+        throw wrongUsage("--policy: '" + TextTable.clean(policy) + "' is unknown. Use once, always or never");
     }
 
     private static String done(RebalancePolicy policy) {
         return switch (policy) {
-            case ONCE -> "virtual IPs are being spread; 'quorumvip status' shows where they are";
-            case ALWAYS -> "virtual IPs are spread from now on; 'quorumvip rebalance --policy never' stops rebalancing";
-            case NEVER -> "virtual IPs stay where they are";
+            case ONCE -> "virtual IPs are being spread. Run 'quorumvip status' to check the progress";
+            case ALWAYS -> "automatic rebalancing is on. To turn it off, run 'quorumvip rebalance --policy never'";
+            case NEVER -> "rebalancing is off";
         };
     }
 }

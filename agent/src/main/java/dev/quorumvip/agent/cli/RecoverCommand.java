@@ -24,16 +24,17 @@ import picocli.CommandLine.Option;
 @Command(
         name = "recover",
         description = {
-            "Recover a cluster that has lost the majority of its voters permanently.",
-            "Run it on one surviving machine, with the agent running. That machine founds a new cluster with the"
-                    + " same virtual IPs, and probes each address before it claims it. The command refuses while a"
-                    + " majority answers. Switch the lost machines off first."
+            "Recover a cluster that has permanently lost the majority of its voters.",
+            "First switch off the lost machines. Then run the command on one surviving machine "
+                    + "whose agent is running. That machine creates a new cluster with the same virtual "
+                    + "IPs. Before it uses an address, the machine checks that the address is free. If a "
+                    + "majority of the voters still answers, the command fails."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:done; with --dry-run, a recovery is possible",
-            "1:refused, declined or failed",
-            "2:wrong usage, or no terminal for the confirmation and no --yes"
+            "0:The recovery succeeded. With --dry-run, a recovery is possible.",
+            "1:The recovery was refused, was cancelled or failed.",
+            "2:The command line is invalid, or --yes is required because there is no terminal."
         })
 final class RecoverCommand extends PrintingCommand {
     /** The founder waits for the longest lease, which may be half a minute. */
@@ -47,17 +48,18 @@ final class RecoverCommand extends PrintingCommand {
 
     @Option(
             names = {"-y", "--yes"},
-            description = "do not ask for confirmation; for scripts")
+            description = "Do not ask for confirmation.")
     private boolean yes;
 
     @Option(
             names = "--dry-run",
-            description = "show which members answer, what is kept and what is at risk; change nothing")
+            description = "Show the reachable members, the virtual IPs to keep and the risks. Do not change anything.")
     private boolean dryRun;
 
     @Option(
             names = "--rejoin",
-            description = "on each other machine, after the recovery: join the new cluster as a new member")
+            description = "Join the recovered cluster as a new member. After the "
+                    + "recovery, use this option on each of the other machines.")
     private boolean rejoin;
 
     private final Asking asking;
@@ -85,7 +87,7 @@ final class RecoverCommand extends PrintingCommand {
         } catch (AgentCallException e) {
             if (e.kind() == AgentCallException.Kind.REFUSED && e.status().orElse(0) == 404) {
                 throw new CommandFailedException(
-                        "the agent runs a release before 0.3.0: upgrade it and restart it, then try again");
+                        "the agent runs a release before 0.3.0. Upgrade and restart the agent, then try again");
             }
             throw e;
         }
@@ -113,16 +115,16 @@ final class RecoverCommand extends PrintingCommand {
         // The table below says why if one stays without a holder.
         Answers.await(() -> vips(agent).stream().allMatch(vip -> vip.state() == VipState.HELD), HELD_WITHIN, ASK_AGAIN);
         print("\n" + Terminal.coloured(Answers.vips(agent, Instant.now())) + "\n");
-        print("The cluster is recovered. This machine is its only voter, so it survives no failure yet.\n"
-                + "On each former member that runs or comes back:  quorumvip recover --rejoin\n"
-                + "To add a new machine:                           quorumvip members add");
+        print("The cluster is recovered. This machine is its only voter, so the cluster cannot survive a "
+                + "failure yet.\nOn each former member that is still usable:  quorumvip recover --rejoin\nTo "
+                + "add a new machine:                        quorumvip members add");
     }
 
     private static String describe(RecoveryPlan plan) {
         TextTable members = new TextTable().row("MEMBER", "ADDRESS", "VOTER", "ANSWERS");
         plan.members().forEach(m -> members.row(m.name(), m.address(), word(m.voter()), word(m.answers())));
-        return "Cluster " + plan.clusterId() + " has no quorum. A recovery replaces it with a new cluster on this"
-                + " machine.\n\n"
+        return "Cluster " + plan.clusterId()
+                + " has no quorum. A recovery replaces that cluster with a new cluster on this machine.\n\n"
                 + members.ifFilled().map(table -> table + "\n\n").orElse("")
                 + "Virtual IPs that are kept: "
                 + (plan.vips().isEmpty() ? "none" : TextTable.clean(String.join(", ", plan.vips())))
@@ -141,9 +143,10 @@ final class RecoverCommand extends PrintingCommand {
         }
         if (!asking.canAsk()) {
             throw CommandFailedException.usage(
-                    "nothing was changed: there is no terminal for the confirmation; add --yes");
+                    "nothing was changed: there is no terminal for the confirmation. Add --yes to skip the confirmation");
         }
-        if (!asking.agrees("Are the machines that do not answer switched off, and should this machine take over?")) {
+        if (!asking.agrees(
+                "The machines that do not answer must be switched off. Recover the cluster on this machine?")) {
             throw new CommandFailedException("nothing was changed");
         }
     }
@@ -157,7 +160,7 @@ final class RecoverCommand extends PrintingCommand {
     private static void awaitMember(AgentClient agent, Recovered recovered) throws AgentCallException {
         if (!Answers.await(() -> isMember(agent, recovered), MEMBER_WITHIN, ASK_AGAIN)) {
             throw new CommandFailedException("the agent is not a member of cluster " + recovered.clusterId()
-                    + " yet. It keeps trying, also after a restart: see 'quorumvip status' and its log");
+                    + " yet. The agent keeps trying, even after a restart. See 'quorumvip status' and the agent's log");
         }
     }
 

@@ -13,12 +13,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "reload",
         hidden = true,
-        description = "Send SIGHUP to the agent and wait for the result. 'systemctl reload quorumvip' runs this.")
+        description =
+                "Send SIGHUP to the agent and wait for the result. 'systemctl reload quorumvip' runs this command.")
 final class ReloadCommand extends PrintingCommand {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
 
-    @Option(names = "--pid", paramLabel = "PID", description = "the agent's process ID")
+    @Option(names = "--pid", paramLabel = "PID", description = "The agent's process ID.")
     private int pid;
 
     @Override
@@ -26,7 +27,7 @@ final class ReloadCommand extends PrintingCommand {
         ReloadResult result = ReloadResult.of(System.getenv())
                 .filter(_ -> pid > 0)
                 .orElseThrow(() -> CommandFailedException.usage(
-                        "run 'systemctl reload quorumvip', or without systemd send SIGHUP to the agent"));
+                        "run 'systemctl reload quorumvip'. Without systemd, send SIGHUP to the agent"));
         result.forget();
         ReloadSignal.send(pid);
         if (!Answers.await(result::isWritten, PATIENCE, LOOK_AGAIN)) {

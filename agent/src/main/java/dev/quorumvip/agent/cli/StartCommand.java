@@ -21,17 +21,20 @@ import picocli.CommandLine.Spec;
 /** {@code quorumvip start}: reads the configuration, sets up logging, and runs an agent in the foreground. */
 @Command(
         name = "start",
-        description = "Run the agent in the foreground. It creates or joins a cluster, and holds the virtual IPs "
-                + "that are assigned to it. SIGHUP reloads hooks, labels, log-level and allowed-check-commands.",
+        description = "Run the agent in the foreground. The agent creates or joins a cluster, and holds "
+                + "the virtual IPs that the cluster assigns to it. On SIGHUP, the agent reloads the "
+                + "settings hooks, labels, log-level and allowed-check-commands.",
         mixinStandardHelpOptions = true,
         modelTransformer = AgentOptions.class,
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:the agent was stopped, and released its VIPs",
-            "1:the agent could not start, or failed",
-            "2:the configuration is wrong; every problem has been printed",
-            "78:a restart does not help. If the machine is not set up, run 'quorumvip init' or 'join'. If it was copied, restored or removed from the cluster, or its address has changed, 'quorumvip reset' makes it a new node"
+            "0:The agent was stopped, and released its VIPs.",
+            "1:The agent could not start, or failed later.",
+            "2:The configuration is invalid. The output lists every problem.",
+            "78:A restart will not help. If the machine is not set up, run 'quorumvip init' or "
+                    + "'quorumvip join'. Otherwise the machine was cloned, restored from a backup, removed from "
+                    + "the cluster or given a new address. In that case, run 'quorumvip reset'."
         })
 public final class StartCommand implements Callable<Integer> {
     private static final Logger log = LoggerFactory.getLogger(StartCommand.class);

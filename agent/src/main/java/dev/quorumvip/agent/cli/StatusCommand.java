@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 /** {@code quorumvip status}. */
 @Command(
         name = "status",
-        description = "Show whether all is well, where the virtual IPs are, and what to do about problems.")
+        description = "Show the cluster's health, the holder of each virtual IP, and how to fix any problems.")
 final class StatusCommand extends PrintingCommand {
     /** A person sees no more, and the agent has better to do. */
     private static final Duration OFTEN_ENOUGH = Duration.ofMillis(100);
@@ -40,18 +40,20 @@ final class StatusCommand extends PrintingCommand {
             arity = "0..1",
             paramLabel = "INTERVAL",
             fallbackValue = "1s",
-            description = "refresh every second, or every INTERVAL such as 200ms or 5s, until Ctrl-C")
+            description =
+                    "Refresh the output until you press Ctrl-C. INTERVAL is a duration such as 200ms or 5s. Default: 1s")
     private @Nullable Duration watch;
 
     @Option(
             names = {"-v", "--verbose"},
-            description = "also show version, lease, fence, balance, feature level and owners")
+            description = "Also show the version, lease, fence, rebalancing policy, feature level and owners.")
     private boolean verbose;
 
     @Option(
             names = "--check",
             description =
-                    "for monitoring: show only the verdict and the findings, and exit with 0 (OK), 1 (WARNING) or 2 (CRITICAL, or the agent does not answer)")
+                    "Print only the overall status and any problems, for a monitoring system. The exit code is 0 for OK, 1"
+                            + " for WARNING and 2 for CRITICAL. An agent that does not answer counts as CRITICAL.")
     private boolean check;
 
     private int exitCode;
@@ -70,7 +72,7 @@ final class StatusCommand extends PrintingCommand {
         AgentClient client = connection.client();
         Duration interval = watch;
         if (interval != null && interval.compareTo(OFTEN_ENOUGH) < 0) {
-            throw wrongUsage("--watch: at least " + OFTEN_ENOUGH.toMillis() + "ms");
+            throw wrongUsage("--watch: the interval must be at least " + OFTEN_ENOUGH.toMillis() + "ms");
         }
         if (interval != null && check) {
             throw wrongUsage("--check exits after one answer, so it cannot be used with --watch");

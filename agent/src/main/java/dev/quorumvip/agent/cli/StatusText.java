@@ -141,7 +141,7 @@ final class StatusText {
         if (rebalancing.always() > 0) {
             return "always, at most " + Math.max(rebalancing.once(), rebalancing.always()) + " at once";
         }
-        return rebalancing.once() > 0 ? "under way, at most " + rebalancing.once() + " at once" : "when asked";
+        return rebalancing.once() > 0 ? "in progress, at most " + rebalancing.once() + " at once" : "on request";
     }
 
     private static String fence(List<FenceLayer> layers) {

@@ -18,11 +18,11 @@ record Systemd(String unit) implements AgentService.Manager {
     public void start() throws IOException {
         if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
             throw new IOException(
-                    "systemd is not running. The files are written: run the agent with 'quorumvip start'");
+                    "systemd is not running. The configuration files were written. Run the agent with 'quorumvip start'");
         }
         systemctl("enable");
         if (run(List.of("systemctl", "restart", unit)).exitCode() != 0) {
-            throw new IOException("the service " + unit + " does not start:\n"
+            throw new IOException("the service " + unit + " failed to start:\n"
                     + run(List.of("journalctl", "--unit", unit, "--lines", LAST_LINES, "--no-pager", "--output", "cat"))
                             .output());
         }

@@ -34,11 +34,11 @@ final class VipCommand extends PrintingCommand {
     /** Of all virtual IPs in the REST interface. */
     static final String PATH = "/v1/vips";
 
-    private static final String UNCONFIRMED =
-            "UNCONFIRMED: this node has no quorum. These are the newest definitions on this node; other members may have newer definitions.";
+    private static final String UNCONFIRMED = "UNCONFIRMED: this node has no quorum. These are the newest definitions "
+            + "on this node. Other members may have newer definitions.";
     private static final String TAKE_OVER = "?takeOver=true";
     private static final String OWNED =
-            "change the virtual IP even if it has an owner, such as a VirtualIP in Kubernetes";
+            "Proceed even if the virtual IP has an owner, such as a VirtualIP in Kubernetes.";
     private static final Duration ASK_AGAIN = Duration.ofMillis(20);
 
     private final Editor editor;
@@ -56,7 +56,7 @@ final class VipCommand extends PrintingCommand {
         throw wrongUsage("missing command: list, show, set, patch, edit, move, pause, resume or delete");
     }
 
-    @Command(name = "list", description = "List the virtual IPs and who holds them.")
+    @Command(name = "list", description = "List the virtual IPs and the nodes that hold them.")
     void list(@Mixin ConnectionOptions connection, @Mixin VipOutputOption output) throws AgentCallException {
         AgentClient client = connection.client();
         print(
@@ -83,22 +83,26 @@ final class VipCommand extends PrintingCommand {
 
     @Command(
             name = "set",
-            description = "Create or replace a virtual IP. Omitted settings return to their defaults; 'vip patch' and"
-                    + " 'vip edit' change single settings.")
+            description = "Create or replace a virtual IP. Settings that you omit return to their "
+                    + "defaults. To change single settings, use 'vip patch' or 'vip edit'.")
     void set(
-            @Parameters(paramLabel = "NAME", description = "the virtual IP's name, a DNS label") String name,
+            @Parameters(
+                            paramLabel = "NAME",
+                            description = "The name of the virtual IP. The name must be a DNS label, such as web-1.")
+                    String name,
             @Parameters(
                             paramLabel = "ADDRESS/PREFIX",
                             arity = "0..*",
-                            description = "such as 10.0.0.5/24; several addresses are always on the same node")
+                            description =
+                                    "The address, such as 10.0.0.5/24. If you give several addresses, they always move together.")
                     @Nullable
                     List<String> addresses,
             @Option(
                             names = {"-f", "--file"},
                             paramLabel = "FILE",
                             description =
-                                    "the whole definition as YAML or JSON, instead of addresses and options; accepts the"
-                                            + " output of 'vip show -o yaml' and '-o json'")
+                                    "Read the whole definition from a YAML or JSON file instead of the command line. The "
+                                            + "file can be the output of 'vip show -o yaml' or 'vip show -o json'.")
                     @Nullable
                     Path file,
             @Option(names = "--take-over", description = OWNED) boolean takeOver,
@@ -119,7 +123,7 @@ final class VipCommand extends PrintingCommand {
                 wanted,
                 takeOver,
                 "virtual IP " + name + " is set" + (file == null ? " to " + String.join(", ", given) : " as in " + file)
-                        + "; 'quorumvip status' shows where it is");
+                        + ". Run 'quorumvip status' to see which node holds it");
         before.ifPresent(former -> warnOfLost(name, former, wanted));
     }
 
@@ -147,29 +151,29 @@ final class VipCommand extends PrintingCommand {
         lost.removeAll(Json.fields(request).keySet());
         lost.remove("addresses");
         if (!lost.isEmpty()) {
-            print("WARNING: reset to the default: " + String.join(", ", lost) + "; 'quorumvip vip patch " + name
-                    + "' keeps omitted settings");
+            print("WARNING: these settings were reset to the default: " + String.join(", ", lost)
+                    + ". To keep omitted settings, use 'quorumvip vip patch " + name + "'");
         }
     }
 
     @Command(
             name = "patch",
-            description = "Change some settings of a virtual IP, and keep the rest. --select and --priority add to the"
-                    + " existing values.")
+            description = "Change some settings of a virtual IP, and keep the other settings. The "
+                    + "options --select and --priority add to the existing values.")
     void patch(
-            @Parameters(paramLabel = "NAME", description = "its name") String name,
+            @Parameters(paramLabel = "NAME", description = "The name of the virtual IP.") String name,
             @Parameters(
                             paramLabel = "ADDRESS/PREFIX",
                             arity = "0..*",
-                            description = "replace all addresses of the virtual IP; default: keep them")
+                            description =
+                                    "New addresses, which replace all current addresses. Default: keep the current addresses")
                     @Nullable
                     List<String> addresses,
             @Option(
                             names = {"-f", "--file"},
                             paramLabel = "FILE",
-                            description =
-                                    "the changed fields as YAML or JSON, instead of addresses and options; null resets a"
-                                            + " field to its default")
+                            description = "Read the changed fields from a YAML or JSON file instead of the command"
+                                    + " line. The value null resets a field to its default.")
                     @Nullable
                     Path file,
             @Option(names = "--take-over", description = OWNED) boolean takeOver,
@@ -193,9 +197,11 @@ final class VipCommand extends PrintingCommand {
         return fields.isEmpty() ? " is unchanged" : " is changed: " + String.join(", ", fields);
     }
 
-    @Command(name = "edit", description = "Edit the definition of a virtual IP in your editor (VISUAL, EDITOR, or vi).")
+    @Command(
+            name = "edit",
+            description = "Edit the definition of a virtual IP. The command opens $VISUAL, $EDITOR or vi.")
     void edit(
-            @Parameters(paramLabel = "NAME", description = "its name") String name,
+            @Parameters(paramLabel = "NAME", description = "The name of the virtual IP.") String name,
             @Option(names = "--take-over", description = OWNED) boolean takeOver,
             @Mixin ConnectionOptions connection)
             throws AgentCallException, IOException {
@@ -219,14 +225,15 @@ final class VipCommand extends PrintingCommand {
         } catch (AgentCallException | IOException e) {
             throw new CommandFailedException(
                     (e instanceof AgentCallException call ? Answers.failure(call) : e.getMessage())
-                            + "\nnothing was changed; your text is kept: 'quorumvip vip set " + name + " --file " + file
+                            + "\nnothing was changed. Your edits were saved to a file. Correct the file, then run 'quorumvip vip set "
+                            + name + " --file " + file
                             + "'");
         }
     }
 
     @Command(name = "show", description = "Show the definition and the holder of a virtual IP.")
     void show(
-            @Parameters(paramLabel = "NAME", description = "its name") String name,
+            @Parameters(paramLabel = "NAME", description = "The name of the virtual IP.") String name,
             @Mixin ConnectionOptions connection,
             @Mixin VipOutputOption output)
             throws AgentCallException {
@@ -239,36 +246,38 @@ final class VipCommand extends PrintingCommand {
                 });
     }
 
-    @Command(name = "move", description = "Move a virtual IP to a node. Fails if that node cannot have it now.")
+    @Command(
+            name = "move",
+            description = "Move a virtual IP to a node. The command fails if the node cannot hold the virtual IP now.")
     void move(
-            @Parameters(paramLabel = "NAME", description = "its name") String name,
+            @Parameters(paramLabel = "NAME", description = "The name of the virtual IP.") String name,
             @Option(
                             names = "--to",
                             paramLabel = "NODE",
                             required = true,
-                            description = "the node's name or number, as 'members list' shows it")
+                            description = "The target node's ID or name, as shown by 'quorumvip members list'.")
                     String to,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
         connection.client().post(path(name) + "/move", new MoveRequest(to));
-        print("virtual IP " + name + " moves to " + to + "; 'quorumvip status' shows when it is there");
+        print("virtual IP " + name + " is moving to " + to + ". Run 'quorumvip status' to check the progress");
     }
 
     @Command(
             name = "pause",
-            description = "Keep a virtual IP on its holder, even if health checks fail. There is no failover until "
-                    + "'vip resume'.")
+            description = "Keep a virtual IP on its current node, even if health checks fail. The "
+                    + "virtual IP does not fail over until you run 'vip resume'.")
     void pause(
-            @Parameters(paramLabel = "NAME", description = "its name") String name,
+            @Parameters(paramLabel = "NAME", description = "The name of the virtual IP.") String name,
             @Option(names = "--take-over", description = OWNED) boolean takeOver,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
         setPaused(connection.client(), name, true, takeOver);
     }
 
-    @Command(name = "resume", description = "Let a paused virtual IP move and fail over again.")
+    @Command(name = "resume", description = "Allow a paused virtual IP to move and fail over again.")
     void resume(
-            @Parameters(paramLabel = "NAME", description = "its name") String name,
+            @Parameters(paramLabel = "NAME", description = "The name of the virtual IP.") String name,
             @Option(names = "--take-over", description = OWNED) boolean takeOver,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
@@ -283,7 +292,7 @@ final class VipCommand extends PrintingCommand {
             return;
         }
         String done = paused
-                ? " is paused: it will not move or fail over until 'quorumvip vip resume " + name + "'"
+                ? " is paused: it will not move or fail over until you run 'quorumvip vip resume " + name + "'"
                 : " is resumed";
         put(
                 client,
@@ -295,7 +304,7 @@ final class VipCommand extends PrintingCommand {
 
     @Command(name = "delete", description = "Delete a virtual IP, and wait until its holder has released it.")
     void delete(
-            @Parameters(paramLabel = "NAME", description = "its name") String name,
+            @Parameters(paramLabel = "NAME", description = "The name of the virtual IP.") String name,
             @Option(names = "--take-over", description = OWNED) boolean takeOver,
             @Mixin ConnectionOptions connection)
             throws AgentCallException {
@@ -304,9 +313,8 @@ final class VipCommand extends PrintingCommand {
         // It is gone once its holder has taken it off, or can hold it no more.
         if (!Answers.await(() -> !client.has(path(name)), client.timeout(), ASK_AGAIN)) {
             throw new CommandFailedException("virtual IP " + name
-                    + " is being deleted, and its holder has not released it within "
-                    + client.timeout().toMillis() + " ms; 'quorumvip vip list' shows it until"
-                    + " then");
+                    + " is being deleted, but its holder has not released it within "
+                    + client.timeout().toMillis() + " ms. Run 'quorumvip vip list' to check the progress");
         }
         print("virtual IP " + name + " is deleted");
     }
@@ -328,8 +336,8 @@ final class VipCommand extends PrintingCommand {
                 names = {"-o", "--output"},
                 paramLabel = "table|json|yaml",
                 defaultValue = "table",
-                description = "table; json as the agent sent it; or yaml, the definitions for 'quorumvip apply -f';"
-                        + " default: ${DEFAULT-VALUE}")
+                description = "The output format. 'json' prints the agent's response unchanged. 'yaml' prints "
+                        + "definitions for 'quorumvip apply -f'. Default: ${DEFAULT-VALUE}")
         private Form form = Form.TABLE;
 
         Form form() {

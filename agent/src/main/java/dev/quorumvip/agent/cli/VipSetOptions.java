@@ -16,143 +16,147 @@ final class VipSetOptions {
             names = {"-i", "--interface"},
             paramLabel = "IF",
             description =
-                    "the interface for the virtual IP, or a pattern such as 'eth*'; default: each node's own --iface")
+                    "The interface for the virtual IP, or a pattern such as 'eth*'. Default: each agent's --iface setting")
     private @Nullable String interfaceName;
 
     @Option(
             names = "--interface-by-subnet",
-            description = "bind the virtual IP to the interface that has an address in the same subnet")
+            description = "Use the interface that has an address in the virtual IP's subnet.")
     private boolean interfaceBySubnet;
 
     @Option(
             names = "--node",
             paramLabel = "NODE",
             split = ",",
-            description = "only these nodes may hold the virtual IP; may be repeated")
+            description = "Allow only these nodes to hold the virtual IP. Can be repeated.")
     private @Nullable List<String> nodes;
 
     @Option(
             names = "--select",
             paramLabel = "KEY=VALUE",
-            description = "only nodes with this label may hold the virtual IP; may be repeated")
+            description = "Allow only nodes with this label to hold the virtual IP. Can be repeated.")
     private @Nullable Map<String, String> nodeSelector;
 
     @Option(
             names = "--priority",
             paramLabel = "NODE=N",
-            description =
-                    "a node's priority, 0 to 1000; higher is preferred, and unlisted nodes have 100; may be repeated")
+            description = "A node's priority, from 0 to 1000. Nodes with a higher priority are "
+                    + "preferred. Unlisted nodes have priority 100. Can be repeated.")
     private @Nullable Map<String, Integer> priorities;
 
     @Option(
             names = "--preempt",
             paramLabel = "never|always|TIME",
-            description =
-                    "whether the virtual IP moves from a healthy holder to a node with a higher priority: never, always (at "
-                            + "once), or after that node has been available for a time such as 30s; default: never")
+            description = "Whether the virtual IP moves from a healthy node to a node with a higher priority. "
+                    + "'always' moves the virtual IP immediately. A TIME such as 30s waits until the "
+                    + "preferred node has been available for that long. Default: never")
     private @Nullable String preempt;
 
     @Option(
             names = "--check",
             paramLabel = "NAME=URL",
             converter = CheckOption.Converter.class,
-            description = "a health check that the holder must pass, such as web=listening:443, proxy=process:haproxy, "
-                    + "primary=http://127.0.0.1:8008/primary or "
-                    + "db=tcp://127.0.0.1:5432; may be repeated. More check settings are available with --file")
+            description = "A health check that a node must pass to hold the virtual IP. Examples: "
+                    + "web=listening:443, proxy=process:haproxy, db=tcp://127.0.0.1:5432, "
+                    + "primary=http://127.0.0.1:8008/primary. Can be repeated. For more check settings, use "
+                    + "--file.")
     private @Nullable List<CheckOption> checks;
 
     @Option(
             names = "--if-none-healthy",
             paramLabel = "release|stay",
-            description =
-                    "what to do when the checks pass on no node: release the virtual IP, or leave it where it is; default: "
-                            + "release")
+            description = "What to do when the health checks fail on every node. 'release' removes the virtual IP "
+                    + "from its node. 'stay' leaves the virtual IP on its node. Default: release")
     private @Nullable String ifNoneHealthy;
 
     @Option(
             names = "--announcements",
             paramLabel = "N",
-            description = "how many announcements (gratuitous ARP) to send after a move; default: 5")
+            description = "How many announcements (gratuitous ARP) to send after a move. Default: 5")
     private @Nullable Integer announcements;
 
     @Option(
             names = "--announcement-interval",
             paramLabel = "TIME",
-            description = "time between two of these; default: 100ms")
+            description = "The interval between the announcements after a move. Default: 100ms")
     private @Nullable String announcementInterval;
 
     @Option(
             names = "--announcement-refresh",
             paramLabel = "TIME",
-            description = "time between two announcements from then on; default: 10s")
+            description = "The interval between the periodic announcements that a node "
+                    + "sends while it holds the virtual IP. Default: 10s")
     private @Nullable String announcementRefresh;
 
     @Option(
             names = "--on-conflict",
             paramLabel = "refuse|report",
-            description = "when another machine has the address already: do not take it, or take it and report the "
-                    + "conflict; default: refuse")
+            description = "What to do when another machine already uses the address. 'refuse' does not add the "
+                    + "address. 'report' adds the address and reports the conflict. Default: refuse")
     private @Nullable String conflictPolicy;
 
     @Option(
             names = "--failover-profile",
             paramLabel = "PROFILE",
-            description =
-                    "the failover profile that the virtual IP requires: fast, balanced or conservative. This does not change the agents' timing. An agent with a different profile refuses the definition, and only nodes with this profile can hold the virtual IP")
+            description = "The failover profile that the virtual IP requires: fast, balanced or conservative. Only "
+                    + "nodes with this profile can hold the virtual IP. An agent with a different profile "
+                    + "refuses the definition. The option does not change the agents' timing.")
     private @Nullable String failoverProfile;
 
     @Option(
             names = "--on-quorum-loss",
             paramLabel = "release|keep",
-            description =
-                    "what to do if the holder cannot reach a majority of the voters. release: remove the virtual IP, so that it is never on two nodes. keep: keep serving it, although the majority may assign it to another node. "
-                            + "Then two nodes answer, and both may be written to; default: release")
+            description = "What a node does with the virtual IP when the node cannot reach a majority of the voters. "
+                    + "'release' removes the virtual IP, so that it is never on two nodes. 'keep' continues to serve "
+                    + "the virtual IP, although the majority may assign it to another node. With 'keep', two nodes "
+                    + "can answer and accept writes at the same time. Default: release")
     private @Nullable String onQuorumLoss;
 
-    @Option(names = "--paused", description = "keep the virtual IP where it is, and assign it to no other node")
+    @Option(names = "--paused", description = "Keep the virtual IP on its current node, and disable failover.")
     private boolean paused;
 
     @Option(
             names = "--lock-delay",
             paramLabel = "TIME",
-            description = "how long a node that failed to serve it does not get it again; default: 1s")
+            description =
+                    "How long a node must wait before it can hold the virtual IP again after a failure. Default: 1s")
     private @Nullable String lockDelay;
 
     @Option(
             names = "--gateway",
             paramLabel = "IP[,IP]",
-            description = "the router through which it answers clients outside its subnet, if the holder's default "
-                    + "route leads elsewhere; one for each address family, such as 192.0.2.1,fe80::1; default: "
-                    + "the holder's routes")
+            description = "The router for replies to clients outside the virtual IP's subnet. Set this option if "
+                    + "the node's default route uses another network. Give at most one router per address "
+                    + "family, such as 192.0.2.1,fe80::1. Default: the node's own routes")
     private @Nullable String gateway;
 
     @Option(
             names = "--port",
             paramLabel = "PORT[/PROTOCOL]",
-            description = "allow only this port, such as 443 (TCP) or 53/UDP; may be repeated; default: all")
+            description =
+                    "Accept traffic only on this port, such as 443 (TCP) or 53/UDP. Can be repeated. Default: all ports")
     private @Nullable List<String> ports;
 
     @Option(
             names = "--egress-from",
             paramLabel = "IP[/PREFIX]",
-            description =
-                    "a container or network that sends through the holder: its connections leave with the virtual "
-                            + "IP as their source; may be repeated. Exceptions can be set with --file")
+            description = "Use the virtual IP as the source address of forwarded traffic from this address or "
+                    + "network (source NAT). Can be repeated. To set exceptions, use --file.")
     private @Nullable List<String> egressFrom;
 
     @Option(
             names = "--advertise",
             paramLabel = "layer2|route|provider",
-            description =
-                    "how traffic reaches the holder. layer2: by ARP. route: by a route that a routing daemon announces. "
-                            + "provider: by a program that calls a cloud's API. Default: layer2")
+            description = "How traffic reaches the node that holds the virtual IP. 'layer2' uses ARP."
+                    + " 'route' adds a route for a routing daemon to announce. 'provider' runs a "
+                    + "program that calls a cloud API. Default: layer2")
     private @Nullable String advertise;
 
     @Option(
             names = "--connections",
             paramLabel = "reset|keep",
-            description =
-                    "what to do when the virtual IP moves: reset open TCP connections, or leave them to time out; default: reset")
+            description = "What happens to open TCP connections when the virtual IP moves. 'reset' resets the "
+                    + "connections. 'keep' lets the connections time out. Default: reset")
     private @Nullable String connections;
 
     VipSpec spec(List<String> addresses) {

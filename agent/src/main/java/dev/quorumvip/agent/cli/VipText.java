@@ -22,7 +22,7 @@ final class VipText {
 
     /** The table with all that belongs to it, as {@code vip list} and {@code vip show} print it. */
     static String of(List<VipStatus> vips, Instant now) {
-        Optional<String> unconfirmed = Optional.of("This node has no quorum; 'quorumvip status' shows details.")
+        Optional<String> unconfirmed = Optional.of("This node has no quorum. Run 'quorumvip status' for details.")
                 .filter(any -> !vips.stream().allMatch(VipStatus::confirmed));
         return Stream.of(
                         Optional.of(table(vips, now)),
@@ -37,7 +37,7 @@ final class VipText {
 
     static String table(List<VipStatus> vips, Instant now) {
         if (vips.isEmpty()) {
-            return "No virtual IP is set; 'quorumvip vip set NAME ADDRESS/PREFIX' creates a virtual IP.";
+            return "No virtual IP is set. To create one, run 'quorumvip vip set NAME ADDRESS/PREFIX'.";
         }
         TextTable table = new TextTable().row("VIP", "ADDRESS", "STATE", "HOLDER", "INTERFACE", "OUTAGE", "SINCE");
         for (VipStatus vip : vips) {

@@ -33,9 +33,9 @@ record VoteWait(AgentClient agent, String idOrName) {
             return Optional.empty();
         }
         if (isNeeded(status)) {
-            return Optional.of(
-                    "WARNING  the cluster has no quorum without " + idOrName
-                            + ": its vote moves only to a running member that is not drained, and only if all members run 0.3.0 or later");
+            return Optional.of("WARNING  the cluster has no quorum without " + idOrName
+                    + ". Another member can take over the vote only if that member is running "
+                    + "and not drained. All members must also run 0.3.0 or later");
         }
         return Optional.ofNullable(status.failureTolerance())
                 .filter(tolerance -> tolerance.failures() == 0)

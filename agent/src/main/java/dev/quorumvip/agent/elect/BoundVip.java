@@ -56,8 +56,8 @@ final class BoundVip implements AutoCloseable {
             links = resources.add(RtnlLinkTable.open());
             RtnlRouteTable routes = resources.add(RtnlRouteTable.open());
             Link link = links.byName(bind.interfaceName())
-                    .orElseThrow(() -> new ElectStartException(
-                            "there is no interface '" + bind.interfaceName() + "' on this machine (interface)"));
+                    .orElseThrow(() -> new ElectStartException("there is no interface '" + bind.interfaceName()
+                            + "' on this machine. Correct 'interface' in vip-manager's file"));
             refuseOwnAddress();
             clearLeftover();
             routes.removeOurs();
@@ -87,7 +87,7 @@ final class BoundVip implements AutoCloseable {
                     .addKeyValue("interface", bind.interfaceName())
                     .addKeyValue("kernel_fence", fence.isPresent())
                     .addKeyValue("lease_ms", timing.lease().leaseDuration().toMillis())
-                    .log("this program holds the VIP itself while it leads");
+                    .log("this process holds the VIP itself while this node is the leader");
         } catch (IOException e) {
             close();
             throw new ElectStartException("this machine cannot hold the VIP: " + e.getMessage(), e);
@@ -141,8 +141,8 @@ final class BoundVip implements AutoCloseable {
                 if (bind.kernelFence() == KernelFenceMode.REQUIRED) {
                     throw new ElectStartException(
                             "the kernel fence is required (--kernel-fence) and cannot be armed: " + e.getMessage()
-                                    + " (it needs CAP_NET_ADMIN, and a kernel with nf_tables for arp, ip and ip6, and"
-                                    + " nft_fib)",
+                                    + ". The fence needs CAP_NET_ADMIN. The kernel needs nft_fib, and"
+                                    + " nf_tables for the arp, ip and ip6 families",
                             e);
                 }
                 LOG.atWarn().addKeyValue("reason", e.getMessage()).log("the kernel fence cannot be armed");
@@ -157,10 +157,10 @@ final class BoundVip implements AutoCloseable {
             return HoldTiming.byKernelFence(config.lockDelay(), config.ttl());
         }
         return HoldTiming.byAddressLifetime(config.lockDelay(), config.ttl())
-                .orElseThrow(() -> new ElectStartException("without the kernel fence a lock delay of "
+                .orElseThrow(() -> new ElectStartException("without the kernel fence, a lock delay of "
                         + DurationText.of(config.lockDelay())
-                        + " is too short, because the kernel may remove an address more than a second late. Give"
-                        + " --lock-delay=3s or more, on every machine"));
+                        + " is too short, because the kernel may remove an address more than a "
+                        + "second late. Set --lock-delay=3s or more on every machine"));
     }
 
     /** If the VIP is the machine's own address, removing it would make the machine unreachable. */
@@ -174,8 +174,8 @@ final class BoundVip implements AutoCloseable {
                     .orElse(bind.interfaceName());
             String ip = IpText.of(own.get().ip());
             throw new ElectStartException("'ip' is " + ip + ", which seems to be this machine's own address: " + name
-                    + " has no other one of its kind. Give a virtual IP that is no machine's own address. If vip-manager has"
-                    + " left it there, remove it: ip address del " + ip + "/"
+                    + " has no other address of that IP version. Choose a virtual IP that does not belong to any "
+                    + "machine. If vip-manager left the address behind, remove it: ip address del " + ip + "/"
                     + own.get().prefixLength() + " dev " + name);
         }
     }
@@ -199,7 +199,7 @@ final class BoundVip implements AutoCloseable {
             }
             LOG.atWarn()
                     .addKeyValue("interface", link.name())
-                    .log("the interface is down: this machine cannot hold the VIP until it is up");
+                    .log("the interface is down: this machine cannot hold the VIP until the interface is up");
         }
     }
 
@@ -208,7 +208,9 @@ final class BoundVip implements AutoCloseable {
         try {
             var unused = VipHold.clearLeftover(addresses, bind.vip());
         } catch (IOException | RuntimeException e) {
-            LOG.atError().setCause(e).log("cannot remove the VIP: the kernel removes it when its lifetime ends");
+            LOG.atError()
+                    .setCause(e)
+                    .log("cannot remove the VIP: the kernel will remove the address when its lifetime ends");
         }
     }
 

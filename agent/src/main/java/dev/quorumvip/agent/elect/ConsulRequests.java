@@ -253,7 +253,8 @@ final class ConsulRequests {
         return why.trouble() == ConsulTrouble.UNREACHABLE && consul.hasLeader(patience.dividedBy(4))
                 ? new ConsulException(
                         ConsulTrouble.LIMITED,
-                        why.text() + ", though Consul has a leader: its servers may refuse requests (request_limits)")
+                        why.text()
+                                + ". Consul has a leader, so its servers may be rate-limiting requests (request_limits)")
                 : why;
     }
 }

@@ -155,7 +155,7 @@ public final class ElectLifecycle {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (ExecutionException | TimeoutException e) {
-                LOG.warn("Consul did not answer in time: it ends the session when its TTL is over");
+                LOG.warn("Consul did not answer in time. The session will end when its TTL expires");
             }
         }
         resources.close();

@@ -40,7 +40,9 @@ final class ElectionLog {
 
     void lost(String why) {
         if (stopping) {
-            LOG.atInfo().addKeyValue("key", config.key()).log("this node is no longer the leader: it was stopped");
+            LOG.atInfo()
+                    .addKeyValue("key", config.key())
+                    .log("this node is no longer the leader: the elector was stopped");
             return;
         }
         LOG.atWarn()
@@ -79,8 +81,9 @@ final class ElectionLog {
     void conflict(long flags) {
         LOG.atError()
                 .addKeyValue("key", config.key())
-                .log(notALock(flags) + ": nobody can lead while it exists. Delete it with 'consul kv delete "
-                        + config.key() + "'. This program waits for that");
+                .log(notALock(flags)
+                        + ": no node can become the leader while this key exists. Delete the key with 'consul kv delete "
+                        + config.key() + "'. The elector waits until the key is deleted");
     }
 
     private String notALock(long flags) {
@@ -96,7 +99,7 @@ final class ElectionLog {
 
     void holder(String holder) {
         if (holder.isEmpty()) {
-            LOG.atInfo().addKeyValue("key", config.key()).log("nobody has the lock");
+            LOG.atInfo().addKeyValue("key", config.key()).log("no node holds the lock");
         } else {
             boolean earlierSession = holder.equals(config.hostname());
             LOG.atInfo()

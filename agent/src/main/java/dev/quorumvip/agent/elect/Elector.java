@@ -206,9 +206,7 @@ final class Elector implements Probes, AutoCloseable {
 
     @Override
     public Readiness ready() {
-        return takesPart
-                ? Readiness.yes()
-                : Readiness.no(List.of("there is no session in Consul that is known to be valid"));
+        return takesPart ? Readiness.yes() : Readiness.no(List.of("the elector has no confirmed Consul session"));
     }
 
     /** Removes the VIP from the interface, and ends the loop. */

@@ -110,7 +110,7 @@ final class LockReleaser {
         } catch (ConsulException e) {
             LOG.atWarn()
                     .addKeyValue("reason", e.text())
-                    .log("could not " + what + ": Consul ends the session when its TTL is over");
+                    .log("could not " + what + ". Consul will end the session when its TTL expires");
             return false;
         }
     }

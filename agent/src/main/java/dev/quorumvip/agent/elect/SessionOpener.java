@@ -123,8 +123,8 @@ final class SessionOpener {
             LOG.atWarn()
                     .addKeyValue("endpoints", consul.endpoints())
                     .log(
-                            "none of the endpoints is this machine's Consul agent: the session and its check depend on another"
-                                    + " machine. Run a Consul agent here, and give its address in dcs-endpoints or --addr");
+                            "none of the endpoints is this machine's Consul agent, so the session depends on another machine. "
+                                    + "Run a Consul agent on this machine, and set its address in dcs-endpoints or --addr");
         }
         ConsulException last = new ConsulException(ConsulTrouble.UNREACHABLE, "there is no endpoint");
         for (URI agent : consul.endpoints()) {
@@ -186,8 +186,8 @@ final class SessionOpener {
         if (unseen.isPresent() && !toldUnseen) {
             LOG.atWarn()
                     .addKeyValue("reason", unseen.get())
-                    .log("Health check verification failed: this token cannot see the check. Consul can, and ends the"
-                            + " session when it fails");
+                    .log("Health check verification failed: this token cannot see the check. "
+                            + "Consul still ends the session if the check fails");
         }
         toldUnseen = unseen.isPresent();
     }
@@ -224,9 +224,8 @@ final class SessionOpener {
                 toldDenied = true;
                 LOG.atWarn()
                         .addKeyValue("reason", e.text())
-                        .log(
-                                "no liveness check: if this process is killed, it keeps the lock for up to twice the TTL. Grant"
-                                        + " the right, or accept this with --liveness-ttl=0");
+                        .log("no liveness check: if this process is killed, it keeps the lock for up to twice the TTL. "
+                                + "Grant the missing ACL permission, or disable the check with --liveness-ttl=0");
             }
             return List.of();
         }
@@ -253,7 +252,7 @@ final class SessionOpener {
         try {
             if (closed) {
                 throw new ConsulException(
-                        ConsulTrouble.CHECK_MISSING, "the checks were removed because the program ends");
+                        ConsulTrouble.CHECK_MISSING, "the checks were removed because the elector is stopping");
             }
             consul.register(agent, own);
         } finally {

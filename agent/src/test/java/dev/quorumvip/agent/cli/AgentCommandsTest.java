@@ -79,7 +79,7 @@ class AgentCommandsTest {
         server.plane.releasing.put("web", Integer.MAX_VALUE);
         failed(
                 on("vip", "delete", "web", "--timeout", "3s"),
-                "error: virtual IP web is being deleted, and its holder has not released it within 3000 ms");
+                "error: virtual IP web is being deleted, but its holder has not released it within 3000 ms");
     }
 
     @Test
@@ -170,7 +170,7 @@ class AgentCommandsTest {
     @Test
     void movesDrainsAndSpreads() {
         on("vip", "set", "web", "10.0.0.5/24");
-        assertThat(on("vip", "move", "web", "--to", "node-2").out()).contains("moves to node-2");
+        assertThat(on("vip", "move", "web", "--to", "node-2").out()).contains("is moving to node-2");
         assertThat(on("node", "drain", "node-1").out()).contains("node-1 is being drained");
         on("node", "undrain", "11").succeeded();
         on("rebalance").succeeded();
@@ -263,7 +263,10 @@ class AgentCommandsTest {
         List<String> questions = new ArrayList<>();
         Answering no = new Answering(false, questions);
         failed(removing(no, "node-2"), "error: nothing was changed");
-        assertThat(questions).singleElement().asString().contains("member node-2 is alive. Remove it for good?");
+        assertThat(questions)
+                .singleElement()
+                .asString()
+                .contains("member node-2 is alive", "Remove the member permanently?");
         removing(no, "node-2", "--yes").succeeded();
         assertThat(removing(no, "node-3").code())
                 .as("of one that nobody hears there is nothing to ask")
@@ -385,7 +388,7 @@ class AgentCommandsTest {
         failed(on("vip", "show", "db"), "error: there is no virtual IP named 'db'");
         Execution often = on("rebalance", "--policy", "often");
         assertThat(often.code()).isEqualTo(2);
-        assertThat(often.err()).contains("error: --policy: 'often' is unknown; there is once, always, never");
+        assertThat(often.err()).contains("error: --policy: 'often' is unknown. Use once, always or never");
     }
 
     @Test

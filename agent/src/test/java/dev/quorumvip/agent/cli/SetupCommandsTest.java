@@ -137,7 +137,7 @@ class SetupCommandsTest {
 
     @Test
     void leavesAFileAloneThatItCannotUse() {
-        Map.of("labels: [", "line 1", "lables: a=b", "lables", "tls-cert-file: /a.pem", "do not use certificates")
+        Map.of("labels: [", "line 1", "lables: a=b", "lables", "tls-cert-file: /a.pem", "do not support certificates")
                 .forEach((text, reason) -> {
                     configure(text);
                     Execution init = init("--bind-cluster", "192.0.2.11:8800");
@@ -284,7 +284,7 @@ class SetupCommandsTest {
         try (ServerSocket one = voter()) {
             live(ClusterAddress.parse("192.0.2.11:8800"), address(one), gone);
             assertThat(readdress("192.0.2.31").err())
-                    .contains("nothing was changed: without this machine 1 of 3 voters can be reached", "2 are needed");
+                    .contains("nothing was changed: only 1 of the voters", "requires 2 voters");
         }
         assertThat(started).isEmpty();
         assertThat(DataDirectory.hasMember(directory.resolve("data"))).isTrue();

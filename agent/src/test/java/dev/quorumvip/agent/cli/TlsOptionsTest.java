@@ -90,7 +90,7 @@ class TlsOptionsTest {
                 "--tls-key-file",
                 files.key().toString());
         assertThat(two.code()).isEqualTo(2);
-        assertThat(two.err()).contains("give all three, or none");
+        assertThat(two.err()).contains("give all three options, or none");
 
         Files.writeString(files.key(), CA.issue(TlsRole.OPERATOR).keyPem());
         Execution wrong = on(files, "status");

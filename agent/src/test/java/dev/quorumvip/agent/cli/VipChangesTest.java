@@ -45,8 +45,7 @@ class VipChangesTest {
         assertThat(spec("web").priorities()).isEqualTo(Map.of("a", 150, "b", 120));
 
         assertThat(on("vip", "set", "web", "10.0.0.7/24").out())
-                .contains(
-                        "WARNING: reset to the default: priorities; 'quorumvip vip patch web' keeps omitted settings");
+                .contains("reset to the default: priorities. To keep omitted settings, use 'quorumvip vip patch web'");
         assertThat(on("vip", "set", "web", "10.0.0.7/24").out()).doesNotContain("WARNING");
     }
 
@@ -165,7 +164,7 @@ class VipChangesTest {
         assertThat(spec("web").priorities()).isEqualTo(Map.of("a", 200));
         Execution refused = edit(file -> Files.writeString(file, "address: nowhere\n"));
         assertThat(refused.code()).isEqualTo(1);
-        assertThat(refused.err()).contains("address", "your text is kept: 'quorumvip vip set web --file ");
+        assertThat(refused.err()).contains("address", "Correct the file, then run 'quorumvip vip set web --file ");
     }
 
     private Execution edit(Editor editor) {

@@ -13,8 +13,8 @@ import picocli.CommandLine.Spec;
 /** {@code quorumvip completion}. */
 @Command(
         name = "completion",
-        description =
-                "Print shell completion or the manual page. The packages install both. To load the completion manually, run 'source <(quorumvip completion bash)'.")
+        description = "Print a shell completion script or the manual page. The Linux packages install both. To"
+                + " load completion manually, run 'source <(quorumvip completion bash)'.")
 public final class CompletionCommand implements Callable<Integer> {
     private static final String PROGRAM = "quorumvip";
 
@@ -26,7 +26,7 @@ public final class CompletionCommand implements Callable<Integer> {
         MAN
     }
 
-    @Parameters(paramLabel = "bash|zsh|fish|man", description = "the shell, or man for the manual page")
+    @Parameters(paramLabel = "bash|zsh|fish|man", description = "The shell, or 'man' for the manual page.")
     private Reader reader = Reader.BASH;
 
     @Spec

@@ -29,21 +29,21 @@ final class ManualPage {
             Create a cluster with its first virtual IP, as root:
             quorumvip init 192.0.2.5/24
 
-            Add two more machines, each with the command that init prints:
+            On each of two more machines, run the command that init prints:
             quorumvip join 192.0.2.11 --token TOKEN
 
-            Check the cluster, and this machine:
+            Check the cluster and this machine:
             quorumvip status
             quorumvip doctor
 
-            Add a virtual IP that follows a web server:
+            Add a virtual IP that stays on a machine with a running web server:
             quorumvip vip set web 192.0.2.6/24 --check http=tcp://127.0.0.1:80
 
-            Move it, and see how long that took:
+            Move the virtual IP, and see how long the move took:
             quorumvip vip move web --to node2
             quorumvip events --vip web
 
-            Keep it in place while the web server restarts:
+            Keep the virtual IP in place while the web server restarts:
             quorumvip vip pause web
             systemctl restart nginx
             quorumvip vip resume web
@@ -60,33 +60,33 @@ final class ManualPage {
             .SH SIGNALS
             .TP
             SIGHUP
-            the agent reloads its configuration file
+            The agent reloads its configuration file.
             .TP
             SIGTERM, SIGINT
-            the agent hands its virtual IPs over and stops
+            The agent hands its virtual IPs over to other nodes, and stops.
             .SH FILES
             .TP
             .I /etc/quorumvip/quorumvip.yaml
-            the agent's configuration
+            The agent's configuration.
             .TP
             .I /etc/quorumvip/cluster.secret
-            the secret that all agents of the cluster share
+            The secret that all agents of the cluster share.
             .TP
             .I /var/lib/quorumvip
-            the agent's identity, promises and log
+            The agent's data directory, with its identity, lease state and Raft log.
             .SH EXIT STATUS
             .TP
             0
-            success
+            The command succeeded.
             .TP
             1
-            the command failed, or the agent refused it or was unreachable
+            The command failed. For example, the agent refused the request or was unreachable.
             .TP
             2
-            wrong usage or configuration
+            The command line or the configuration is invalid.
             .TP
             78
-            the agent cannot start until you act: the machine is not set up, was copied, or has a new address
+            The agent cannot start because the machine is not set up, was cloned, or has a new address.
             .SH SEE ALSO
             .BR systemctl (1),
             .BR journalctl (1),

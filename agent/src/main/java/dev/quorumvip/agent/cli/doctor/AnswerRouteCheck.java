@@ -20,7 +20,7 @@ import java.util.Optional;
  * any on {@code iface}.
  */
 record AnswerRouteCheck(AddressTable addresses, LinkTable links, RouteTable routes, String iface) implements Check {
-    private static final String WHAT = "answers";
+    private static final String WHAT = "reply route";
 
     /** The kernel looks the route up as for a connection of the machine's own. */
     private static final InetAddress NO_SOURCE = InetAddress.ofLiteral("0.0.0.0");
@@ -45,7 +45,7 @@ record AnswerRouteCheck(AddressTable addresses, LinkTable links, RouteTable rout
             for (BoundAddress vip : vips) {
                 Optional<String> other = otherThan(vip.interfaceIndex(), vip.ip(), all);
                 if (other.isPresent()) {
-                    return astray("reply traffic of " + IpText.of(vip.ip()), other.get());
+                    return astray("replies from " + IpText.of(vip.ip()), other.get());
                 }
             }
             Optional<Link> usual =
@@ -54,8 +54,8 @@ record AnswerRouteCheck(AddressTable addresses, LinkTable links, RouteTable rout
                     ? otherThan(usual.get().index(), NO_SOURCE, all)
                     : Optional.empty();
             return other.isPresent()
-                    ? astray("reply traffic of a VIP on " + iface, other.get())
-                    : Finding.ok(WHAT, "leave by the interface that the VIP is on");
+                    ? astray("replies from a VIP on " + iface, other.get())
+                    : Finding.ok(WHAT, "replies leave through the VIP's interface");
         } catch (IOException e) {
             return cannotTell(e);
         }
@@ -76,11 +76,11 @@ record AnswerRouteCheck(AddressTable addresses, LinkTable links, RouteTable rout
     private static Finding astray(String what, String way) {
         return Finding.warn(
                 WHAT,
-                what + " to clients behind a router leaves by " + way + ", and may be dropped there",
-                "give the VIP the router of its own segment: quorumvip vip set … --gateway IP");
+                what + " to clients behind a router leave through " + way + ", and may be dropped",
+                "set the router of the VIP's subnet as its gateway: quorumvip vip set … --gateway IP");
     }
 
     private static Finding cannotTell(IOException e) {
-        return Finding.warn(WHAT, "cannot look up their route: " + e.getMessage(), "");
+        return Finding.warn(WHAT, "cannot look up the route for replies: " + e.getMessage(), "");
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Whether this agent's certificate, its key and the CA can be used together, and for how long. */
 record CertificateCheck(TlsFiles files, InstantSource wallClock) implements Check {
     private static final String WHAT = "certificate";
-    private static final String RENEW = "replace it and its key: the agent needs no restart";
+    private static final String RENEW = "replace the certificate and its key. The agent needs no restart";
 
     /** Who renews certificates by itself does so well before the last tenth of their life. */
     private static final int LAST_PART = 10;
@@ -26,7 +26,7 @@ record CertificateCheck(TlsFiles files, InstantSource wallClock) implements Chec
             Instant expires = identity.expires();
             String span = files.certificate() + " is valid from " + begins + " to " + expires;
             if (now.isBefore(begins)) {
-                return Finding.fail(WHAT, span, "set this machine's clock, or wait");
+                return Finding.fail(WHAT, span, "correct this machine's clock, or wait until the certificate is valid");
             }
 
             if (!now.isBefore(expires)) {

@@ -41,7 +41,8 @@ public final class Checks {
         if (!privileged) {
             checks.add(() -> Finding.warn(
                     "user",
-                    "doctor runs neither as root nor as the agent's user, and skips capabilities, fence, data directory, programs and secrets",
+                    "doctor is not running as root or as the agent's user. The checks of "
+                            + "capabilities, fence, data directory, programs and secrets are skipped",
                     "run 'sudo quorumvip doctor'"));
         }
         addConfiguration(config, privileged, agent.status().isPresent(), checks);
@@ -121,8 +122,8 @@ public final class Checks {
                     || (!privileged && DENIED.matcher(problem.reason()).find())) {
                 continue;
             }
-            checks.add(() ->
-                    Finding.fail("configuration", problem.toString(), "correct it: the agent does not start with it"));
+            checks.add(() -> Finding.fail(
+                    "configuration", problem.toString(), "correct the setting, or the agent will not start"));
         }
         for (ConfigProblem warning : config.warnings()) {
             checks.add(() -> Finding.warn("configuration", warning.toString(), ""));
@@ -139,7 +140,9 @@ public final class Checks {
         } else if (!config.missing().isEmpty()) {
             String keys = config.missing().stream().map(ConfigKey::yaml).collect(Collectors.joining(", "));
             checks.add(() -> Finding.warn(
-                    "configuration", "no value given for " + keys, "give doctor the options of start for all checks"));
+                    "configuration",
+                    "no value given for " + keys,
+                    "to run all checks, give doctor the same options as 'quorumvip start'"));
         }
     }
 

@@ -37,7 +37,7 @@ final class CommandChecks {
                 : Finding.warn(
                         "check command",
                         program + " is missing or not executable",
-                        "install it, or correct '" + AllowedCommands.KEY + "'");
+                        "install the program, or correct '" + AllowedCommands.KEY + "'");
     }
 
     private static void addIfHidden(String what, List<String> command, List<Check> checks) {

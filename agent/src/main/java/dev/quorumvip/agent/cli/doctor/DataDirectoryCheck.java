@@ -30,7 +30,7 @@ record DataDirectoryCheck(Path dataDir, LongSupplier nanos) implements Check {
     public Finding run() {
         Path directory = nearestExisting(dataDir);
         if (!Files.isDirectory(directory)) {
-            return Finding.fail(WHAT, directory + " is not a directory", "name another --data-dir");
+            return Finding.fail(WHAT, directory + " is not a directory", "set --data-dir to a directory");
         }
         try {
             long worstMillis = worstSyncMillis(directory);
@@ -38,21 +38,21 @@ record DataDirectoryCheck(Path dataDir, LongSupplier nanos) implements Check {
                 return Finding.warn(
                         WHAT,
                         directory + " is in memory: after a reboot this node loses its identity",
-                        "name a --data-dir on a disk");
+                        "set --data-dir to a directory on a disk");
             }
             if (worstMillis > SLOW_MILLIS) {
                 return Finding.warn(
                         WHAT,
-                        directory + " takes " + worstMillis + " ms to sync a write, which failovers wait for",
-                        "name a --data-dir on a faster disk");
+                        directory + " takes " + worstMillis + " ms to sync a write, which delays failovers",
+                        "set --data-dir to a directory on a faster disk");
             }
-            return Finding.ok(WHAT, directory + " is writable, syncs a write in " + worstMillis + " ms at worst");
+            return Finding.ok(WHAT, directory + " is writable, and the slowest sync took " + worstMillis + " ms");
         } catch (IOException e) {
             return Finding.fail(
                     WHAT,
                     directory + " cannot be written: "
                             + (e instanceof AccessDeniedException ? "permission denied" : e.getMessage()),
-                    "make it writable for user " + System.getProperty("user.name")
+                    "make the directory writable for user " + System.getProperty("user.name")
                             + ", and free up space if the disk is full");
         }
     }

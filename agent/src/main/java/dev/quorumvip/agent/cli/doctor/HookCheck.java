@@ -21,7 +21,7 @@ record HookCheck(String what, String key, Path program, Optional<Path> dataDir) 
     @Override
     public Finding run() {
         if (!Files.isRegularFile(program)) {
-            return Finding.fail(what, program + " is not there", "put the program there, or correct '" + key + "'");
+            return Finding.fail(what, program + " does not exist", "install the program, or correct '" + key + "'");
         }
         if (!Files.isExecutable(program)) {
             return Finding.fail(what, program + " cannot be executed", "chmod a+rx " + program);
@@ -42,7 +42,7 @@ record HookCheck(String what, String key, Path program, Optional<Path> dataDir) 
                                 + " denies access",
                         path.equals(program)
                                 ? "chmod a+rx " + program
-                                : "move it to a directory that all users can read, such as /usr/local/sbin");
+                                : "move the program to a directory that all users can read, such as /usr/local/sbin");
             }
         }
         return fine();

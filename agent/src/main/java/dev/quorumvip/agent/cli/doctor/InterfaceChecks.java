@@ -19,7 +19,7 @@ record InterfaceChecks(HostFiles host, String iface) {
         String what = "interface " + iface;
         // /proc/net is that of the process' network namespace, whatever /sys was mounted for.
         if (!names().contains(iface)) {
-            return Finding.fail(what, "does not exist", "name one of: " + String.join(", ", names()));
+            return Finding.fail(what, "does not exist", "set --iface to one of: " + String.join(", ", names()));
         }
         Optional<Integer> flags = flags(iface);
         if (flags.isEmpty()) {
@@ -34,11 +34,13 @@ record InterfaceChecks(HostFiles host, String iface) {
                 .filter("0"::equals)
                 .isPresent()) {
             return Finding.fail(
-                    what, "has no carrier, so it holds no VIP", "plug in the cable, or check the switch port");
+                    what, "has no carrier, so it cannot hold a VIP", "plug in the cable, or check the switch port");
         }
         if ((flags.get() & (IFF_LOOPBACK | IFF_NOARP)) != 0) {
             return Finding.warn(
-                    what, "does not use ARP: other machines will not find the VIP", "name an Ethernet interface");
+                    what,
+                    "does not use ARP: other machines will not find the VIP",
+                    "set --iface to an Ethernet interface");
         }
         return Finding.ok(what, "is up with carrier");
     }
@@ -49,11 +51,12 @@ record InterfaceChecks(HostFiles host, String iface) {
                 .filter(other -> effective(other, "arp_ignore") == 0)
                 .toList();
         if (talkative.isEmpty()) {
-            return Finding.ok("arp_ignore", "no interface but " + iface + " answers ARP for its VIPs");
+            return Finding.ok("arp_ignore", "only " + iface + " answers ARP for its VIPs");
         }
         return Finding.warn(
                 "arp_ignore",
-                String.join(", ", talkative) + " would answer ARP for a VIP on " + iface + " if on the same segment",
+                String.join(", ", talkative) + " would answer ARP for a VIP on " + iface
+                        + ". This matters if the interfaces share a network segment",
                 "sysctl -w net.ipv4.conf.all.arp_ignore=1");
     }
 

@@ -12,7 +12,7 @@ record KernelChecks(HostFiles host) {
     /** The capabilities that an agent needs; numbers of linux/capability.h. */
     enum Capability {
         CAP_NET_ADMIN(12, "to bind addresses"),
-        CAP_NET_RAW(13, "to announce them");
+        CAP_NET_RAW(13, "to announce addresses");
 
         private final int bit;
         private final String purpose;
@@ -42,8 +42,8 @@ record KernelChecks(HostFiles host) {
         }
         return Finding.fail(
                 capability.name(),
-                "is missing, needed " + capability.purpose,
-                "run as root, or with AmbientCapabilities=CAP_NET_ADMIN CAP_NET_RAW in the systemd unit");
+                "is missing. The agent needs this capability " + capability.purpose,
+                "run as root, or set AmbientCapabilities=CAP_NET_ADMIN CAP_NET_RAW in the systemd unit");
     }
 
     /** Whether the kernel keeps IFA_PROTO, which marks an address as ours: Linux 5.18. */
@@ -56,11 +56,12 @@ record KernelChecks(HostFiles host) {
         int major = Integer.parseInt(matcher.group(1));
         int minor = Integer.parseInt(matcher.group(2));
         if (major > 5 || (major == 5 && minor >= 18)) {
-            return Finding.ok("kernel", "Linux " + release + " marks addresses as ours");
+            return Finding.ok("kernel", "Linux " + release + " can mark the agent's addresses");
         }
         return Finding.warn(
                 "kernel",
-                "Linux " + release + " cannot mark addresses as ours: leftovers are known from the data directory only",
+                "Linux " + release
+                        + " cannot mark the agent's addresses. The agent relies on its data directory to find leftover addresses",
                 "use Linux 5.18 or newer");
     }
 
@@ -80,7 +81,7 @@ record KernelChecks(HostFiles host) {
                 ? Finding.ok("nf_tables", "can be loaded")
                 : Finding.warn(
                         "nf_tables",
-                        "not found: the address lifetime, in whole seconds, is the kernel's only fence",
+                        "not found. Without nftables, the fence relies on address lifetimes, which count in whole seconds",
                         "modprobe nf_tables, or use a kernel with CONFIG_NF_TABLES");
     }
 
@@ -97,7 +98,7 @@ record KernelChecks(HostFiles host) {
                 ? Finding.warn(
                         "clocksource",
                         name.get() + " is a fallback: the CPU's counter is missing or unstable",
-                        "look for 'clocksource' in dmesg; in a virtual machine, choose the hypervisor's clock")
+                        "look for 'clocksource' in dmesg. In a virtual machine, choose the hypervisor's clock")
                 : Finding.ok("clocksource", name.get());
     }
 }

@@ -27,7 +27,9 @@ record PeerCheck(ClusterAddress peer, Duration patience) implements Check {
                     "open TCP and UDP port " + peer.port() + " in the firewalls between the machines");
         } catch (ConnectException e) {
             return Finding.warn(
-                    what, "cannot be connected to: " + e.getMessage(), "start the agent there, if it does not run");
+                    what,
+                    "the connection failed: " + e.getMessage(),
+                    "make sure that the agent is running on the peer");
         } catch (IOException e) {
             return Finding.fail(
                     what,

@@ -38,8 +38,8 @@ final class ProcessChecks {
                 .map(name -> Finding.ok("libpcap", name + " loads"))
                 .orElseGet(() -> Finding.fail(
                         "libpcap",
-                        "cannot be loaded, needed to announce addresses",
-                        "install it: apt-get install libpcap0.8, or dnf install libpcap"));
+                        "cannot be loaded. The agent needs libpcap to announce addresses",
+                        "run 'apt-get install libpcap0.8' or 'dnf install libpcap'"));
     }
 
     private static boolean loads(String name) {
@@ -69,8 +69,8 @@ final class ProcessChecks {
         } catch (IOException e) {
             return Finding.warn(
                     "kernel fence",
-                    "cannot be armed, failover takes seconds instead: " + e.getMessage(),
-                    "give the agent CAP_NET_ADMIN, and use a kernel with nf_tables for arp, ip and ip6, and nft_fib");
+                    "cannot be armed, so a failover takes seconds: " + e.getMessage(),
+                    "give the agent CAP_NET_ADMIN. The kernel needs nft_fib, and nf_tables for the arp, ip and ip6 families");
         }
     }
 
@@ -96,15 +96,15 @@ final class ProcessChecks {
             last = now;
         }
         if (steps < CLOCK_STEPS) {
-            return badClock("stands still");
+            return badClock("does not advance");
         }
         String advances = "advances by " + smallest + " ns at a time";
         return smallest > COARSEST_CLOCK_STEP_NANOS
-                ? badClock(advances + ", too coarse for leases")
+                ? badClock(advances + ", which is too coarse for leases")
                 : Finding.ok("monotonic clock", advances);
     }
 
     private static Finding badClock(String detail) {
-        return Finding.fail("monotonic clock", detail, "choose another clocksource: kernel parameter clocksource=");
+        return Finding.fail("monotonic clock", detail, "choose another clock with the kernel parameter 'clocksource='");
     }
 }

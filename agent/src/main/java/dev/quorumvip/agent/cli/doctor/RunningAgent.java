@@ -33,7 +33,7 @@ import java.util.Optional;
  */
 record RunningAgent(Optional<NodeStatus> status, String whyNot) {
     private static final String PORTS = "cluster ports";
-    private static final String NONE = "no agent runs here";
+    private static final String NONE = "no agent is running on this machine";
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     /** @param seesLock whether this user can tell from the data directory if an agent runs */
@@ -87,18 +87,19 @@ record RunningAgent(Optional<NodeStatus> status, String whyNot) {
         if (status.state() != MembershipState.MEMBER) {
             return Finding.warn(
                     PORTS,
-                    "not tested: the agent is in no cluster",
-                    "if it should be a member, check the secret, and that UDP is open to its peers and to "
+                    "not tested: the agent is not in a cluster",
+                    "if the agent should be a member, check the cluster secret. Also"
+                            + " check that UDP is open to the peers and to "
                             + status.node().clusterAddress());
         }
         if (blocked == null) {
             return Finding.warn(
                     PORTS,
-                    "no result: the test still runs, or the leader is unreachable or older than 0.3.0",
+                    "no result yet. The test may still be running, or the leader may be unreachable or older than 0.3.0",
                     "run doctor again in a few seconds");
         }
         return blocked.isEmpty()
-                ? Finding.ok(PORTS, "open between the running members, TCP and UDP, in both directions")
+                ? Finding.ok(PORTS, "TCP and UDP are open between the running members in both directions")
                 : Finding.fail(PORTS, String.join("; ", PortReport.sentences(blocked)), "");
     }
 }

@@ -60,12 +60,12 @@ record TranslationChecks(HostFiles host) {
             return Finding.warn(
                     RULES,
                     "translate " + text(open)
-                            + " without a fence: if that address is a VIP, this machine serves it without"
-                            + " holding it",
-                    "start the agent with the kernel fence, or do not name the VIP in the rule: publish the port on"
-                            + " all addresses");
+                            + " without a fence. If such an address is a VIP, this machine "
+                            + "serves the VIP even when another machine holds it",
+                    "start the agent with the kernel fence. Alternatively, publish "
+                            + "the port on all addresses instead of on the VIP");
         }
-        return Finding.ok(RULES, named.isEmpty() ? "none names a VIP" : "are fenced: " + text(named));
+        return Finding.ok(RULES, named.isEmpty() ? "no rule matches a VIP address" : "are fenced: " + text(named));
     }
 
     private static boolean mayBeAVip(InetAddress ip, List<BoundAddress> addresses) {
@@ -128,8 +128,8 @@ record TranslationChecks(HostFiles host) {
                 : Finding.warn(
                         OFFLOAD,
                         "connections in the flowtable of " + String.join(", ", tables)
-                                + " bypass the fence: a former holder goes on serving them",
-                        "exclude VIPs from the rule with 'flow add': ct original ip daddr != VIP");
+                                + " bypass the fence. After a VIP moves, the former holder continues to serve those connections",
+                        "add 'ct original ip daddr != VIP' to the rule that contains 'flow add'");
     }
 
     /** Whether the kernel answers ARP on the interface for single addresses that it does not have. */
@@ -144,8 +144,8 @@ record TranslationChecks(HostFiles host) {
                 ? Finding.ok(PROXY, "no entry on " + iface)
                 : Finding.warn(
                         PROXY,
-                        "entries for " + String.join(", ", proxied)
-                                + ": this machine may attract the clients of a VIP that it" + " does not hold",
+                        "proxy entries exist for " + String.join(", ", proxied)
+                                + ". This machine may receive traffic for a VIP that it does not hold",
                         "remove the entries for VIPs with 'ip neigh del proxy'");
     }
 }

@@ -29,18 +29,20 @@ final class CommandText {
         String text = line.word(1);
         List<String> command = split(text);
         if (command.isEmpty()) {
-            line.explain("names no program");
+            line.explain("no program is given");
             return command;
         }
         line.translated(0, 2);
         line.explain(
                 line.keyword().equals("script")
-                        ? "keepalived passes on only arguments within the quotes"
+                        ? "keepalived ignores arguments outside the quotes"
                         : Counterparts.USER);
         if (KILLALL.matcher(text.strip()).matches()) {
-            notes.add(line, "'" + text + "' needs root, and has become '" + String.join(" ", command) + "'");
+            notes.add(line, "'" + text + "' needs root, so it was replaced with '" + String.join(" ", command) + "'");
         } else if (needsShell(text)) {
-            notes.add(line, "a shell runs '" + text + "', as in keepalived 1; later versions run it without one");
+            notes.add(
+                    line,
+                    "a shell runs '" + text + "', as in keepalived 1. Later versions of keepalived do not use a shell");
         }
         warnOfHiddenPath(line, command, notes);
         return command;

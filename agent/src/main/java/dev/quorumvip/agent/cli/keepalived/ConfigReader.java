@@ -162,7 +162,7 @@ final class ConfigReader {
                     place,
                     Words.split(condition.group(), "").stream().map(Word::text).toList(),
                     false);
-            skipped.explain("is for another machine: to import that machine too, add NAME=" + file);
+            skipped.explain("this line is for another machine. To import that machine too, add NAME=" + file);
             notes.leftOut(skipped, machine);
         }
     }
@@ -199,7 +199,7 @@ final class ConfigReader {
                     ? String.valueOf(file.toAbsolutePath().getParent())
                     : parameters.getOrDefault(name, parameter.group());
             if (name.equals("_PWD")) {
-                notes.add(place, "${_PWD}", "stands for " + value + ", where the file is now");
+                notes.add(place, "${_PWD}", "was replaced with " + value + ", the directory that contains the file");
             }
             unused.remove(name);
             spend(value.length(), place);

@@ -14,7 +14,8 @@ final class Counterparts {
                     + "|(?:vrrp_)?garp_lower_prio_(?:delay|repeat)"
                     + "|notification_email(?:_from)?|smtp_(?:server|helo_name|connect_timeout)");
 
-    static final String ROUTES = "not imported: set it with 'ip' in a 'master' hook, and remove it in a 'backup' hook";
+    static final String ROUTES =
+            "not imported. Add the route or rule with 'ip' in a 'master' hook, and remove it in a 'backup' hook";
     static final String USER = "programs run as the agent's user, quorumvip";
 
     private Counterparts() {}
@@ -26,29 +27,33 @@ final class Counterparts {
     static String reason(String keyword) {
         return switch (keyword.replaceFirst("^vrrp_", "")) {
             case "virtual_server", "virtual_server_group" ->
-                "quorum-vip does no load balancing; keepalived can keep running for load balancing alone: 'keepalived --check'";
+                "quorum-vip does no load balancing. To keep using keepalived only"
+                        + " for load balancing, run 'keepalived --check'";
             case "virtual_routes", "virtual_rules" -> ROUTES;
             case "static_ipaddress", "static_routes", "static_rules" ->
-                "belongs in the machine's network configuration";
+                "move this setting to the machine's network configuration";
             case "script", "track_file", "track_process" -> "not converted to a health check";
-            case "track_bfd", "bfd_instance" -> "not imported: a health check can run a program that tests the same";
+            case "track_bfd", "bfd_instance" -> "not imported. Use a health check that runs an equivalent test";
             case "notify_fifo", "notify_fifo_script" ->
-                "there are no pipes: use 'hooks', or 'quorumvip events -f -o json'";
-            case "smtp_alert" -> "no mail is sent: send it from a hook, or use an alert";
+                "FIFOs are not supported. Use 'hooks' or 'quorumvip events -f -o json'";
+            case "smtp_alert" -> "quorum-vip sends no mail. Send mail from a hook, or use a monitoring alert";
             case "use_vmac", "use_vmac_addr", "vmac_xmit_base", "use_ipvlan" ->
                 "the holder announces its own MAC address";
             case "dont_track_primary" -> "a machine whose interface is down cannot hold the virtual IP";
             case "advert_int" ->
-                "the agents' failover-profile sets how fast an address moves; by default in half a second";
-            case "no_accept" -> "the holder accepts traffic for the addresses: limit it with 'ports'";
+                "the agents' failover-profile setting controls the failover time, which is half a second by default";
+            case "no_accept" ->
+                "the holder always accepts traffic for the addresses. To limit the traffic, set 'ports'";
             case "user", "script_user" -> USER;
             case "garp_master_delay",
                     "garp_master_refresh_repeat",
                     "garp_interval",
                     "gna_interval",
                     "garp_group",
-                    "min_garp" -> "announcements follow 'announcement': a burst after a move, then one at each refresh";
-            default -> "unknown, or without a counterpart";
+                    "min_garp" ->
+                "use the 'announcement' field instead. The holder sends a burst of "
+                        + "announcements after a move, and repeats one periodically";
+            default -> "this keyword is unknown, or has no equivalent in quorum-vip";
         };
     }
 }

@@ -66,7 +66,7 @@ final class Directive {
     Optional<Directive> last(String... keywords) {
         List<Directive> lines = all(keywords);
         for (int i = 0; i < lines.size() - 1; i++) {
-            lines.get(i).explain("a later line replaces it");
+            lines.get(i).explain("a later line overrides this line");
         }
         return lines.isEmpty() ? Optional.empty() : Optional.of(lines.getLast());
     }

@@ -47,7 +47,7 @@ record Import(List<ManifestFile> files, List<String> warnings, List<String> prob
                 problems.addAll(ConfigDraft.problemsOf(name, text));
                 files.add(new ManifestFile(
                         name,
-                        "add this to /etc/quorumvip/quorumvip.yaml on " + machine
+                        "add these settings to /etc/quorumvip/quorumvip.yaml on " + machine
                                 + ", and restart the service. Programs run as the user quorumvip",
                         text));
             }
@@ -70,11 +70,11 @@ record Import(List<ManifestFile> files, List<String> warnings, List<String> prob
 
     private static String advice(int machines) {
         String voters = Notes.comment(
-                "Give the cluster three machines: of two, the one that is left cannot know that the other is dead."
-                        + " The third machine can be vote-only: 'quorumvip join --witness'.");
-        String others = Notes.comment(
-                "Only one machine's file was given, so every other member may hold these virtual IPs too, with priority 100"
-                        + " and the same checks. Import all files together: 'quorumvip import a=a.conf b=b.conf'.");
+                "Give the cluster three machines. With only two, neither machine can take over safely when the "
+                        + "other fails. The third machine can be vote-only: 'quorumvip join --witness'.");
+        String others = Notes.comment("Only one machine's file was given. All other members can also hold these "
+                + "virtual IPs, with priority 100 and the same checks. To avoid that, import all"
+                + " files together: 'quorumvip import a=a.conf b=b.conf'.");
         return (machines < FEWEST_VOTERS ? voters : "") + (machines == 1 ? others : "");
     }
 }

@@ -24,22 +24,23 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "import",
         sortOptions = false,
-        description =
-                "Convert keepalived.conf files. Produces the virtual IPs for 'quorumvip apply' and the agent settings for each machine. Every word that is not converted is named in a comment, with its line. Exits with 1 if 'apply'"
-                        + " or the agent would refuse the result. Changes nothing on this machine.")
+        description = "Convert keepalived.conf files. The command prints virtual IP definitions for 'quorumvip "
+                + "apply', and the agent settings for each machine. Comments in the output list everything "
+                + "that was not converted, with line numbers. If the result is not a valid configuration, "
+                + "the exit code is 1. The command does not apply the result.")
 public final class ImportCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "[NAME=]FILE",
             arity = "1..*",
-            description =
-                    "the keepalived.conf of each machine, with the machine's node name (default: this machine's). If several files are given, only machines that define a VRRP instance can hold its virtual IP.")
+            description = "The keepalived.conf of each machine. NAME is the machine's node name, and "
+                    + "defaults to the name of this machine. If you give several files, a virtual IP "
+                    + "is limited to the machines that define its VRRP instance.")
     private List<String> files = List.of();
 
     @Option(
             names = "--output-dir",
             paramLabel = "DIR",
-            description =
-                    "write the files to this directory instead of printing them: vips.yaml, and one file for each machine")
+            description = "Write vips.yaml and each machine's settings to this directory instead of printing them.")
     private @Nullable Path outputDir;
 
     @Spec

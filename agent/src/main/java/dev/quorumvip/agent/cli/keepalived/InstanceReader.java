@@ -76,7 +76,9 @@ final class InstanceReader {
         for (String keyword : List.of("notify_master", "notify_backup", "notify_fault", "notify_stop", "notify")) {
             List<Directive> lines = owner.all(keyword);
             lines.stream().findFirst().ifPresent(line -> vip.hooks.put(keyword.replaceFirst("^notify_", ""), line));
-            lines.stream().skip(1).forEach(line -> line.explain("is given twice, and the first is used"));
+            lines.stream()
+                    .skip(1)
+                    .forEach(line -> line.explain("this keyword appears twice, and only the first line is used"));
         }
     }
 
@@ -141,7 +143,8 @@ final class InstanceReader {
                         > 1) {
             notes.add(
                     list,
-                    "keepalived takes only the family of the first address here; IPv4 and IPv6 are both imported");
+                    "keepalived uses only the address family of the first address in "
+                            + "this block. The import keeps both IPv4 and IPv6");
         }
     }
 
@@ -168,7 +171,8 @@ final class InstanceReader {
                 ? owner
                 : (master && (owner || !usesAh))
                         || (owner && instance.all("state").isEmpty());
-        String ignored = "keepalived ignores it with 'state MASTER' or priority 255. To enable it, change 'preemption'";
+        String ignored = "keepalived ignores this setting with 'state MASTER' or priority "
+                + "255. To enable the setting, change 'preemption'";
 
         Map<String, Object> preemption = new LinkedHashMap<>(Map.of("mode", "always"));
         Optional<Directive> preempt = instance.last("preempt", "nopreempt");
@@ -182,7 +186,7 @@ final class InstanceReader {
             if (startsAsMaster) {
                 delay.explain(ignored);
             } else if (strict || preemption.containsValue("never")) {
-                delay.explain("keepalived ignores it with nopreempt, and in strict mode");
+                delay.explain("keepalived ignores this setting with nopreempt, and in strict mode");
             } else {
                 numbers.seconds(delay, Duration.ofMillis(100), Duration.ofHours(24))
                         .ifPresent(time -> {
@@ -197,15 +201,16 @@ final class InstanceReader {
     private static int priority(Directive line) {
         Optional<Integer> priority = Numbers.integer(line.word(1), 1, MachineVip.OWNER);
         priority.ifPresentOrElse(
-                valid -> line.translated(0, 2), () -> line.explain("is not from 1 to 255, so keepalived takes 100"));
+                valid -> line.translated(0, 2),
+                () -> line.explain("the value is not between 1 and 255, so keepalived uses 100"));
         return priority.orElse(VipDefinition.DEFAULT_PRIORITY);
     }
 
     private boolean isStrict(Directive instance) {
         Optional<Directive> line = instance.last("strict_mode").or(() -> globals.last("vrrp_strict"));
         line.ifPresent(
-                strict -> strict.explain(
-                        "is used for preemption only: the holder accepts traffic for the addresses, which strict mode may drop"));
+                strict -> strict.explain("strict mode is imported only for preemption. Unlike keepalived in strict "
+                        + "mode, the holder always accepts traffic for the addresses"));
         return line.map(strict -> ScalarText.truth(strict.word(1)).orElse(true)).orElse(false);
     }
 
@@ -227,7 +232,7 @@ final class InstanceReader {
         Optional<Directive> global = globals.last("vrrp_" + keyword);
         Optional<Directive> own = instance.last(keyword);
         if (own.isPresent()) {
-            global.ifPresent(line -> line.explain("the instance's own setting replaces it"));
+            global.ifPresent(line -> line.explain("the instance's own setting overrides this line"));
         }
         return own.or(() -> global);
     }
@@ -253,7 +258,7 @@ final class InstanceReader {
                     route.explain("a gateway has no options");
                     notes.add(
                             route,
-                            "is the gateway of this virtual IP alone; the machine's own traffic keeps its routes");
+                            "this router becomes the gateway for the virtual IP only. The machine's other traffic keeps its routes");
                 } else {
                     route.explain(Counterparts.ROUTES);
                 }

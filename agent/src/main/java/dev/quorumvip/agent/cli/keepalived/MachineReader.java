@@ -47,7 +47,7 @@ final class MachineReader {
                                 .ifPresent(vip ->
                                         instances.put(directive.word(1), new Tracking(vip, trackers.of(directive))));
                     } else {
-                        directive.explain("is defined twice, and the first is used");
+                        directive.explain("this name is defined twice, and only the first definition is used");
                     }
                 }
                 default -> {} // Notes names it.
@@ -80,10 +80,10 @@ final class MachineReader {
                 counting.add(tracker);
             } else if ((tracker.kind() == Kind.INTERFACE && inUnweightedGroup)
                     || (tracker.kind() == Kind.FILE && tracker.weight() == 1)) {
-                notes.add(tracker.line(), "counts with weight 0, as it does for keepalived " + where);
+                notes.add(tracker.line(), "imported with weight 0, because keepalived also uses weight 0 " + where);
                 counting.add(tracker.unweighted());
             } else {
-                tracker.line().explain("has a weight, so keepalived ignores it " + where);
+                tracker.line().explain("keepalived ignores an entry with a weight " + where);
             }
         }
         return counting;
@@ -110,7 +110,9 @@ final class MachineReader {
         boolean hasOwner = members.stream().anyMatch(member -> member.vip().priority == MachineVip.OWNER);
         for (Tracker tracker : group.trackers()) {
             if (hasOwner && tracker.weight() != 0) {
-                notes.add(tracker.line(), "counts with weight 0, as it does for keepalived with priority 255");
+                notes.add(
+                        tracker.line(),
+                        "imported with weight 0, because keepalived also uses weight 0 with priority 255");
             }
             merge(counting, hasOwner ? tracker.unweighted() : tracker);
         }
@@ -122,7 +124,7 @@ final class MachineReader {
         List<Tracking> members = new ArrayList<>();
         for (Directive list : group.all("group")) {
             for (Directive line : list.block()) {
-                line.explain("no such instance is imported, or another group has it");
+                line.explain("the instance was not imported, or belongs to another group");
                 for (int i = 0; i < line.words().size(); i++) {
                     Tracking member = instances.remove(line.word(i));
                     if (member != null) {
@@ -142,7 +144,7 @@ final class MachineReader {
         if (member.priority != all.priority) {
             notes.add(
                     member.at,
-                    member.at.word(1) + " has priority " + member.priority + ", but all of " + group + " has "
+                    member.at.word(1) + " has priority " + member.priority + ", but the whole group " + group + " has "
                             + all.priority);
         }
         member.fields.forEach((name, value) -> {
@@ -150,12 +152,14 @@ final class MachineReader {
             if (first != null && !first.equals(value)) {
                 notes.add(
                         member.at,
-                        member.at.word(1) + " has " + name + " " + value + ", but all of " + group + " has " + first);
+                        member.at.word(1) + " has " + name + " " + value + ", but the whole group " + group + " has "
+                                + first);
             }
         });
         member.hooks.forEach((kind, line) -> {
             if (all.hooks.putIfAbsent(kind, line) != null) {
-                line.explain("is not run: " + group + " is one virtual IP, and has one program for '" + kind + "'");
+                line.explain("this program is not run: " + group
+                        + " becomes one virtual IP, which can have only one program for '" + kind + "'");
             }
         });
     }
@@ -166,7 +170,7 @@ final class MachineReader {
                 trackers.stream().filter(later::tracksTheSameAs).findFirst();
         if (earlier.isPresent()) {
             Tracker dropped = earlier.get().weight() == 0 ? later : earlier.get();
-            dropped.line().explain("the group tracks it once, by another line");
+            dropped.line().explain("another line of the group already tracks the same item");
             trackers.add(later);
             trackers.remove(dropped);
         } else {

@@ -19,12 +19,12 @@ record Numbers(Notes notes) {
     Optional<Integer> count(Directive line, int most) {
         Optional<Integer> count = integer(line.word(1), 1, Integer.MAX_VALUE);
         if (count.isEmpty()) {
-            line.explain("is not a whole number above 0, so the default applies");
+            line.explain("the value is not a whole number above 0, so the default applies");
             return count;
         }
         line.translated(0, 2);
         if (count.get() > most) {
-            notes.add(line, count.get() + " has become " + most + ", the maximum");
+            notes.add(line, count.get() + " was changed to " + most + ", the maximum");
         }
         return Optional.of(Math.min(count.get(), most));
     }
@@ -32,13 +32,13 @@ record Numbers(Notes notes) {
     /** The value of a line such as {@code interval 0.5}, within these bounds; empty for 0, which asks for the default. */
     Optional<Duration> seconds(Directive line, Duration least, Duration most) {
         if (!line.word(1).matches("[0-9]{1,9}(\\.[0-9]{0,9})?|\\.[0-9]{1,9}")) {
-            line.explain("is not a number of seconds, so the default applies");
+            line.explain("the value is not a number of seconds, so the default applies");
             return Optional.empty();
         }
         Duration given =
                 Duration.ofMillis(new BigDecimal(line.word(1)).movePointRight(3).longValue());
         if (given.isZero()) {
-            line.explain("is 0, so the default applies");
+            line.explain("the value is 0, so the default applies");
             return Optional.empty();
         }
         line.translated(0, 2);
@@ -50,8 +50,8 @@ record Numbers(Notes notes) {
         if (!taken.equals(given)) {
             notes.add(
                     line,
-                    "the " + what + " of " + DurationText.of(given) + " has become " + DurationText.of(taken)
-                            + ", the nearest that is possible");
+                    "the " + what + " of " + DurationText.of(given) + " was changed to " + DurationText.of(taken)
+                            + ", the nearest allowed value");
         }
         return taken;
     }

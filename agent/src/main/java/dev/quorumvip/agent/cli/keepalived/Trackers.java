@@ -45,7 +45,7 @@ final class Trackers {
     void define(Directive definition) {
         String keyword = definition.keyword().replace("vrrp_track_file", "track_file");
         if (definitions.putIfAbsent(List.of(keyword, definition.word(1)), definition) != null) {
-            definition.explain("is defined twice, and the first is used");
+            definition.explain("this name is defined twice, and only the first definition is used");
         }
     }
 
@@ -74,7 +74,7 @@ final class Trackers {
             }
             entry(kind, line, from, to).ifPresent(tracker -> {
                 if (trackers.stream().anyMatch(tracker::tracksTheSameAs)) {
-                    line.explain("is tracked twice, and the first is used");
+                    line.explain("this item is tracked twice, and only the first entry is used");
                 } else {
                     trackers.add(tracker);
                 }
@@ -88,7 +88,7 @@ final class Trackers {
                 kind == Kind.INTERFACE ? line : definitions.get(List.of(kind.definition, line.word(from)));
         if (definition == null) {
             line.explain("there is no " + kind.definition + " '" + line.word(from)
-                    + "' above this line, so keepalived ignores it");
+                    + "' above this line, so keepalived ignores the line");
             return Optional.empty();
         }
         Optional<Directive> usual = definition.last("weight");
@@ -106,7 +106,8 @@ final class Trackers {
     private Optional<Integer> weight(Directive line, int index) {
         Optional<Integer> weight = Numbers.integer(line.word(index), -HEAVIEST - 1, HEAVIEST + 1);
         if (weight.isEmpty()) {
-            notes.add(line, "the weight '" + line.word(index) + "' is not from -253 to 253, so the default applies");
+            notes.add(
+                    line, "the weight '" + line.word(index) + "' is not between -253 and 253, so the default applies");
         }
         return weight.map(value -> Math.clamp(value, -HEAVIEST, HEAVIEST));
     }
@@ -200,7 +201,9 @@ final class Trackers {
         if (process.isEmpty()
                 || quorum.filter(line -> !line.word(1).equals("1")).isPresent()
                 || !definition.all("quorum_max", "full_command", "param_match").isEmpty()) {
-            tracker.line().explain("not imported, since it tests more than a name: write a health check with pgrep");
+            tracker.line()
+                    .explain(
+                            "not imported, because the block tests more than a process name. Write a health check with pgrep");
             return Optional.empty();
         }
         quorum.ifPresent(line -> line.translated(0, 2));

@@ -47,13 +47,14 @@ final class Translation {
         if (known.isEmpty()) {
             vip.addresses.forEach(address -> names.put(address.key(), name));
         } else if (!name.equals(MachineVip.name(vip.at.word(1), taken -> false))) {
-            notes.add(vip.at, vip.at.word(1) + " is called " + name + ", as on the first machine with its address");
+            notes.add(
+                    vip.at,
+                    vip.at.word(1) + " is named " + name + ", after the first imported instance with the same address");
         }
         if (vips.computeIfAbsent(name, first -> new LinkedHashMap<>()).putIfAbsent(machine, vip) != null) {
             notes.warn(
                     vip.at,
-                    vip.at.word(1) + " is not imported: another machine has its addresses together with others, as "
-                            + name);
+                    vip.at.word(1) + " is not imported: its addresses already belong to the virtual IP " + name);
             vip.at.discard("is not imported");
         }
     }
@@ -116,7 +117,7 @@ final class Translation {
             notes.add(
                     first.at,
                     name + " is on " + String.join(" and ", devices)
-                            + ": each address goes to the interface with an address in its subnet, which every machine must have");
+                            + ". Each address uses the interface that is in the same subnet. Every machine needs such an interface");
         }
     }
 
@@ -142,7 +143,8 @@ final class Translation {
                         vip.at,
                         "the priority of " + name + " on " + machine + " ranges from " + vip.worstPriority() + " to "
                                 + vip.bestPriority()
-                                + ". keepalived limits it to 1 and 254, so machines that are equal there can differ here");
+                                + ". keepalived limits priorities to the range from 1 to 254. Machines that tie in "
+                                + "keepalived can therefore have different priorities in quorum-vip");
             }
         });
         return priorities;
@@ -202,7 +204,9 @@ final class Translation {
             programs.put(kind, command);
             String before = (vip.at.keyword().equals("vrrp_instance") ? "INSTANCE " : "GROUP ") + vip.at.word(1);
             if (kind.equals("notify") && !before.equals("INSTANCE " + name)) {
-                notes.add(line, "its first arguments are 'INSTANCE " + name + "' here, in place of '" + before + "'");
+                notes.add(
+                        line,
+                        "the program's first arguments are now 'INSTANCE " + name + "' instead of '" + before + "'");
             }
         });
         return programs;

@@ -26,8 +26,7 @@ record BindSettings(ElectSettingReader reader, VipManagerFile file) {
                     new ConfigSource.Flag(ElectFlag.LOCK_DELAY.option()),
                     "is " + DurationText.of(lockDelay) + ", but must be at least "
                             + DurationText.of(SHORTEST_LOCK_DELAY)
-                            + " with --bind: this machine may hold the VIP only while no other can get the lock, and after"
-                            + " the session ends that is the lock delay");
+                            + " with --bind. After a session ends, this machine must remove the VIP within the lock delay");
         }
         Optional<InetAddress> ip = required(VipManagerFile.IP, BindSettings::address);
         Optional<String> name = required(VipManagerFile.INTERFACE, text -> new InterfaceChoice.Named(text).name());
@@ -61,7 +60,7 @@ record BindSettings(ElectSettingReader reader, VipManagerFile file) {
             mask = Integer.parseInt(cidr.substring(cidr.indexOf('/') + 1));
         } catch (VipAddressException | NumberFormatException e) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not a netmask: write for example 24 or 255.255.255.0", e);
+                    "'" + text + "' is not a netmask: use a value such as 24 or 255.255.255.0", e);
         }
         return new VipAddress(ip, mask == -1 ? ip.getAddress().length * Byte.SIZE : mask);
     }

@@ -59,7 +59,7 @@ final class ConsulSettings {
     /** The scheme may be missing. As in Consul's client, {@code tls} wins over {@code http://}. */
     private static URI endpoint(String text, boolean tls) {
         if (text.startsWith("unix:")) {
-            throw new IllegalArgumentException("'" + text + "' is a Unix socket: give http:// or https://");
+            throw new IllegalArgumentException("'" + text + "' is a Unix socket: use an http:// or https:// address");
         }
         String withScheme = text.contains("://") ? text : "http://" + text;
         URI uri;
@@ -76,7 +76,7 @@ final class ConsulSettings {
                 || !plainPath
                 || uri.getRawQuery() != null) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not an address of Consul such as https://127.0.0.1:8501");
+                    "'" + text + "' is not a Consul address. Use a URL such as https://127.0.0.1:8501");
         }
         String spoken = tls ? "https" : scheme;
         // As in Consul's client and vip-manager, the default port is that of the scheme, and not 8500.
@@ -89,7 +89,7 @@ final class ConsulSettings {
         Optional<String> flag = reader.text(ElectFlag.TOKEN);
         Optional<String> flagFile = reader.text(ElectFlag.TOKEN_FILE);
         if (flag.isPresent() && flagFile.isPresent()) {
-            reader.problem("token", new ConfigSource.Flag("--token"), "is given together with --token-file: give one");
+            reader.problem("token", new ConfigSource.Flag("--token"), "cannot be used together with --token-file");
         }
         if (flagFile.isPresent()) {
             return inFile(flagFile.get(), new ConfigSource.Flag("--token-file"));
@@ -128,7 +128,7 @@ final class ConsulSettings {
             reader.problem(
                     missing,
                     new ConfigSource.EnvironmentVariable(missing),
-                    "is missing: a certificate and its key go together");
+                    "is missing: set both the client certificate and its key");
         }
         if (!tls.verify()) {
             reader.warning(

@@ -90,7 +90,7 @@ public final class ElectConfigLoader {
                                 text,
                                 SHORTEST_TTL,
                                 LONGEST_TTL,
-                                ", and Consul accepts less than 10s only if session_ttl_min allows it"))
+                                ". Consul accepts less than 10s only if session_ttl_min allows it"))
                 .orElse(DEFAULT_TTL);
         Duration lockDelay = reader.value(
                         ElectFlag.LOCK_DELAY,
@@ -142,7 +142,7 @@ public final class ElectConfigLoader {
             reader.problem(
                     VipManagerFile.DCS_TYPE,
                     file.source(VipManagerFile.DCS_TYPE),
-                    (type.isEmpty() ? "is missing, which means etcd to vip-manager" : "is '" + type + "'")
+                    (type.isEmpty() ? "is missing, so vip-manager uses etcd" : "is '" + type + "'")
                             + ": only consul is supported");
         }
     }
@@ -154,7 +154,7 @@ public final class ElectConfigLoader {
             reader.problem(
                     VipManagerFile.TRIGGER_KEY,
                     file.source(VipManagerFile.TRIGGER_KEY),
-                    "is required: the key that vip-manager watches");
+                    "is required: set it to the key that vip-manager watches");
         }
         return key;
     }

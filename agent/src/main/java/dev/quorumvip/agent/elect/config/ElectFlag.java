@@ -6,44 +6,53 @@ import java.util.Locale;
 public enum ElectFlag {
     VIP_MANAGER_CONFIG(
             "FILE",
-            "vip-manager's YAML file: dcs-type, dcs-endpoints, trigger-key, trigger-value and consul-token. With --bind, ip, netmask and interface are also read. Required."),
+            "vip-manager's YAML file (required). The command reads dcs-type, dcs-endpoints, trigger-key, "
+                    + "trigger-value and consul-token. With --bind, the command also reads ip, netmask and interface."),
     ENV_FILE(
             "FILE",
-            "File with Consul's variables, one NAME=VALUE per line, such as the systemd unit's environment file. Variables that are already set override it."),
-    CHECK_ID("ID", "A check of the Consul agent that must pass: this machine does not lead while it fails."),
+            "File with Consul's environment variables, one NAME=VALUE per line. Variables "
+                    + "that are already set in the environment override the file."),
+    CHECK_ID(
+            "ID",
+            "The ID of a health check of the Consul agent. While the check"
+                    + " fails, this machine cannot be the leader."),
     CHECK_URL(
             "URL",
-            "A URL that the Consul agent checks on behalf of this process; the URL must answer 2xx. Needs "
-                    + "service:write on \"quorumvip-elect\"."),
+            "A URL for the Consul agent to check. This machine can be the leader only while the URL "
+                    + "returns a 2xx status. The ACL token needs service:write on \"quorumvip-elect\"."),
     CHECK_INTERVAL("DURATION", "How often the Consul agent checks --check-url. Default: 2s"),
-    TTL("DURATION", "The session's TTL, 10s to 24h. It is renewed every half TTL. Default: 10s"),
+    TTL(
+            "DURATION",
+            "The TTL of the Consul session, from 10s to 24h. The session is"
+                    + " renewed after half of the TTL. Default: 10s"),
     LOCK_DELAY(
             "DURATION",
-            "How long Consul blocks the lock after a session ended without a clean stop, "
-                    + "0s to 60s; with --bind at least 1s. Use the same value on all machines. Default: 1s"),
+            "How long Consul blocks the lock after the leader's session ends unexpectedly, from 0s to 60s. "
+                    + "With --bind, the minimum is 1s. Use the same value on all machines. Default: 1s"),
     LIVENESS_TTL(
             "DURATION",
-            "If this process is silent for this long, the Consul agent ends the session. With 0 there "
-                    + "is no such check, and a killed process keeps the lock for up to twice the TTL. Needs "
-                    + "service:write on \"quorumvip-elect\". Default: the TTL"),
+            "If this process stops reporting for this long, the Consul agent ends the session. The value 0 "
+                    + "disables this check, so a killed process keeps the lock for up to twice the TTL. The ACL token "
+                    + "needs service:write on \"quorumvip-elect\". Default: the value of --ttl"),
     ADDR(
             "URL",
-            "Consul's address, such as https://127.0.0.1:8501, instead of dcs-endpoints. Prefer the Consul agent of this machine."),
-    TOKEN(
-            "TOKEN",
-            "The ACL token. Other users of this machine can see it in the process list, so --token-file is better."),
-    TOKEN_FILE("FILE", "A file with the ACL token. It is read for each request."),
+            "Consul's address, such as https://127.0.0.1:8501. This option overrides "
+                    + "dcs-endpoints. If possible, use the Consul agent on this machine."),
+    TOKEN("TOKEN", "The ACL token. Prefer --token-file, because other users can see this option in the process list."),
+    TOKEN_FILE("FILE", "A file with the ACL token. The file is read again for each request."),
     HOSTNAME(
             "NAME",
-            "The name to write into the key. Default: trigger-value, or else the host name up to its first dot"),
+            "The name that the leader writes to the Consul key. Default: "
+                    + "trigger-value if it is set, otherwise the short host name"),
     /** It takes no value, and is {@code true} if it was given. */
-    BIND("", "Bind the VIP in this process. vip-manager must not run at the same time."),
+    BIND("", "Add the VIP to the interface without vip-manager. Do not run vip-manager at the same time."),
     KERNEL_FENCE(
             "auto|required|off",
-            "With --bind: whether the kernel ends the lease with nftables if this process cannot. Default: auto"),
-    BIND_HTTP("HOST:PORT", "Serve /livez, /readyz and /metrics here. Default: off"),
-    LOG_FORMAT("text|json", "Default: text"),
-    LOG_LEVEL("LEVEL", "error, warn, info, debug or trace. Default: info");
+            "Whether to use the kernel fence with --bind. The fence uses nftables to block the VIP"
+                    + " when the lease expires, even if this process hangs. Default: auto"),
+    BIND_HTTP("HOST:PORT", "Serve /livez, /readyz and /metrics on this address. Default: off"),
+    LOG_FORMAT("text|json", "The log format. Default: text"),
+    LOG_LEVEL("LEVEL", "The log level: error, warn, info, debug or trace. Default: info");
 
     private final String parameter;
     private final String description;

@@ -31,16 +31,17 @@ record HostNameRule(ElectSettingReader reader, boolean besideVipManager) {
             reader.warning(
                     "hostname",
                     source,
-                    "'" + chosen + "' will be written to the key, but vip-manager on this machine compares with '"
-                            + compared + "'" + (trigger.isPresent() ? ", its trigger-value" : ", the host name")
-                            + ", and would never take the VIP: set trigger-value: " + chosen
+                    "'" + chosen + "' will be written to the key, but vip-manager on this machine expects '"
+                            + compared + "'" + (trigger.isPresent() ? " (its trigger-value)" : " (the host name)")
+                            + ". vip-manager would never take the VIP. Set trigger-value: " + chosen
                             + " in vip-manager.yml, or give --hostname=" + compared);
         } else if (besideVipManager && trigger.isPresent() && !chosen.equals(brief) && !chosen.equals(full)) {
             reader.warning(
                     VipManagerFile.TRIGGER_VALUE,
                     file.source(VipManagerFile.TRIGGER_VALUE),
                     "'" + chosen + "' is not this machine's host name '" + full
-                            + "': make sure that no other machine has the same trigger-value, or two would take the VIP");
+                            + "'. Make sure that no other machine has the same trigger-value."
+                            + " Otherwise both machines would take the VIP");
         }
         return chosen;
     }

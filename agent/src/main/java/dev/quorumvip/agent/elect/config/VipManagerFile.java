@@ -144,17 +144,16 @@ final class VipManagerFile {
             reader.warning(
                     name,
                     source,
-                    "means '" + key + "' to vip-manager up to version 4, and version 5 ignores it: write '" + instead
-                            + "' instead, which every version understands");
+                    "is a former name of '" + key + "', which vip-manager 5 ignores: write '" + instead + "' instead");
         } else if (requireNonNull(values.get(key)).former()) {
-            problem(key, source(key), "has two values by two former names: write '" + key + "' instead");
+            problem(key, source(key), "is set twice, under two former names: write '" + key + "' instead");
         } else {
             reader.warning(
                     name,
                     source,
-                    "has another value than '" + key
-                            + "', which is used: vip-manager up to version 4 does not start with"
-                            + " both, and version 5 ignores '" + name + "'. Remove that line");
+                    "differs from '" + key
+                            + "', which takes precedence. Up to version 4, vip-manager does "
+                            + "not start with both keys. Version 5 ignores '" + name + "'. Remove that line");
         }
     }
 
@@ -179,13 +178,13 @@ final class VipManagerFile {
             }
             found = "but '" + text + "' is "
                     + (json.isTextual()
-                            ? "a text"
+                            ? "a string"
                             : (json.isBoolean() ? "a boolean" : "a number") + ": put it in quotes");
         }
         String wanted = switch (key) {
-            case DCS_ENDPOINTS -> "a list of texts";
+            case DCS_ENDPOINTS -> "a list of strings";
             case NETMASK -> "a number";
-            default -> "a text";
+            default -> "a string";
         };
         problem(key, new ConfigSource.YamlLine(file, value.line()), "must be " + wanted + ", " + found);
         return Optional.empty();

@@ -127,8 +127,9 @@ public final class ConsulClient {
             return Optional.of("the agent at " + agent + " shows no check with the id '" + checkId + "'"
                     + (checks.isEmpty()
                             ? ""
-                            : "; it has " + checks.keySet().stream().sorted().collect(Collectors.joining(", ")))
-                    + ". To see it, a token needs service:read for a service's check, node:read for a node's");
+                            : ". Its checks are "
+                                    + checks.keySet().stream().sorted().collect(Collectors.joining(", ")))
+                    + ". A token needs service:read to see a service check, and node:read to see a node check");
         }
         if (check.status().equals("critical")) {
             throw new ConsulException(

@@ -92,7 +92,7 @@ public final class HttpConsulPort implements ConsulPort, AutoCloseable {
             case HttpConnectTimeoutException e ->
                 new ConsulException(ConsulTrouble.UNREACHABLE, endpoint + ": connecting timed out");
             case ConnectException e ->
-                new ConsulException(ConsulTrouble.UNREACHABLE, endpoint + ": no connection: " + notConnected(e));
+                new ConsulException(ConsulTrouble.UNREACHABLE, endpoint + ": " + notConnected(e));
             case IOException e -> new ConsulException(ConsulTrouble.UNREACHABLE, endpoint + ": " + deepest(e));
             case null, default -> throw new IllegalStateException("the request to " + endpoint + " failed", failure);
         };
@@ -174,7 +174,7 @@ public final class HttpConsulPort implements ConsulPort, AutoCloseable {
     /** For a refused connection the JDK only says that the channel is closed. */
     private static String notConnected(ConnectException e) {
         return switch (e.getCause()) {
-            case ClosedChannelException refused -> "connection refused at that address. Does Consul run there?";
+            case ClosedChannelException refused -> "connection refused. Check that Consul is running at that address";
             case UnresolvedAddressException unknown -> "the name cannot be resolved";
             case null, default -> deepest(e);
         };

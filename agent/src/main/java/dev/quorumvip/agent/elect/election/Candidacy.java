@@ -143,7 +143,7 @@ final class Candidacy {
                 proofs.failed(why, now);
                 // There is no need to report this if a later request was answered already.
                 if (why.trouble() == ConsulTrouble.LIMITED || !rules.holdsVip() || !lease.isFresh(now)) {
-                    noAnswer("nothing confirms that this node still has the lock", why, now);
+                    noAnswer("cannot confirm that this node still has the lock", why, now);
                 }
             }
             case ElectionEvent.AcquireAnswered(String id, long sentAt, boolean taken) ->
@@ -273,7 +273,7 @@ final class Candidacy {
     /** Adds the requests that are due to the actions, and the times when others will be due to {@code wakeUps}. */
     void sendDue(long now, List<Long> wakeUps) {
         if (lease.isOver(now)) {
-            resign("nothing confirmed in time that the session is valid");
+            resign("Consul did not confirm the session in time");
             proofs.restart(now);
             watchAgain();
             if (rewritten) {

@@ -136,7 +136,7 @@ public final class ElectionMachine {
     private void stop(long now) {
         stopped = true;
         if (candidacy != null) {
-            candidacy.resign("told to stop");
+            candidacy.resign("the elector is stopping");
             actions.add(new ElectionAction.ReleaseAndEnd(candidacy.session(), candidacy.isPreviousOver(now)));
             candidacy = null;
         } else if (!sessions.isPending()) {

@@ -191,9 +191,8 @@ public final class VipHold {
             if (!removed.isEmpty()) {
                 LOG.atWarn()
                         .addKeyValue("address", removed)
-                        .log(
-                                "another program had added the VIP to this machine, and it was removed. Is vip-manager still"
-                                        + " running?");
+                        .log("another program had added the VIP to this machine. The VIP was "
+                                + "removed. Check whether vip-manager is still running");
             }
         } catch (IOException e) {
             listener.fault("cannot remove the VIP that another program has added to this machine", e);

@@ -35,13 +35,13 @@ class AnswerRouteCheckTest {
         assertThat(run("eth0").level()).isEqualTo(Finding.Level.OK);
         assertThat(run("eth1").toString())
                 .startsWith("WARN")
-                .contains("reply traffic of a VIP on eth1 to clients behind a router leaves by eth0", "--gateway");
+                .contains("replies from a VIP on eth1 to clients behind a router leave through eth0", "--gateway");
     }
 
     @Test
     void looksAtTheVipsThatAreHere() throws IOException {
         addresses.bind(ETH1, VIP, 32, Duration.ofSeconds(1));
-        assertThat(run("eth0").toString()).startsWith("WARN").contains("reply traffic of 203.0.113.5");
+        assertThat(run("eth0").toString()).startsWith("WARN").contains("replies from 203.0.113.5");
         routes.addAll(List.of(new VipRoute.ByGateway(ETH1, VIP, InetAddress.ofLiteral("203.0.113.1"))));
         assertThat(run("eth0").level()).isEqualTo(Finding.Level.OK);
     }

@@ -40,7 +40,7 @@ class HookCheckTest {
         assertThat(check(Optional.empty()))
                 .isEqualTo(Finding.fail("hook of web", program + " cannot be executed", "chmod a+rx " + program));
         Files.delete(program);
-        assertThat(check(Optional.empty()).detail()).isEqualTo(program + " is not there");
+        assertThat(check(Optional.empty()).detail()).isEqualTo(program + " does not exist");
     }
 
     @Test

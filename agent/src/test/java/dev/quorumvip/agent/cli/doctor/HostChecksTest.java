@@ -51,8 +51,8 @@ class HostChecksTest {
     void libpcapIsFoundUnderAnyOfItsNames() {
         assertThat(ProcessChecks.libpcap(List.of("libquorumvip-none.so.7")))
                 .hasToString(
-                        "FAIL  libpcap                   cannot be loaded, needed to announce addresses  → install it:"
-                                + " apt-get install libpcap0.8, or dnf install libpcap");
+                        "FAIL  libpcap                   cannot be loaded. The agent needs libpcap to announce addresses  → run"
+                                + " 'apt-get install libpcap0.8' or 'dnf install libpcap'");
         assertThat(ProcessChecks.libpcap(List.of("libquorumvip-none.so.7", "libc.so.6")))
                 .isEqualTo(Finding.ok("libpcap", "libc.so.6 loads"));
     }
@@ -95,7 +95,7 @@ class HostChecksTest {
                 .isEqualTo(Finding.ok("monotonic clock", "advances by 25 ns at a time"));
         assertThat(clock(LongStream.iterate(0, t -> t + 10_000_000)).detail()).contains("too coarse");
         assertThat(clock(LongStream.of(5, 6, 2)).detail()).isEqualTo("went back by 4 ns");
-        assertThat(clock(LongStream.generate(() -> 7)).detail()).isEqualTo("stands still");
+        assertThat(clock(LongStream.generate(() -> 7)).detail()).isEqualTo("does not advance");
         assertThat(ProcessChecks.monotonicClock(System::nanoTime).level()).isEqualTo(Level.OK);
     }
 
@@ -105,13 +105,14 @@ class HostChecksTest {
         assertThat(iface("eth0")).isEqualTo(Finding.ok("interface eth0", "is up with carrier"));
 
         host.file("/sys/class/net/eth0/carrier", "0\n");
-        assertThat(iface("eth0").detail()).isEqualTo("has no carrier, so it holds no VIP");
+        assertThat(iface("eth0").detail()).isEqualTo("has no carrier, so it cannot hold a VIP");
         assertThat(iface("eth0").level()).isEqualTo(Level.FAIL);
 
         host.flags("eth0", "0x1002");
         assertThat(iface("eth0")).isEqualTo(Finding.fail("interface eth0", "is down", "ip link set eth0 up"));
 
-        assertThat(iface("eth1")).isEqualTo(Finding.fail("interface eth1", "does not exist", "name one of: lo, eth0"));
+        assertThat(iface("eth1"))
+                .isEqualTo(Finding.fail("interface eth1", "does not exist", "set --iface to one of: lo, eth0"));
     }
 
     @Test
@@ -141,7 +142,7 @@ class HostChecksTest {
         assertThat(check.run())
                 .isEqualTo(Finding.warn(
                         "arp_ignore",
-                        "eth1 would answer ARP for a VIP on eth0 if on the same segment",
+                        "eth1 would answer ARP for a VIP on eth0. This matters if the interfaces share a network segment",
                         "sysctl -w net.ipv4.conf.all.arp_ignore=1"));
 
         host.ipv4("eth1", "arp_ignore", 1);

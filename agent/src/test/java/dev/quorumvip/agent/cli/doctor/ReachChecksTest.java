@@ -67,7 +67,8 @@ class ReachChecksTest {
         Path file = Files.writeString(temp.resolve("file"), "x");
 
         assertThat(new DataDirectoryCheck(file, System::nanoTime).run())
-                .isEqualTo(Finding.fail("data directory", file + " is not a directory", "name another --data-dir"));
+                .isEqualTo(
+                        Finding.fail("data directory", file + " is not a directory", "set --data-dir to a directory"));
     }
 
     @Test
@@ -139,7 +140,7 @@ class ReachChecksTest {
         }
 
         assertThat(peer(peer).level()).isEqualTo(Level.WARN);
-        assertThat(peer(peer).mend()).isEqualTo("start the agent there, if it does not run");
+        assertThat(peer(peer).mend()).isEqualTo("make sure that the agent is running on the peer");
     }
 
     @Test

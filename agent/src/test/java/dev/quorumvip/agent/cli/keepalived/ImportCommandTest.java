@@ -198,8 +198,9 @@ class ImportCommandTest {
                         .filter(line -> line.startsWith("# "))
                         .map(line -> line.replace(config.toString(), "k")))
                 .anySatisfy(line -> assertThat(line).startsWith("# Give the cluster three machines"))
-                .anySatisfy(line -> assertThat(line).startsWith("# k line 4: nopreempt: keepalived ignores it"))
-                .anySatisfy(line -> assertThat(line).startsWith("# k line 7: priorty: unknown"))
+                .anySatisfy(
+                        line -> assertThat(line).startsWith("# k line 4: nopreempt: keepalived ignores this setting"))
+                .anySatisfy(line -> assertThat(line).startsWith("# k line 7: priorty: this keyword is unknown"))
                 .anySatisfy(line -> assertThat(line).startsWith("# k line 10: chk: there is no vrrp_script 'chk'"))
                 .anySatisfy(line -> assertThat(line).startsWith("# k line 11: 10.0.0.0/8: not imported"))
                 .anySatisfy(line ->

@@ -107,7 +107,7 @@ class ElectConfigLoaderTest {
                 .singleElement()
                 .asString()
                 .startsWith("nodename (")
-                .contains("another value than 'trigger-value', which is used");
+                .contains("differs from 'trigger-value', which takes precedence");
         assertThat(load(COMPLETE + "nodename:\nhost: c\n").hostname()).isEqualTo("c");
         assertThat(problems(COMPLETE + "nodename: b\nhost: c\n"))
                 .singleElement()
@@ -333,7 +333,7 @@ class ElectConfigLoaderTest {
         assertThat(warnings(COMPLETE))
                 .singleElement()
                 .asString()
-                .contains("'a' will be written", "compares with 'a.example.com'", "--hostname=a.example.com");
+                .contains("'a' will be written", "expects 'a.example.com'", "--hostname=a.example.com");
     }
 
     @Test
@@ -351,7 +351,7 @@ class ElectConfigLoaderTest {
         assertThat(load(yaml).hostname()).isEqualTo("db-a");
         assertThat(warnings(yaml)).singleElement().asString().contains("no other machine has the same");
         flags.put("hostname", "a");
-        assertThat(warnings(yaml)).singleElement().asString().contains("compares with 'db-a', its trigger-value");
+        assertThat(warnings(yaml)).singleElement().asString().contains("expects 'db-a' (its trigger-value)");
     }
 
     @Test

@@ -229,7 +229,7 @@ class ConsulClientTest {
         assertThat(consul.verify(URI.create(A), "slow")).isEmpty();
         assertThat(verifying("db").trouble()).isEqualTo(ConsulTrouble.CHECK_CRITICAL);
         assertThat(consul.verify(URI.create(A), "none").orElseThrow())
-                .contains("'none'", "it has db, slow, web", "service:read", "node:read");
+                .contains("'none'", "Its checks are db, slow, web", "service:read", "node:read");
         assertThat(consul.verify(URI.create(A), "web").orElseThrow())
                 .as("no check is visible")
                 .contains("service:read", "node:read");

@@ -57,7 +57,7 @@ class HttpConsulPortTest {
     @Test
     void reportsThatNobodyListens() throws IOException {
         server.close();
-        assertThat(asking(Duration.ofSeconds(20)).text()).contains("connection refused at that address");
+        assertThat(asking(Duration.ofSeconds(20)).text()).contains("connection refused. Check that Consul");
     }
 
     private ConsulException asking(Duration limit) {

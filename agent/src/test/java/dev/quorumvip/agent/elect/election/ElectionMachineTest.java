@@ -428,7 +428,8 @@ class ElectionMachineTest {
     @Test
     void stopsLeadingBeforeItReleasesTheLock() {
         leading(100);
-        assertThat(at(200, new Stop())).containsExactly(new Resign("told to stop"), new ReleaseAndEnd(MINE, true));
+        assertThat(at(200, new Stop()))
+                .containsExactly(new Resign("the elector is stopping"), new ReleaseAndEnd(MINE, true));
         assertThat(at(300, new Tick())).isEmpty();
     }
 
