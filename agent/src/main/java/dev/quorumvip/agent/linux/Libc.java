@@ -30,6 +30,7 @@ public final class Libc {
     public static final int SO_SNDBUFFORCE = 32;
     public static final int SO_RCVBUFFORCE = 33;
     public static final int IPPROTO_TCP = 6;
+    public static final int IPPROTO_UDP = 17;
     public static final int IPPROTO_RAW = 255;
     public static final int TCP_MAXSEG = 2;
     public static final int SOL_NETLINK = 270;

@@ -8,7 +8,6 @@ import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -21,6 +20,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Passes each VIP to the advertiser that its definition names. If that changes, a held VIP stays bound and goes to the new one.
@@ -78,7 +78,11 @@ public final class Advertisers implements Advertiser {
         List<AssignedVip> clear = layer2.advertisable(ofLayer2);
         if (changed || clear != probed) {
             probed = clear;
-            advertisable = ofOthers.isEmpty() ? clear : inGrantOrder(clear, ofOthers);
+            advertisable = ofOthers.isEmpty()
+                    ? clear
+                    : Stream.concat(clear.stream(), ofOthers.stream())
+                            .sorted(Comparator.comparing(AssignedVip::grant))
+                            .toList();
         }
         return advertisable;
     }
@@ -100,13 +104,6 @@ public final class Advertisers implements Advertiser {
     private static AssignedVip withoutProbe(AssignedVip vip) {
         return new AssignedVip(
                 vip.vip(), vip.grant(), vip.addresses(), vip.interfaceChoice(), false, Optional.empty(), vip.change());
-    }
-
-    private static List<AssignedVip> inGrantOrder(List<AssignedVip> some, List<AssignedVip> more) {
-        List<AssignedVip> all = new ArrayList<>(some);
-        all.addAll(more);
-        all.sort(Comparator.comparing(AssignedVip::grant));
-        return all;
     }
 
     /** A VIP that was just renamed or deleted has no definition under its name, and keeps its mode. */

@@ -5,9 +5,8 @@ import dev.quorumvip.agent.linux.netlink.NeighborTable;
 import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
 import dev.quorumvip.agent.linux.netlink.TcpSockets;
 import dev.quorumvip.agent.linux.nftables.MachineNat;
-import dev.quorumvip.agent.linux.nftables.TranslatedConnections;
+import dev.quorumvip.agent.linux.nftables.TrackedConnections;
 import dev.quorumvip.agent.model.protocol.Clients.Connection;
-import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.connection.ConnectionTable;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -21,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /** The connections of the calling thread's network namespace. Needs CAP_NET_ADMIN and CAP_NET_RAW, and keeps nothing open. */
 public final class LinuxConnectionTable implements ConnectionTable {
@@ -71,7 +69,7 @@ public final class LinuxConnectionTable implements ConnectionTable {
         List<Entry> found = new ArrayList<>(TcpSockets.list(ips, limit));
         String tracked = read(TRACKED_CONNECTIONS).strip();
         if (found.size() < limit && !tracked.isEmpty() && !tracked.equals("0")) {
-            found.addAll(TranslatedConnections.list(ips, limit - found.size()));
+            found.addAll(TrackedConnections.translated(ips, limit - found.size()));
         }
         return found;
     }
@@ -83,9 +81,7 @@ public final class LinuxConnectionTable implements ConnectionTable {
 
     @Override
     public Set<InetAddress> localAddresses() throws IOException {
-        try (RtnlAddressTable addresses = RtnlAddressTable.open()) {
-            return addresses.list().stream().map(BoundAddress::ip).collect(Collectors.toSet());
-        }
+        return RtnlAddressTable.localAddresses();
     }
 
     @Override

@@ -58,12 +58,8 @@ final class RawSocket implements AutoCloseable {
         // With protocol 0 it receives nothing until it has its filter and is bound.
         RawSocket socket = new RawSocket(Libc.AF_PACKET, Libc.SOCK_DGRAM, 0);
         socket.set(Libc.SO_RCVBUFFORCE, Netlink.words(BUFFER_BYTES));
-        byte[] timeval = nativeBuffer(16)
-                .putLong(patience.toSeconds())
-                .putLong(patience.toNanosPart() / 1_000)
-                .array();
         byte[] everywhere = linkAddress(ETH_P_ALL, 0, MacAddress.ZERO);
-        if (!socket.set(Libc.SO_RCVTIMEO, timeval)
+        if (!socket.set(Libc.SO_RCVTIMEO, Netlink.timeval(patience))
                 || !filter(sources).attachTo(socket.fd)
                 || Libc.bind(socket.fd, everywhere, everywhere.length) < 0) {
             int errno = Libc.errno();
@@ -87,10 +83,7 @@ final class RawSocket implements AutoCloseable {
             return filter.pass();
         }
         return filter.then(SocketFilter.A_IS_WORD_AT_K, four ? 12 : 20) // the last word of the source address
-                .passOnly(sources.stream()
-                        .map(InetAddress::getAddress)
-                        .mapToInt(ip -> ByteBuffer.wrap(ip).getInt(ip.length - Integer.BYTES))
-                        .toArray());
+                .passOnly(sources);
     }
 
     /** Makes routing rules for this source apply. False if the address is not on this machine. */

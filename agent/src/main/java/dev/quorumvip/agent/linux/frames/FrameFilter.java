@@ -10,8 +10,6 @@ import dev.quorumvip.agent.linux.netlink.SocketFilter;
 import dev.quorumvip.agent.serving.layer2.announcement.ArpPacket;
 import dev.quorumvip.agent.serving.layer2.announcement.Interest;
 import dev.quorumvip.agent.serving.layer2.announcement.NdpPacket;
-import java.net.InetAddress;
-import java.util.Set;
 
 /**
  * Has the kernel drop the frames that a listener does not need, since each one would wake the agent.
@@ -34,7 +32,7 @@ final class FrameFilter {
 
     /** Passes what is needed for this interest. */
     static SocketFilter of(Interest interest) {
-        return with(passOnly(interest.claims()), passOnly(interest.probes()));
+        return with(new SocketFilter().passOnly(interest.claims()), new SocketFilter().passOnly(interest.probes()));
     }
 
     /** Passes all ARP and neighbour discovery frames of other machines. */
@@ -70,17 +68,5 @@ final class FrameFilter {
                 .append(ipv6)
                 .append(arp)
                 .append(claims);
-    }
-
-    private static SocketFilter passOnly(Set<InetAddress> addresses) {
-        int[] ends = new int[addresses.size()];
-        int next = 0;
-        for (InetAddress address : addresses) {
-            for (byte octet : address.getAddress()) {
-                ends[next] = ends[next] << Byte.SIZE | Byte.toUnsignedInt(octet);
-            }
-            next++;
-        }
-        return new SocketFilter().passOnly(ends);
     }
 }

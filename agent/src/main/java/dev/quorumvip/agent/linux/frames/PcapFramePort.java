@@ -5,7 +5,6 @@ import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePortException.Reason;
 import dev.quorumvip.agent.serving.layer2.announcement.Interest;
-import java.util.concurrent.locks.ReentrantLock;
 import org.pcap4j.core.NotOpenException;
 import org.pcap4j.core.PcapHandle;
 import org.pcap4j.core.PcapNativeException;
@@ -27,7 +26,6 @@ final class PcapFramePort implements FramePort {
     private final PcapHandle handle;
     private final int socket;
     private final FrameListener listener;
-    private final ReentrantLock sending = new ReentrantLock();
     private final Thread receiver;
     private volatile boolean closed;
 
@@ -45,8 +43,7 @@ final class PcapFramePort implements FramePort {
     }
 
     @Override
-    public void send(byte[] frame) throws FramePortException {
-        sending.lock();
+    public synchronized void send(byte[] frame) throws FramePortException {
         try {
             if (closed) {
                 throw closedException();
@@ -56,25 +53,17 @@ final class PcapFramePort implements FramePort {
             throw new FramePortException(Reason.FAILED, interfaceName, "frame not sent: " + e.getMessage(), e);
         } catch (NotOpenException e) {
             throw closedException();
-        } finally {
-            sending.unlock();
         }
     }
 
     @Override
-    public void listenFor(Interest interest) throws FramePortException {
-        sending.lock();
-        try {
-            if (closed) {
-                throw closedException();
-            }
-            // The kernel has room for some hundred addresses, or some thousand (net.core.optmem_max).
-            if (!FrameFilter.of(interest).attachTo(socket)
-                    && !FrameFilter.ofAll().attachTo(socket)) {
-                throw new FramePortException(Reason.FAILED, interfaceName, "the kernel refused a filter", null);
-            }
-        } finally {
-            sending.unlock();
+    public synchronized void listenFor(Interest interest) throws FramePortException {
+        if (closed) {
+            throw closedException();
+        }
+        // The kernel has room for some hundred addresses, or some thousand (net.core.optmem_max).
+        if (!FrameFilter.of(interest).attachTo(socket) && !FrameFilter.ofAll().attachTo(socket)) {
+            throw new FramePortException(Reason.FAILED, interfaceName, "the kernel refused the packet filter", null);
         }
     }
 
@@ -96,13 +85,8 @@ final class PcapFramePort implements FramePort {
         }
     }
 
-    private void stopSending() {
-        sending.lock();
-        try {
-            closed = true;
-        } finally {
-            sending.unlock();
-        }
+    private synchronized void stopSending() {
+        closed = true;
     }
 
     private void receive() {
@@ -111,11 +95,11 @@ final class PcapFramePort implements FramePort {
             handle.loop(WITHOUT_END, (RawPacketListener) this::received);
         } catch (InterruptedException | NotOpenException e) {
             // This is how pcap4j reports breakLoop.
-            log.atDebug().addKeyValue("interface", interfaceName).log("no more frames");
+            log.atDebug().addKeyValue("interface", interfaceName).log("stopped receiving frames");
         } catch (PcapNativeException e) {
             if (!closed) {
                 listener.onFailure(new FramePortException(
-                        Reason.FAILED, interfaceName, "receives no more frames: " + e.getMessage(), e));
+                        Reason.FAILED, interfaceName, "cannot receive frames any more: " + e.getMessage(), e));
             }
         } finally {
             stopSending();

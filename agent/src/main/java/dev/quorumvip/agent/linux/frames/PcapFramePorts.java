@@ -104,12 +104,14 @@ public final class PcapFramePorts implements FramePorts {
         } catch (PcapNativeException e) {
             throw refused(interfaceName, e);
         } catch (NotOpenException e) {
-            throw new FramePortException(Reason.FAILED, interfaceName, "closed while it was being opened", e);
+            throw new FramePortException(
+                    Reason.FAILED, interfaceName, "the capture handle was closed while it was being opened", e);
         } catch (LinkageError e) {
             throw new FramePortException(
                     Reason.LIBPCAP_MISSING,
                     interfaceName,
-                    "libpcap cannot be loaded; install the package libpcap0.8 (libpcap on Fedora and its like)",
+                    "libpcap cannot be loaded. Install the package libpcap0.8 (Debian, Ubuntu) or libpcap "
+                            + "(Fedora, RHEL)",
                     e);
         }
     }
@@ -122,7 +124,10 @@ public final class PcapFramePorts implements FramePorts {
         } catch (FramePortException e) {
             throw e;
         } catch (IOException | UncheckedIOException e) {
-            log.atDebug().setCause(e).addKeyValue("interface", interfaceName).log("left to libpcap to look up");
+            log.atDebug()
+                    .setCause(e)
+                    .addKeyValue("interface", interfaceName)
+                    .log("cannot list the interfaces: libpcap will look up the interface");
         }
     }
 
@@ -131,7 +136,7 @@ public final class PcapFramePorts implements FramePorts {
             throw new FramePortException(
                     Reason.NOT_ETHERNET,
                     interfaceName,
-                    "carries " + handle.getDlt().name() + ", not Ethernet",
+                    "the link type is " + handle.getDlt().name() + ", not Ethernet",
                     null);
         }
     }
@@ -140,14 +145,18 @@ public final class PcapFramePorts implements FramePorts {
         int code = e.getReturnCode() == null ? PCAP_ERROR : e.getReturnCode();
         return switch (code) {
             case PCAP_ERROR_PERM_DENIED ->
-                failure(Reason.NO_CAPABILITY, interfaceName, "frames need CAP_NET_RAW, which this process lacks", e);
-            case PCAP_ERROR_NO_SUCH_DEVICE -> failure(Reason.NO_SUCH_INTERFACE, interfaceName, "no such interface", e);
-            case PCAP_ERROR_IFACE_NOT_UP -> failure(Reason.LINK_DOWN, interfaceName, "is down", e);
-            default -> failure(Reason.FAILED, interfaceName, "could not be opened: " + e.getMessage(), e);
+                new FramePortException(
+                        Reason.NO_CAPABILITY,
+                        interfaceName,
+                        "this process lacks CAP_NET_RAW, which is needed to send and receive Ethernet frames",
+                        e);
+            case PCAP_ERROR_NO_SUCH_DEVICE ->
+                new FramePortException(Reason.NO_SUCH_INTERFACE, interfaceName, "no such interface", e);
+            case PCAP_ERROR_IFACE_NOT_UP ->
+                new FramePortException(Reason.LINK_DOWN, interfaceName, "the interface is down", e);
+            default ->
+                new FramePortException(
+                        Reason.FAILED, interfaceName, "the interface could not be opened: " + e.getMessage(), e);
         };
-    }
-
-    private static FramePortException failure(Reason reason, String interfaceName, String detail, Exception cause) {
-        return new FramePortException(reason, interfaceName, detail, cause);
     }
 }

@@ -2,8 +2,8 @@ package dev.quorumvip.agent.linux.host;
 
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.Subnets;
+import dev.quorumvip.agent.serving.holder.Subnet;
 import java.io.UncheckedIOException;
-import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
@@ -19,7 +19,8 @@ public final class LocalSubnets implements Subnets {
                     // What follows a colon is the label of an address.
                     .filter(link -> allows(where, link.getName().replaceFirst(":.*", "")))
                     .flatMap(link -> link.getInterfaceAddresses().stream())
-                    .filter(own -> contains(own, ip))
+                    .filter(own -> own.getNetworkPrefixLength() > 0)
+                    .filter(own -> new Subnet(own.getAddress(), own.getNetworkPrefixLength()).contains(ip))
                     .mapToInt(InterfaceAddress::getNetworkPrefixLength)
                     .max();
         } catch (SocketException e) {
@@ -33,18 +34,5 @@ public final class LocalSubnets implements Subnets {
             case InterfaceChoice.Matching pattern -> pattern.matches(link);
             case InterfaceChoice.NodeDefault(), InterfaceChoice.BySubnet() -> true;
         };
-    }
-
-    /** A single address, such as a virtual IP that an agent has bound, has no subnet. */
-    private static boolean contains(InterfaceAddress own, InetAddress ip) {
-        byte[] network = own.getAddress().getAddress();
-        int length = own.getNetworkPrefixLength();
-        if (network.length != ip.getAddress().length || length < 1 || length >= network.length * Byte.SIZE) {
-            return false;
-        }
-        int differing = new BigInteger(1, network)
-                .xor(new BigInteger(1, ip.getAddress()))
-                .bitLength();
-        return differing <= network.length * Byte.SIZE - length;
     }
 }

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.serving.address.BoundAddress;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -62,6 +63,14 @@ record AddressMessage(
         long without = flags & ~Rtnetlink.IFA_F_NOPREFIXROUTE;
         return new AddressMessage(
                 ip, prefixLength, scope, interfaceIndex, without, protocol, preferredSeconds, validSeconds);
+    }
+
+    /** All addresses, in the kernel's order. */
+    static List<AddressMessage> list(NetlinkChannel channel) throws NetlinkException {
+        NetlinkWriter request = NetlinkWriter.dump(Rtnetlink.RTM_GETADDR)
+                .u8(Rtnetlink.AF_UNSPEC)
+                .bytes(new byte[7]); // ifa_prefixlen to ifa_index
+        return channel.exchange(request, "list addresses", AddressMessage::parse);
     }
 
     static AddressMessage parse(PacketReader in) throws PacketFormatException {

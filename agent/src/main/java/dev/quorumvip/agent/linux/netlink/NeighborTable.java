@@ -9,7 +9,7 @@ public final class NeighborTable {
 
     /** The neighbors whose MAC address is known. */
     public static List<NeighborEntry> resolved() throws NetlinkException {
-        try (RtnlChannel channel = RtnlChannel.open()) {
+        try (NetlinkChannel channel = NetlinkChannel.open()) {
             return channel.exchange(NeighbourEntry.dump(), "list neighbors", NeighbourEntry::parse).stream()
                     .filter(NeighbourEntry::isResolved)
                     .flatMap(entry -> entry

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.linux.netlink;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
 
 /** Constants of {@code linux/netlink.h} with their names there. All families of netlink(7) share them. */
 public final class Netlink {
@@ -26,6 +27,15 @@ public final class Netlink {
     /** How many bytes of padding follow {@code length} bytes: messages and attributes start at multiples of four. */
     static int padding(int length) {
         return -length & 3;
+    }
+
+    /** {@code struct timeval}. */
+    public static byte[] timeval(Duration time) {
+        return ByteBuffer.allocate(2 * Long.BYTES)
+                .order(ByteOrder.nativeOrder())
+                .putLong(time.toSeconds())
+                .putLong(time.toNanosPart() / 1_000)
+                .array();
     }
 
     /** Numbers of 32 bits, one after the other, in the machine's byte order. */

@@ -31,8 +31,9 @@ public final class NetlinkSocket implements AutoCloseable {
     public enum Family {
         /** Addresses and links: rtnetlink(7). */
         ROUTE(Libc.NETLINK_ROUTE),
-        /** Packet filters: {@code linux/netfilter/nfnetlink.h}. */
+        /** Sockets: sock_diag(7). */
         SOCK_DIAG(Libc.NETLINK_SOCK_DIAG),
+        /** Packet filters: {@code linux/netfilter/nfnetlink.h}. */
         NETFILTER(Libc.NETLINK_NETFILTER);
 
         private final int number;
@@ -55,12 +56,7 @@ public final class NetlinkSocket implements AutoCloseable {
         socket.setOption(Libc.SOL_NETLINK, Libc.NETLINK_CAP_ACK, 1);
         // A transaction of nf_tables is one datagram, however much it changes. The usual limit is 200 KiB.
         socket.setOption(Libc.SOL_SOCKET, Libc.SO_SNDBUFFORCE, LONGEST_REQUEST);
-        byte[] timeval = ByteBuffer.allocate(16)
-                .order(ByteOrder.nativeOrder())
-                .putLong(answerTimeout.toSeconds())
-                .putLong(answerTimeout.toNanosPart() / 1000)
-                .array();
-        if (!socket.setOption(Libc.SOL_SOCKET, Libc.SO_RCVTIMEO, timeval)) {
+        if (!socket.setOption(Libc.SOL_SOCKET, Libc.SO_RCVTIMEO, Netlink.timeval(answerTimeout))) {
             int errno = Libc.errno();
             socket.close();
             throw new NetlinkException(errno, "set the time-out of a netlink socket");

@@ -10,7 +10,7 @@ import java.util.Arrays;
  * order, unless a method says otherwise.
  */
 public final class NetlinkWriter {
-    static final int CAPACITY = 80; // an IPv4 address request takes 76 bytes, a link request 56
+    private static final int CAPACITY = 80; // an IPv4 address request takes 76 bytes, a link request 56
     private static final boolean BIG_ENDIAN = ByteOrder.nativeOrder() == ByteOrder.BIG_ENDIAN;
     private static final int SEQUENCE_AT = 8;
 
@@ -99,7 +99,7 @@ public final class NetlinkWriter {
     public NetlinkWriter nested(int type, Content content) {
         int start = length;
         content.writeTo(header(type | NESTED, 0));
-        put(out, start, length - start, Short.BYTES, BIG_ENDIAN);
+        put(start, length - start, Short.BYTES, BIG_ENDIAN);
         return this;
     }
 
@@ -116,13 +116,8 @@ public final class NetlinkWriter {
     }
 
     private void complete(int sequence) {
-        put(out, 0, length, Integer.BYTES, BIG_ENDIAN);
-        setSequence(out, 0, sequence);
-    }
-
-    /** Changes the sequence number of the message that begins at this offset. */
-    static void setSequence(byte[] datagram, int offset, int sequence) {
-        put(datagram, offset + SEQUENCE_AT, sequence, Integer.BYTES, BIG_ENDIAN);
+        put(0, length, Integer.BYTES, BIG_ENDIAN);
+        put(SEQUENCE_AT, sequence, Integer.BYTES, BIG_ENDIAN);
     }
 
     /** {@code struct nlattr}. Its length includes its own four bytes. */
@@ -132,11 +127,11 @@ public final class NetlinkWriter {
 
     private NetlinkWriter number(long value, int bytes, boolean bigEndian) {
         int at = take(bytes); // may replace the array
-        put(out, at, value, bytes, bigEndian);
+        put(at, value, bytes, bigEndian);
         return this;
     }
 
-    private static void put(byte[] out, int at, long value, int bytes, boolean bigEndian) {
+    private void put(int at, long value, int bytes, boolean bigEndian) {
         for (int i = 0; i < bytes; i++) {
             out[at + (bigEndian ? bytes - 1 - i : i)] = (byte) (value >>> (Byte.SIZE * i));
         }

@@ -47,7 +47,7 @@ final class Precedence {
     }
 
     /** The request that adds a VIP as it should be, or changes it to that. */
-    RtnlChannel.Change addition(AddressOnLink vip, Duration lifetime, int ownFlags) {
+    NetlinkChannel.Change addition(AddressOnLink vip, Duration lifetime, int ownFlags) {
         return flags -> {
             NetlinkWriter request = new NetlinkWriter(Rtnetlink.RTM_NEWADDR, ownFlags | flags);
             AddressMessage address = message(vip, lifetime);
@@ -70,10 +70,6 @@ final class Precedence {
         return ip instanceof Inet6Address && !ip.isLinkLocalAddress();
     }
 
-    Set<Integer> withoutOwnIpv6() {
-        return withoutOwnIpv6;
-    }
-
     Set<Integer> withoutOwn() {
         return withoutOwn;
     }
@@ -83,7 +79,8 @@ final class Precedence {
      *
      * @param there all addresses, in the kernel's order
      */
-    List<RtnlChannel.Change> corrections(Collection<AddressMessage> there, Set<AddressOnLink> vips, Duration lifetime) {
+    List<NetlinkChannel.Change> corrections(
+            Collection<AddressMessage> there, Set<AddressOnLink> vips, Duration lifetime) {
         Set<Integer> withOwn = new HashSet<>();
         List<AddressMessage> before = new ArrayList<>();
         for (AddressMessage address : there) {
@@ -102,14 +99,14 @@ final class Precedence {
                 .map(AddressMessage::interfaceIndex)
                 .filter(index -> !withOwn.contains(index))
                 .collect(Collectors.toSet());
-        List<RtnlChannel.Change> changes = new ArrayList<>(preferences(there, vips, lifetime));
+        List<NetlinkChannel.Change> changes = new ArrayList<>(preferences(there, vips, lifetime));
         before.stream()
                 .filter(vip -> withOwn.contains(vip.interfaceIndex()))
                 .forEach(vip -> changes.addAll(replacement(vip.place(), lifetime)));
         return changes;
     }
 
-    private List<RtnlChannel.Change> preferences(
+    private List<NetlinkChannel.Change> preferences(
             Collection<AddressMessage> there, Set<AddressOnLink> vips, Duration lifetime) {
         List<AddressMessage> global =
                 there.stream().filter(address -> isGlobalIpv6(address.ip())).toList();
@@ -128,7 +125,7 @@ final class Precedence {
                 .toList();
     }
 
-    private List<RtnlChannel.Change> replacement(AddressOnLink vip, Duration lifetime) {
+    private List<NetlinkChannel.Change> replacement(AddressOnLink vip, Duration lifetime) {
         AddressMessage anew = message(vip, lifetime);
         AddressMessage spare = message(new AddressOnLink(vip.interfaceIndex(), vip.ip(), SPARE_PREFIX), lifetime);
         return List.of(

@@ -25,7 +25,7 @@ public final class ProcRouterRole implements RouterRole {
             LOG.atDebug()
                     .addKeyValue("interface", interfaceName)
                     .addKeyValue("reason", e.toString())
-                    .log("cannot read whether this machine forwards packets: assuming that it does not");
+                    .log("cannot read whether this machine forwards packets: assuming that forwarding is off");
             return false;
         }
     }

@@ -10,9 +10,47 @@ import java.util.Optional;
 /**
  * The content of messages about routes and rules: {@code struct rtmsg} or {@code struct fib_rule_hdr}, which have the same
  * layout, and their attributes.
+ *
+ * @param prefixLength rtm_dst_len
+ * @param protocol rtm_protocol. A rule has its protocol in an attribute
+ * @param attributes each can be read only once
  */
-final class RouteMessage {
-    private RouteMessage() {}
+record RouteMessage(int prefixLength, int protocol, Map<Integer, PacketReader> attributes) {
+    static RouteMessage parse(PacketReader in) throws PacketFormatException {
+        in.u8("rtm_family");
+        int prefixLength = in.u8("rtm_dst_len");
+        in.bytes(3, "rtm_src_len to rtm_table");
+        int protocol = in.u8("rtm_protocol");
+        in.bytes(6, "rtm_scope to rtm_flags");
+        return new RouteMessage(prefixLength, protocol, NetlinkMessage.attributes(in));
+    }
+
+    /** An attribute of 32 bits; 0 if it is missing. */
+    long number(int type) throws PacketFormatException {
+        PacketReader value = attributes.get(type);
+        return value == null ? 0 : value.u32("attribute " + type);
+    }
+
+    Optional<InetAddress> address(int type) throws PacketFormatException {
+        PacketReader value = attributes.get(type);
+        return value == null ? Optional.empty() : Optional.of(value.ip(value.remaining(), "attribute " + type));
+    }
+
+    boolean isOurs() {
+        return protocol == AddressMessage.OUR_PROTOCOL;
+    }
+
+    /** Appends a route of the agent in the main table, without a gateway. */
+    static NetlinkWriter writeDirect(NetlinkWriter out, InetAddress to, int prefixLength, int link, long metric) {
+        return writeOurs(out, to, prefixLength, Rtnetlink.RT_SCOPE_LINK, 0, link, Rtnetlink.RT_TABLE_MAIN)
+                .attributeU32(Rtnetlink.RTA_PRIORITY, metric);
+    }
+
+    /** Appends a default route of the agent. The gateway is on the interface's segment, whatever other routes say. */
+    static NetlinkWriter writeDefault(NetlinkWriter out, InetAddress gateway, int link, long table) {
+        return writeOurs(out, gateway, 0, Rtnetlink.RT_SCOPE_UNIVERSE, Rtnetlink.RTNH_F_ONLINK, link, table)
+                .attribute(Rtnetlink.RTA_GATEWAY, gateway.getAddress());
+    }
 
     /**
      * Appends a route of the agent.
@@ -21,7 +59,7 @@ final class RouteMessage {
      * @param scope an {@code RT_SCOPE_} number
      * @param flags {@code RTNH_F_} bits
      */
-    static NetlinkWriter writeOurs(
+    private static NetlinkWriter writeOurs(
             NetlinkWriter out, InetAddress to, int prefixLength, int scope, int flags, int interfaceIndex, long table) {
         start(out, Rtnetlink.family(to), prefixLength, 0)
                 .u8(AddressMessage.OUR_PROTOCOL)
@@ -73,31 +111,12 @@ final class RouteMessage {
     }
 
     /** Whether the route is over this interface, and was added neither by the agent nor by the kernel itself. */
-    static boolean isOthers(PacketReader in, int interfaceIndex) throws PacketFormatException {
-        in.bytes(5, "rtm_family to rtm_table");
-        int protocol = in.u8("rtm_protocol");
-        in.bytes(6, "rtm_scope to rtm_flags");
-        PacketReader link = NetlinkMessage.attributes(in).get(Rtnetlink.RTA_OIF);
-        return protocol != AddressMessage.OUR_PROTOCOL
-                && protocol != Rtnetlink.RTPROT_KERNEL
-                && link != null
-                && link.i32("RTA_OIF") == interfaceIndex;
-    }
-
-    static boolean isOurs(PacketReader in) throws PacketFormatException {
-        in.bytes(5, "rtm_family to rtm_table");
-        return in.u8("rtm_protocol") == AddressMessage.OUR_PROTOCOL;
+    boolean isOthers(int interfaceIndex) throws PacketFormatException {
+        return !isOurs() && protocol != Rtnetlink.RTPROT_KERNEL && number(Rtnetlink.RTA_OIF) == interfaceIndex;
     }
 
     static NextHop parseNextHop(PacketReader in) throws PacketFormatException {
-        boolean ours = isOurs(in);
-        in.bytes(6, "rtm_scope to rtm_flags");
-        Map<Integer, PacketReader> attributes = NetlinkMessage.attributes(in);
-        PacketReader link = attributes.get(Rtnetlink.RTA_OIF);
-        PacketReader gateway = attributes.get(Rtnetlink.RTA_GATEWAY);
-        return new NextHop(
-                link != null ? link.i32("RTA_OIF") : 0,
-                gateway == null ? Optional.empty() : Optional.of(gateway.ip(gateway.remaining(), "RTA_GATEWAY")),
-                ours);
+        RouteMessage route = parse(in);
+        return new NextHop((int) route.number(Rtnetlink.RTA_OIF), route.address(Rtnetlink.RTA_GATEWAY), route.isOurs());
     }
 }

@@ -19,9 +19,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,19 +39,26 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RtnlAddressTable.class);
 
-    private final RtnlChannel channel;
+    private final NetlinkChannel channel;
     private final Precedence precedence = new Precedence();
 
     /** What this object has bound and not removed. Other addresses with our protocol number may be another agent's. */
     private final Set<AddressOnLink> bound = ConcurrentHashMap.newKeySet();
 
-    private RtnlAddressTable(RtnlChannel channel) {
+    private RtnlAddressTable(NetlinkChannel channel) {
         this.channel = channel;
     }
 
     /** Opens the table of the calling thread's network namespace. Only changes need a privilege. */
     public static RtnlAddressTable open() throws NetlinkException {
-        return new RtnlAddressTable(RtnlChannel.openFiltering());
+        return new RtnlAddressTable(NetlinkChannel.openFiltering());
+    }
+
+    /** The addresses in the calling thread's network namespace. */
+    public static Set<InetAddress> localAddresses() throws NetlinkException {
+        try (NetlinkChannel channel = NetlinkChannel.open()) {
+            return AddressMessage.list(channel).stream().map(AddressMessage::ip).collect(Collectors.toSet());
+        }
     }
 
     @Override
@@ -64,8 +69,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
     @Override
     public void extend(int interfaceIndex, InetAddress ip, int prefixLength, Duration validLifetime)
             throws IOException {
-        throwAny(extension(List.of(new AddressOnLink(interfaceIndex, ip, prefixLength)), validLifetime)
-                .run());
+        throwAny(extendAll(List.of(new AddressOnLink(interfaceIndex, ip, prefixLength)), validLifetime));
     }
 
     @Override
@@ -123,28 +127,14 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
     }
 
     @Override
-    public Extension extension(List<AddressOnLink> all, Duration validLifetime) {
-        Function<AddressOnLink, List<RtnlChannel.Change>> change = addition(EXTEND, validLifetime);
-        return new Extension() {
-            private Set<Integer> withoutOwn = Set.of();
-            private @Nullable Supplier<Map<AddressOnLink, IOException>> request;
-
-            @Override
-            public Map<AddressOnLink, IOException> run() {
-                // The request says which addresses are deprecated.
-                if (request == null || !withoutOwn.equals(precedence.withoutOwnIpv6())) {
-                    withoutOwn = precedence.withoutOwnIpv6();
-                    request = channel.prepare("extend", all, change, Set.of());
-                }
-                return request.get();
-            }
-        };
+    public Map<AddressOnLink, IOException> extendAll(Collection<AddressOnLink> all, Duration validLifetime) {
+        return channel.changeAll("extend", all, addition(EXTEND, validLifetime), Set.of());
     }
 
     @Override
     public Map<AddressOnLink, IOException> unbindAll(Collection<AddressOnLink> all) {
         keepSecondaries(all);
-        List<RtnlChannel.Change> othersRoutes = othersRoutes(all);
+        List<NetlinkChannel.Change> othersRoutes = othersRoutes(all);
         Map<AddressOnLink, IOException> refused = channel.changeAll("unbind", all, RtnlAddressTable::removal, GONE);
         channel.changeAll(othersRoutes, number -> "restore a route"); // The kernel refuses those that still exist.
         all.stream().filter(address -> !refused.containsKey(address)).forEach(bound::remove);
@@ -161,14 +151,17 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
     @Override
     public boolean keepBehindOwn(Collection<AddressOnLink> all, Duration validLifetime) throws IOException {
         Duration lifetime = AddressTable.wholeSeconds(validLifetime);
-        List<RtnlChannel.Change> corrections = precedence.corrections(messages(), Set.copyOf(all), lifetime);
-        throwAny(channel.changeAll(corrections, number -> "put a VIP behind the machine's own addresses"));
+        List<NetlinkChannel.Change> corrections =
+                precedence.corrections(AddressMessage.list(channel), Set.copyOf(all), lifetime);
+        throwAny(channel.changeAll(corrections, number -> "order a VIP after the machine's own addresses"));
         return !corrections.isEmpty();
     }
 
     @Override
     public List<BoundAddress> list() throws NetlinkException {
-        return messages().stream().map(AddressMessage::toBoundAddress).toList();
+        return AddressMessage.list(channel).stream()
+                .map(AddressMessage::toBoundAddress)
+                .toList();
     }
 
     /** Closes the socket. Later calls fail with EBADF. The addresses stay. */
@@ -177,20 +170,12 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
         channel.close();
     }
 
-    /** All addresses, in the kernel's order. */
-    private List<AddressMessage> messages() throws NetlinkException {
-        NetlinkWriter request = NetlinkWriter.dump(Rtnetlink.RTM_GETADDR)
-                .u8(Rtnetlink.AF_UNSPEC)
-                .bytes(new byte[7]); // ifa_prefixlen to ifa_index
-        return channel.exchange(request, "list addresses", AddressMessage::parse);
-    }
-
-    private Function<AddressOnLink, List<RtnlChannel.Change>> addition(int newaddrFlags, Duration validLifetime) {
+    private Function<AddressOnLink, List<NetlinkChannel.Change>> addition(int newaddrFlags, Duration validLifetime) {
         Duration lifetime = AddressTable.wholeSeconds(validLifetime);
         return address -> List.of(precedence.addition(address, lifetime, newaddrFlags));
     }
 
-    private static List<RtnlChannel.Change> removal(AddressOnLink address) {
+    private static List<NetlinkChannel.Change> removal(AddressOnLink address) {
         return List.of(flags -> AddressMessage.ours(address, false, Duration.ZERO)
                 .writeKey(new NetlinkWriter(Rtnetlink.RTM_DELADDR, flags)));
     }
@@ -200,26 +185,26 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
      * from an interface together with the first one.
      */
     private void keepSecondaries(Collection<AddressOnLink> leaving) {
-        List<RtnlChannel.Change> changes = leaving.stream()
+        List<NetlinkChannel.Change> changes = leaving.stream()
                 .filter(address -> address.ip() instanceof Inet4Address && !address.equals(address.asSingle()))
                 .map(AddressOnLink::interfaceIndex)
                 .distinct()
-                .<RtnlChannel.Change>map(index -> flags ->
+                .<NetlinkChannel.Change>map(index -> flags ->
                         LinkMessage.writePromoteSecondaries(new NetlinkWriter(Rtnetlink.RTM_NEWLINK, flags), index))
                 .toList();
         channel.changeAll(changes, number -> "set promote_secondaries")
                 .values()
                 .forEach(refusal -> LOG.atDebug()
                         .addKeyValue("reason", refusal.getMessage())
-                        .log("removing this address may remove others with it"));
+                        .log("removing this address may also remove other addresses of its subnet"));
     }
 
     /**
      * The changes that restore other programs' routes on interfaces that may now lose their last IPv4 address. The kernel
      * then removes all IPv4 routes of the interface ({@code fib_disable_ip} in net/ipv4/fib_frontend.c).
      */
-    private List<RtnlChannel.Change> othersRoutes(Collection<AddressOnLink> leaving) {
-        List<RtnlChannel.Change> routes = new ArrayList<>();
+    private List<NetlinkChannel.Change> othersRoutes(Collection<AddressOnLink> leaving) {
+        List<NetlinkChannel.Change> routes = new ArrayList<>();
         for (int index : leaving.stream()
                 .filter(address -> address.ip() instanceof Inet4Address)
                 .map(AddressOnLink::interfaceIndex)
@@ -237,13 +222,13 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
     }
 
     /** In an order that the kernel accepts. */
-    private List<RtnlChannel.Change> othersRoutes(int interfaceIndex) throws NetlinkException {
+    private List<NetlinkChannel.Change> othersRoutes(int interfaceIndex) throws NetlinkException {
         return channel
                 .list(
                         RouteMessage.dump(Rtnetlink.RTM_GETROUTE, Rtnetlink.AF_INET, 0)
                                 .attributeU32(Rtnetlink.RTA_OIF, interfaceIndex),
                         "list the routes of interface " + interfaceIndex,
-                        payload -> RouteMessage.isOthers(payload, interfaceIndex))
+                        payload -> RouteMessage.parse(payload).isOthers(interfaceIndex))
                 .stream()
                 // A gateway is reached by a route of a narrower scope, which has a higher number.
                 .sorted(Comparator.comparing((byte[] route) -> Byte.toUnsignedInt(route[SCOPE_AT]))
@@ -252,7 +237,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
                 .toList();
     }
 
-    private static RtnlChannel.Change restoring(byte[] listed) {
+    private static NetlinkChannel.Change restoring(byte[] listed) {
         ByteBuffer route = ByteBuffer.wrap(listed).order(ByteOrder.nativeOrder());
         // The other flags describe the state of the interface when the route was listed.
         route.putInt(FLAGS_AT, route.getInt(FLAGS_AT) & Rtnetlink.RTNH_F_ONLINK);

@@ -12,15 +12,15 @@ import java.util.Optional;
 public final class RtnlLinkTable implements LinkTable, AutoCloseable {
     private static final int LONGEST_NAME = 15; // linux/if.h: IFNAMSIZ, less the zero at the end
 
-    private final RtnlChannel channel;
+    private final NetlinkChannel channel;
 
-    private RtnlLinkTable(RtnlChannel channel) {
+    private RtnlLinkTable(NetlinkChannel channel) {
         this.channel = channel;
     }
 
     /** Opens the table of the calling thread's network namespace. */
     public static RtnlLinkTable open() throws NetlinkException {
-        return new RtnlLinkTable(RtnlChannel.open());
+        return new RtnlLinkTable(NetlinkChannel.open());
     }
 
     @Override

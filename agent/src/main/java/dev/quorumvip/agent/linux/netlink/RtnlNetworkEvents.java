@@ -93,7 +93,9 @@ public final class RtnlNetworkEvents implements AutoCloseable {
                         new NetlinkWriter(Netlink.NLMSG_NOOP, Netlink.NLM_F_REQUEST | Netlink.NLM_F_ACK).toBytes(0),
                         "stop the wait for network events");
             } catch (NetlinkException e) {
-                log.atDebug().setCause(e).log("network events end only with the next notification");
+                log.atDebug()
+                        .setCause(e)
+                        .log("cannot wake the thread for network events: the thread will stop after the next event");
             }
         }
         return thread;
@@ -142,7 +144,7 @@ public final class RtnlNetworkEvents implements AutoCloseable {
                 }
                 tell(listener, new NetworkEvent.Resync());
             } catch (PacketFormatException e) {
-                log.atDebug().setCause(e).log("cannot read a notification of the kernel: listing everything");
+                log.atDebug().setCause(e).log("cannot read a kernel notification: listing addresses and links again");
             }
         }
     }

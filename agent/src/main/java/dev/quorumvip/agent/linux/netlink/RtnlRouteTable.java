@@ -40,15 +40,15 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
     private static final Set<Integer> UNREACHABLE =
             Set.of(Errno.ENETUNREACH, Errno.EHOSTUNREACH, Errno.EACCES, Errno.EINVAL);
 
-    private final RtnlChannel channel;
+    private final NetlinkChannel channel;
 
-    private RtnlRouteTable(RtnlChannel channel) {
+    private RtnlRouteTable(NetlinkChannel channel) {
         this.channel = channel;
     }
 
     /** Opens the table of the calling thread's network namespace. Only changes need a privilege. */
     public static RtnlRouteTable open() throws NetlinkException {
-        return new RtnlRouteTable(RtnlChannel.openFiltering());
+        return new RtnlRouteTable(NetlinkChannel.openFiltering());
     }
 
     @Override
@@ -64,7 +64,7 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
     @Override
     public void removeOurs() throws NetlinkException {
         RoutesInUse inUse = RoutesInUse.of(channel);
-        List<RtnlChannel.Change> removals = new ArrayList<>();
+        List<NetlinkChannel.Change> removals = new ArrayList<>();
         for (int family : new int[] {Rtnetlink.AF_INET, Rtnetlink.AF_INET6}) {
             removals.addAll(removalsOf(
                     "list rules",
@@ -77,7 +77,8 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
                     inUse::isUnusedRoute,
                     Rtnetlink.RTM_DELROUTE));
         }
-        for (NetlinkException refusal : channel.changeAll(removals, number -> "remove a route or rule of ours")
+        for (NetlinkException refusal : channel.changeAll(
+                        removals, number -> "remove a route or rule that an agent added")
                 .values()) {
             if (!GONE.contains(refusal.errno())) {
                 throw refusal;
@@ -85,12 +86,12 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
         }
     }
 
-    private List<RtnlChannel.Change> removalsOf(
-            String what, NetlinkWriter request, RtnlChannel.Parser<Boolean> isOurs, int removal)
+    private List<NetlinkChannel.Change> removalsOf(
+            String what, NetlinkWriter request, NetlinkChannel.Parser<Boolean> isOurs, int removal)
             throws NetlinkException {
         try {
             return channel.list(request, what, isOurs).stream()
-                    .<RtnlChannel.Change>map(content -> flags -> new NetlinkWriter(removal, flags).bytes(content))
+                    .<NetlinkChannel.Change>map(content -> flags -> new NetlinkWriter(removal, flags).bytes(content))
                     .toList();
         } catch (NetlinkException e) {
             // This kernel has no IPv6, or no rules.
@@ -105,7 +106,7 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
     public Optional<NextHop> nextHop(InetAddress vip, InetAddress client) throws NetlinkException {
         NetlinkWriter question = RouteMessage.writeQuestion(
                 new NetlinkWriter(Rtnetlink.RTM_GETROUTE, Netlink.NLM_F_REQUEST | Netlink.NLM_F_ACK), vip, client);
-        String what = "ask for the route from " + vip.getHostAddress() + " to " + client.getHostAddress();
+        String what = "look up the route from " + vip.getHostAddress() + " to " + client.getHostAddress();
         try {
             return channel.exchange(question, what, RouteMessage::parseNextHop).stream()
                     .findFirst();
@@ -124,12 +125,15 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
     }
 
     /** A table is filled before rules name it. */
-    private static List<RtnlChannel.Change> additions(VipRoute route) {
+    private static List<NetlinkChannel.Change> additions(VipRoute route) {
         return switch (route) {
             case VipRoute.OnLink onLink ->
                 List.of(route(onLink, Rtnetlink.RTM_NEWROUTE, CREATE | Netlink.NLM_F_APPEND));
+            // With the VIP as its source, the kernel removes an IPv4 route together with the address. It clears the
+            // source of an IPv6 route, which BIRD's filter notices.
             case VipRoute.Advertised advertised ->
-                List.of(flags -> route(advertised, Rtnetlink.RTM_NEWROUTE, CREATE | Netlink.NLM_F_REPLACE | flags)
+                List.of(flags -> route(advertised, Rtnetlink.RTM_NEWROUTE, CREATE | Netlink.NLM_F_REPLACE)
+                        .write(flags)
                         .attribute(Rtnetlink.RTA_PREFSRC, advertised.vip().getAddress())
                         .attributeU32(Rtnetlink.RTA_EXPIRES, VipRoute.Advertised.LIFETIME.toSeconds()));
             case VipRoute.ByGateway byGateway ->
@@ -140,66 +144,37 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
         };
     }
 
-    private static List<RtnlChannel.Change> removals(VipRoute route) {
-        return switch (route) {
-            case VipRoute.OnLink onLink -> List.of(route(onLink, Rtnetlink.RTM_DELROUTE, 0));
-            case VipRoute.Advertised advertised -> List.of(flags -> route(advertised, Rtnetlink.RTM_DELROUTE, flags));
-            case VipRoute.ByGateway byGateway ->
-                List.of(
-                        ownTableRule(byGateway, Rtnetlink.RTM_DELRULE, 0),
-                        mainTableRule(byGateway, Rtnetlink.RTM_DELRULE, 0),
-                        route(byGateway, Rtnetlink.RTM_DELROUTE, 0));
+    private static List<NetlinkChannel.Change> removals(VipRoute route) {
+        NetlinkChannel.Change removal = route(route, Rtnetlink.RTM_DELROUTE, 0);
+        return route instanceof VipRoute.ByGateway rules
+                ? List.of(
+                        ownTableRule(rules, Rtnetlink.RTM_DELRULE, 0),
+                        mainTableRule(rules, Rtnetlink.RTM_DELRULE, 0),
+                        removal)
+                : List.of(removal);
+    }
+
+    private static NetlinkChannel.Change route(VipRoute route, int type, int ownFlags) {
+        return flags -> {
+            NetlinkWriter out = new NetlinkWriter(type, ownFlags | flags);
+            return switch (route) {
+                case VipRoute.OnLink(int link, InetAddress subnet, int prefixLength) ->
+                    RouteMessage.writeDirect(out, subnet, prefixLength, link, ON_LINK_METRIC);
+                case VipRoute.Advertised(int link, InetAddress vip, long metric) ->
+                    RouteMessage.writeDirect(out, vip, vip.getAddress().length * Byte.SIZE, link, metric);
+                case VipRoute.ByGateway(int link, InetAddress vip, InetAddress gateway) ->
+                    RouteMessage.writeDefault(out, gateway, link, tableOf(vip));
+            };
         };
     }
 
-    /**
-     * It is added with the VIP as its source. When the address goes, the kernel then removes an IPv4 route, and clears the
-     * source of an IPv6 route, which BIRD's filter notices.
-     */
-    private static NetlinkWriter route(VipRoute.Advertised route, int type, int flags) {
-        return RouteMessage.writeOurs(
-                        new NetlinkWriter(type, flags),
-                        route.vip(),
-                        route.vip().getAddress().length * Byte.SIZE,
-                        Rtnetlink.RT_SCOPE_LINK,
-                        0,
-                        route.interfaceIndex(),
-                        Rtnetlink.RT_TABLE_MAIN)
-                .attributeU32(Rtnetlink.RTA_PRIORITY, route.metric());
-    }
-
-    private static RtnlChannel.Change route(VipRoute.OnLink route, int type, int ownFlags) {
-        return flags -> RouteMessage.writeOurs(
-                        new NetlinkWriter(type, ownFlags | flags),
-                        route.subnet(),
-                        route.prefixLength(),
-                        Rtnetlink.RT_SCOPE_LINK,
-                        0,
-                        route.interfaceIndex(),
-                        Rtnetlink.RT_TABLE_MAIN)
-                .attributeU32(Rtnetlink.RTA_PRIORITY, ON_LINK_METRIC);
-    }
-
-    private static RtnlChannel.Change route(VipRoute.ByGateway route, int type, int ownFlags) {
-        return flags -> RouteMessage.writeOurs(
-                        new NetlinkWriter(type, ownFlags | flags),
-                        route.vip(),
-                        0,
-                        Rtnetlink.RT_SCOPE_UNIVERSE,
-                        Rtnetlink.RTNH_F_ONLINK, // The gateway is on this interface's segment, whatever other routes
-                        // say.
-                        route.interfaceIndex(),
-                        tableOf(route.vip()))
-                .attribute(Rtnetlink.RTA_GATEWAY, route.gateway().getAddress());
-    }
-
-    private static RtnlChannel.Change mainTableRule(VipRoute.ByGateway route, int type, int ownFlags) {
+    private static NetlinkChannel.Change mainTableRule(VipRoute.ByGateway route, int type, int ownFlags) {
         return flags -> RouteMessage.writeOurRule(
                         new NetlinkWriter(type, ownFlags | flags), route.vip(), RULE_PRIORITY, Rtnetlink.RT_TABLE_MAIN)
                 .attributeU32(Rtnetlink.FRA_SUPPRESS_PREFIXLEN, 0);
     }
 
-    private static RtnlChannel.Change ownTableRule(VipRoute.ByGateway route, int type, int ownFlags) {
+    private static NetlinkChannel.Change ownTableRule(VipRoute.ByGateway route, int type, int ownFlags) {
         return flags -> RouteMessage.writeOurRule(
                 new NetlinkWriter(type, ownFlags | flags), route.vip(), RULE_PRIORITY + 1, tableOf(route.vip()));
     }

@@ -3,9 +3,11 @@ package dev.quorumvip.agent.linux.netlink;
 import com.sun.jna.Memory;
 import com.sun.jna.Pointer;
 import dev.quorumvip.agent.linux.Libc;
+import java.io.ByteArrayOutputStream;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.Arrays;
+import java.util.Collection;
 
 /**
  * A classic BPF program. The kernel runs it on each packet to decide whether a socket gets that packet. The instructions are
@@ -37,12 +39,10 @@ public final class SocketFilter {
     /** BPF_MAXINSNS of linux/bpf_common.h. */
     private static final int MOST_INSTRUCTIONS = 4096;
 
-    private static final boolean BIG_ENDIAN = ByteOrder.nativeOrder() == ByteOrder.BIG_ENDIAN;
+    /** The size of {@code struct sock_filter}. */
+    private static final int INSTRUCTION_BYTES = 8;
 
-    /** Each is a {@code struct sock_filter}. */
-    private long[] instructions = new long[0];
-
-    private int length;
+    private final ByteArrayOutputStream instructions = new ByteArrayOutputStream();
 
     /** Appends an instruction that is no conditional jump. */
     public SocketFilter then(int opcode, int k) {
@@ -62,8 +62,12 @@ public final class SocketFilter {
         return then(PASS_K_BYTES, 0);
     }
 
-    /** Passes the packet if A is one of these values, and drops it otherwise. */
-    public SocketFilter passOnly(int... values) {
+    /** Passes the packet if A is the last four bytes of one of these addresses, and drops it otherwise. */
+    public SocketFilter passOnly(Collection<InetAddress> addresses) {
+        int[] values = addresses.stream()
+                .map(InetAddress::getAddress)
+                .mapToInt(ip -> ByteBuffer.wrap(ip).getInt(ip.length - Integer.BYTES))
+                .toArray();
         for (int from = 0; from < values.length; from += LONGEST_JUMP) {
             int last = Math.min(values.length, from + LONGEST_JUMP) - 1;
             for (int i = from; i <= last; i++) {
@@ -76,15 +80,13 @@ public final class SocketFilter {
 
     /** Appends all instructions of another program. */
     public SocketFilter append(SocketFilter other) {
-        instructions = Arrays.copyOf(instructions, length + other.length);
-        System.arraycopy(other.instructions, 0, instructions, length, other.length);
-        length += other.length;
+        instructions.writeBytes(other.instructions.toByteArray());
         return this;
     }
 
     /** The number of instructions. */
     public int length() {
-        return length;
+        return instructions.size() / INSTRUCTION_BYTES;
     }
 
     /**
@@ -93,28 +95,28 @@ public final class SocketFilter {
      * @return false if the program is too long or the kernel has no memory for it. The former filter stays then
      */
     public boolean attachTo(int socket) {
-        if (length > MOST_INSTRUCTIONS) {
+        if (length() > MOST_INSTRUCTIONS) {
             return false;
         }
-        try (Memory program = new Memory((long) length * Long.BYTES)) {
-            program.write(0, instructions, 0, length);
+        try (Memory program = new Memory(instructions.size())) {
+            program.write(0, instructions.toByteArray(), 0, instructions.size());
             byte[] sockFprog = ByteBuffer.allocate(2 * Long.BYTES)
                     .order(ByteOrder.nativeOrder())
-                    .putShort(0, (short) length)
+                    .putShort(0, (short) length())
                     .putLong(Long.BYTES, Pointer.nativeValue(program))
                     .array();
             return Libc.setsockopt(socket, Libc.SOL_SOCKET, Libc.SO_ATTACH_FILTER, sockFprog, sockFprog.length) == 0;
         }
     }
 
-    private SocketFilter add(long opcode, long skipIfSo, long skipIfNot, int k) {
-        if (length == instructions.length) {
-            instructions = Arrays.copyOf(instructions, 2 * length + 1);
-        }
-        long constant = Integer.toUnsignedLong(k);
-        instructions[length++] = BIG_ENDIAN
-                ? opcode << 48 | skipIfSo << 40 | skipIfNot << 32 | constant
-                : opcode | skipIfSo << 16 | skipIfNot << 24 | constant << 32;
+    private SocketFilter add(int opcode, int skipIfSo, int skipIfNot, int k) {
+        instructions.writeBytes(ByteBuffer.allocate(INSTRUCTION_BYTES)
+                .order(ByteOrder.nativeOrder())
+                .putShort((short) opcode)
+                .put((byte) skipIfSo)
+                .put((byte) skipIfNot)
+                .putInt(k)
+                .array());
         return this;
     }
 }

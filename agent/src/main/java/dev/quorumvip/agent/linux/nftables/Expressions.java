@@ -38,6 +38,18 @@ final class Expressions {
                         .attributeBe32(Nft.NFTA_LOOKUP_FLAGS, flags));
     }
 
+    /** A {@link #lookup} of the address that a gate looks at. */
+    static void lookupAddress(NetlinkWriter rule, PacketFamily family, Gate gate, String set, int flags) {
+        loadAddress(rule, family, gate);
+        lookup(rule, set, flags);
+    }
+
+    /** A {@link #lookup} in a set whose only element is the packet's protocol, with a time-out. */
+    static void lookupTimer(NetlinkWriter rule, String set, int flags) {
+        meta(rule, Nft.NFT_META_PROTOCOL);
+        lookup(rule, set, flags);
+    }
+
     /** Goes on with the rule only if what was loaded compares so. */
     static void compare(NetlinkWriter rule, int operation, byte[] value) {
         expression(rule, "cmp", cmp -> data(numbers(cmp, Nft.NFT_REG_1, operation), Nft.NFTA_CMP_DATA, value));
@@ -133,8 +145,7 @@ final class Expressions {
 
     /** Ends the chain if the agent has not been there for long. */
     static void acceptWithoutAgent(NetlinkWriter rule) {
-        meta(rule, Nft.NFT_META_PROTOCOL);
-        lookup(rule, FenceTable.AGENT, Nft.NFT_LOOKUP_F_INV);
+        lookupTimer(rule, FenceTable.AGENT, Nft.NFT_LOOKUP_F_INV);
         verdict(rule, Nft.NF_ACCEPT);
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The content of the fence's tables, one for each {@link PacketFamily}, and the changes to it. */
 final class FenceTable {
@@ -55,12 +56,12 @@ final class FenceTable {
     static final int ETHERTYPE_TYPE = 10;
 
     /** Keeps closed gates closed for {@link #WITHOUT_AGENT} from now on. */
-    private static final List<NftChange> AGENT_IS_THERE = forEachFamily(family -> List.of(
-            new NftChange.FlushSet(family.number(), AGENT),
-            new NftChange.AddElements(family.number(), AGENT, protocol(family), WITHOUT_AGENT.toMillis())));
+    private static final List<NftChange> AGENT_IS_THERE = restartTimer(PacketFamily.ALL, AGENT, WITHOUT_AGENT);
 
     /** Begins {@link #WITHOUT_AGENT} and {@link #FENCING_WITHOUT_AGENT} anew. */
-    static final List<NftChange> STILL_FENCING = stillFencing();
+    static final List<NftChange> STILL_FENCING = Stream.concat(
+                    AGENT_IS_THERE.stream(), restartTimer(PacketFamily.IP, FENCING, FENCING_WITHOUT_AGENT).stream())
+            .toList();
 
     /** Records that the agent has stopped cleanly. */
     static final List<NftChange> AGENT_HAS_LEFT =
@@ -93,7 +94,7 @@ final class FenceTable {
      * @param serial for the first {@link #permit}
      */
     static List<NftChange> anew(Content content, int serial) {
-        List<NftChange> changes = new ArrayList<>(gone());
+        List<NftChange> changes = new ArrayList<>(gone(PacketFamily.ALL));
         changes.addAll(write(content));
         changes.add(
                 new NftChange.NewSet(COMMON, PERMITS, changes.size(), MARK_TYPE, Integer.BYTES, Nft.NFT_SET_TIMEOUT));
@@ -160,12 +161,12 @@ final class FenceTable {
         return changes;
     }
 
-    private static List<NftChange> stillFencing() {
-        List<NftChange> changes = new ArrayList<>(AGENT_IS_THERE);
-        for (PacketFamily family : PacketFamily.IP) {
-            changes.add(new NftChange.FlushSet(family.number(), FENCING));
-            changes.add(new NftChange.AddElements(
-                    family.number(), FENCING, protocol(family), FENCING_WITHOUT_AGENT.toMillis()));
+    /** Replaces the only element of a set by one with a new time-out. */
+    static List<NftChange> restartTimer(List<PacketFamily> families, String set, Duration lasts) {
+        List<NftChange> changes = new ArrayList<>();
+        for (PacketFamily family : families) {
+            changes.add(new NftChange.FlushSet(family.number(), set));
+            changes.add(new NftChange.AddElements(family.number(), set, protocol(family), lasts.toMillis()));
         }
         return List.copyOf(changes);
     }
@@ -186,8 +187,7 @@ final class FenceTable {
     private static List<NetlinkWriter.Content> rules(PacketFamily family, PacketFamily.Gate gate) {
         List<NetlinkWriter.Content> rules = new ArrayList<>();
         rules.add(rule -> {
-            Expressions.loadAddress(rule, family, gate);
-            Expressions.lookup(rule, GUARDED, Nft.NFT_LOOKUP_F_INV);
+            Expressions.lookupAddress(rule, family, gate, GUARDED, Nft.NFT_LOOKUP_F_INV);
             Expressions.verdict(rule, Nft.NF_ACCEPT);
         });
         rules.add(rule -> acceptIfOpen(rule, family, gate));
@@ -200,17 +200,17 @@ final class FenceTable {
     }
 
     static void acceptIfOpen(NetlinkWriter rule, PacketFamily family, PacketFamily.Gate gate) {
-        Expressions.loadAddress(rule, family, gate);
-        Expressions.lookup(rule, GRANTED, 0);
-        Expressions.meta(rule, Nft.NFT_META_PROTOCOL);
-        Expressions.lookup(rule, LEASE, 0);
+        Expressions.lookupAddress(rule, family, gate, GRANTED, 0);
+        Expressions.lookupTimer(rule, LEASE, 0);
         Expressions.verdict(rule, Nft.NF_ACCEPT);
     }
 
     /** Deletes the tables, if there are any. Deleting a missing table fails, so each is added first. */
-    static List<NftChange> gone() {
-        return forEachFamily(
-                family -> List.of(new NftChange.NewTable(family.number()), new NftChange.DeleteTable(family.number())));
+    static List<NftChange> gone(List<PacketFamily> families) {
+        return families.stream()
+                .<NftChange>flatMap(family ->
+                        Stream.of(new NftChange.NewTable(family.number()), new NftChange.DeleteTable(family.number())))
+                .toList();
     }
 
     /**

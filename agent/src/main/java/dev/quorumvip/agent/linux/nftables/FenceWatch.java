@@ -2,7 +2,6 @@ package dev.quorumvip.agent.linux.nftables;
 
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
-import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.fence.KernelFence.Coverage;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -19,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -163,7 +161,7 @@ final class FenceWatch implements AutoCloseable {
                 LOG.atWarn()
                         .addKeyValue("table", table)
                         .setCause(e)
-                        .log("cannot update the kernel fence: trying again each second");
+                        .log("cannot update the kernel fence: retrying every second");
             }
         }
     }
@@ -269,7 +267,7 @@ final class FenceWatch implements AutoCloseable {
             return;
         }
         Map<InetAddress, Long> due = Map.copyOf(moved);
-        Set<InetAddress> local = localAddresses();
+        Set<InetAddress> local = RtnlAddressTable.localAddresses();
         Set<InetAddress> left = new HashSet<>();
         Set<InetAddress> arrived = new HashSet<>();
         due.forEach((ip, since) -> {
@@ -297,7 +295,7 @@ final class FenceWatch implements AutoCloseable {
             // Otherwise a deleted VIP's connections would be served again.
             if (!deleted.isEmpty() && !tracking.isEmpty()) {
                 Set<InetAddress> gone = new HashSet<>(deleted);
-                gone.removeAll(localAddresses());
+                gone.removeAll(RtnlAddressTable.localAddresses());
                 deleteConnections(gone, Set.of());
             }
         } finally {
@@ -308,16 +306,10 @@ final class FenceWatch implements AutoCloseable {
     }
 
     private void deleteConnections(Set<InetAddress> left, Set<InetAddress> arrived) throws NetlinkException {
-        try (TrackedConnections connections = new TrackedConnections()) {
+        try (NetfilterRequests conntrack = new NetfilterRequests()) {
             for (PacketFamily family : tracking) {
-                connections.delete(family, left, arrived);
+                TrackedConnections.delete(conntrack, family, left, arrived);
             }
-        }
-    }
-
-    private static Set<InetAddress> localAddresses() throws NetlinkException {
-        try (RtnlAddressTable addresses = RtnlAddressTable.open()) {
-            return addresses.list().stream().map(BoundAddress::ip).collect(Collectors.toSet());
         }
     }
 

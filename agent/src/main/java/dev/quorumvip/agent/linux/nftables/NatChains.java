@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.linux.nftables;
 
-import dev.quorumvip.agent.linux.netlink.NetlinkWriter;
 import dev.quorumvip.agent.linux.netlink.NetlinkWriter.Content;
 import dev.quorumvip.agent.linux.nftables.PacketFamily.Gate;
 import java.util.ArrayList;
@@ -122,19 +121,17 @@ final class NatChains {
                 gate,
                 List.of(
                         rule -> {
-                            lookUp(rule, family, gate, FenceTable.FENCED, Nft.NFT_LOOKUP_F_INV);
+                            Expressions.lookupAddress(rule, family, gate, FenceTable.FENCED, Nft.NFT_LOOKUP_F_INV);
                             Expressions.verdict(rule, Nft.NF_ACCEPT);
                         },
                         rule -> FenceTable.acceptIfOpen(rule, family, gate),
                         rule -> {
-                            Expressions.meta(rule, Nft.NFT_META_PROTOCOL);
-                            Expressions.lookup(rule, FenceTable.FENCING, Nft.NFT_LOOKUP_F_INV);
+                            Expressions.lookupTimer(rule, FenceTable.FENCING, Nft.NFT_LOOKUP_F_INV);
                             Expressions.verdict(rule, Nft.NF_ACCEPT);
                         },
                         rule -> {
-                            lookUp(rule, family, gate, FenceTable.GUARDED, 0);
-                            Expressions.meta(rule, Nft.NFT_META_PROTOCOL);
-                            Expressions.lookup(rule, FenceTable.AGENT, 0);
+                            Expressions.lookupAddress(rule, family, gate, FenceTable.GUARDED, 0);
+                            Expressions.lookupTimer(rule, FenceTable.AGENT, 0);
                             action.writeTo(rule);
                         },
                         rule -> {
@@ -151,20 +148,14 @@ final class NatChains {
                 },
                 rule -> Expressions.setPriority(rule, PRIORITY_BITS, 0),
                 rule -> {
-                    lookUp(rule, family, gate, FenceTable.FENCED, Nft.NFT_LOOKUP_F_INV);
+                    Expressions.lookupAddress(rule, family, gate, FenceTable.FENCED, Nft.NFT_LOOKUP_F_INV);
                     Expressions.countAndDrop(rule);
                 },
                 // It was translated to another VIP, which this machine holds.
                 rule -> {
-                    lookUp(rule, family, gate, FenceTable.GRANTED, 0);
-                    Expressions.meta(rule, Nft.NFT_META_PROTOCOL);
-                    Expressions.lookup(rule, FenceTable.LEASE, 0);
+                    Expressions.lookupAddress(rule, family, gate, FenceTable.GRANTED, 0);
+                    Expressions.lookupTimer(rule, FenceTable.LEASE, 0);
                     Expressions.countAndDrop(rule);
                 });
-    }
-
-    private static void lookUp(NetlinkWriter rule, PacketFamily family, Gate gate, String set, int flags) {
-        Expressions.loadAddress(rule, family, gate);
-        Expressions.lookup(rule, set, flags);
     }
 }

@@ -2,23 +2,20 @@ package dev.quorumvip.agent.linux.nftables;
 
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.netlink.Netlink;
+import dev.quorumvip.agent.linux.netlink.NetlinkChannel;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
-import dev.quorumvip.agent.linux.netlink.NetlinkMessage;
 import dev.quorumvip.agent.linux.netlink.NetlinkSocket;
 import dev.quorumvip.agent.linux.netlink.NetlinkWriter;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
 /** Requests to netfilter that are not transactions. Not safe for use by several threads. */
 final class NetfilterRequests implements AutoCloseable {
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
     private static final String WHAT = "read the kernel's netfilter state";
 
-    private final NetlinkSocket socket;
-    private int sequence;
+    private final NetlinkChannel channel;
 
     @FunctionalInterface
     interface Parser<T> {
@@ -27,7 +24,7 @@ final class NetfilterRequests implements AutoCloseable {
 
     /** In the network namespace of the calling thread. */
     NetfilterRequests() throws NetlinkException {
-        socket = NetlinkSocket.forRequests(NetlinkSocket.Family.NETFILTER, ANSWER_TIMEOUT);
+        channel = NetlinkChannel.open(NetlinkSocket.Family.NETFILTER);
     }
 
     /** A request for all objects of a kind. Attributes may narrow it. */
@@ -47,36 +44,27 @@ final class NetfilterRequests implements AutoCloseable {
 
     /** @param wanted selects answers as they arrive, because a list may be too long for the heap */
     <T> List<T> ask(NetlinkWriter request, Parser<T> parser, Predicate<T> wanted) throws NetlinkException {
-        socket.send(request.toBytes(++sequence), WHAT);
         List<T> answers = new ArrayList<>();
         try {
-            while (true) {
-                for (NetlinkMessage message : NetlinkMessage.parseAll(socket.receive(WHAT))) {
-                    if (message.sequence() != sequence) {
-                        continue;
-                    }
-                    if (message.type() == Netlink.NLMSG_ERROR || message.type() == Netlink.NLMSG_DONE) {
-                        int errno = -message.payload().i32("error");
-                        if (errno > 0 && errno != Errno.ENOENT) {
-                            throw new NetlinkException(errno, WHAT);
-                        }
-                        return answers;
-                    }
-                    int family = message.payload().u8("nfgen_family");
-                    message.payload().bytes(3, "version and res_id");
-                    T answer = parser.parse(family, new Attributes(message.payload()));
-                    if (wanted.test(answer)) {
-                        answers.add(answer);
-                    }
+            var unused = channel.read(request, WHAT, payload -> {
+                int family = payload.u8("nfgen_family");
+                payload.bytes(3, "version and res_id");
+                T answer = parser.parse(family, new Attributes(payload));
+                if (wanted.test(answer)) {
+                    answers.add(answer);
                 }
+                return true;
+            });
+        } catch (NetlinkException e) {
+            if (e.errno() != Errno.ENOENT) {
+                throw e;
             }
-        } catch (PacketFormatException e) {
-            throw new NetlinkException(WHAT, e);
         }
+        return answers;
     }
 
     @Override
     public void close() {
-        socket.close();
+        channel.close();
     }
 }

@@ -83,18 +83,18 @@ sealed interface NftChange {
     /** A description, for the exception if the kernel refuses the change. */
     default String words() {
         return switch (this) {
-            case NewTable t -> "make the nftables table";
+            case NewTable t -> "create the nftables table";
             case DeleteTable t -> "delete the nftables table";
-            case NewSet(int f, String name, int i, int k, int l, int s) -> "make nftables set " + name;
-            case NewChain(int f, String name, String t, int h, int p) -> "make nftables chain " + name;
+            case NewSet(int f, String name, int i, int k, int l, int s) -> "create nftables set " + name;
+            case NewChain(int f, String name, String t, int h, int p) -> "create nftables chain " + name;
             case DeleteChain(int f, String name) -> "delete nftables chain " + name;
-            case FlushChain(int f, String name) -> "empty nftables chain " + name;
-            case NewRule(int f, String chain, var e) -> "make a rule in nftables chain " + chain;
+            case FlushChain(int f, String name) -> "flush nftables chain " + name;
+            case NewRule(int f, String chain, var e) -> "add a rule to nftables chain " + chain;
             case AddElements(int f, String set, List<Key> keys, long t) ->
                 "add " + words(keys) + " to nftables set " + set;
             case DeleteElements(int f, String set, List<Key> keys) ->
                 "delete " + words(keys) + " from nftables set " + set;
-            case FlushSet(int f, String set) -> "empty nftables set " + set;
+            case FlushSet(int f, String set) -> "flush nftables set " + set;
         };
     }
 

@@ -164,7 +164,7 @@ public final class NftFence implements KernelFence {
     public static void removeLeftover(String table) throws NetlinkException {
         try (NftChannel kernel = NftChannel.open(table)) {
             removeNetdevTable(kernel);
-            kernel.commit(FenceTable.gone());
+            kernel.commit(FenceTable.gone(PacketFamily.ALL));
         } catch (NetlinkException e) {
             if (e.errno() != Errno.EOPNOTSUPP) {
                 throw e;
@@ -314,12 +314,12 @@ public final class NftFence implements KernelFence {
     private synchronized void leave() {
         try {
             if (guarded.isEmpty()) {
-                kernel.commit(fenced.isEmpty() ? FenceTable.gone() : FenceTable.AGENT_HAS_LEFT);
+                kernel.commit(fenced.isEmpty() ? FenceTable.gone(PacketFamily.ALL) : FenceTable.AGENT_HAS_LEFT);
             }
         } catch (NetlinkException e) {
             LOG.atDebug()
                     .addKeyValue("reason", e.getMessage())
-                    .log("the nftables tables stay; the next start replaces them");
+                    .log("cannot remove the nftables tables: the agent will replace them at its next start");
         } finally {
             kernel.close();
         }
@@ -364,7 +364,8 @@ public final class NftFence implements KernelFence {
                     && ruleset.isActive(table, PacketFamily.ALL)) {
                 LOG.atWarn()
                         .addKeyValue("table", table)
-                        .log("another program changed the nftables table that fences this node's VIPs: restored");
+                        .log("another program changed the nftables table that fences this node's VIPs: the agent "
+                                + "restored the table");
                 return;
             }
         } catch (NetlinkException e) {
@@ -376,7 +377,7 @@ public final class NftFence implements KernelFence {
     private void restore() throws NetlinkException {
         LOG.atError()
                 .addKeyValue("table", table)
-                .log("another program removed the nftables table that fences this node's VIPs: creating it again");
+                .log("another program removed the nftables table that fences this node's VIPs: recreating the table");
         begun = false;
         granted.clear();
         kernel.commit(FenceTable.anew(content, serial));

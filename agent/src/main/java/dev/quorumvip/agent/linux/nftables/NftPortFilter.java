@@ -50,7 +50,7 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
     private static final int ICMPV6 = 58;
 
     private NftPortFilter(String fence) throws NetlinkException {
-        super(fence, "ports", "cannot limit the ports of VIPs: other machines reach all ports", Map.of());
+        super(fence, "ports", "cannot limit the ports of VIPs: all ports are open to other machines", Map.of());
     }
 
     /**
@@ -101,7 +101,7 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
 
     /** Creates the tables, with no limits, in place of any that exist. */
     private static List<NftChange> anew() {
-        List<NftChange> changes = new ArrayList<>(gone());
+        List<NftChange> changes = new ArrayList<>(GONE);
         int id = 1;
         for (PacketFamily family : PacketFamily.IP) {
             int number = family.number();
@@ -161,8 +161,7 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
         PacketFamily.Gate in = family.gates().getFirst();
         List<NetlinkWriter.Content> rules = new ArrayList<>();
         rules.add(rule -> {
-            Expressions.loadAddress(rule, family, in);
-            Expressions.lookup(rule, LIMITED, Nft.NFT_LOOKUP_F_INV);
+            Expressions.lookupAddress(rule, family, in, LIMITED, Nft.NFT_LOOKUP_F_INV);
             Expressions.verdict(rule, Nft.NF_ACCEPT);
         });
         rules.add(rule -> Expressions.acceptIfNotLocal(rule, in.route()));

@@ -72,7 +72,7 @@ public final class NftSourceNat extends TableKeeper<SourceNat.Sources> implement
 
     @Override
     List<NftChange> tables(Sources sources) {
-        List<NftChange> changes = new ArrayList<>(gone());
+        List<NftChange> changes = new ArrayList<>(GONE);
         int id = 1;
         for (PacketFamily family : families(sources)) {
             int number = family.number();
@@ -105,13 +105,7 @@ public final class NftSourceNat extends TableKeeper<SourceNat.Sources> implement
 
     /** Has the rules of these tables go on. Fails if the tables are gone. */
     private static List<NftChange> agentIsThere(Sources sources) {
-        List<NftChange> changes = new ArrayList<>();
-        for (PacketFamily family : families(sources)) {
-            changes.add(new NftChange.FlushSet(family.number(), FenceTable.AGENT));
-            changes.add(new NftChange.AddElements(
-                    family.number(), FenceTable.AGENT, FenceTable.protocol(family), WITHOUT_AGENT.toMillis()));
-        }
-        return changes;
+        return FenceTable.restartTimer(families(sources), FenceTable.AGENT, WITHOUT_AGENT);
     }
 
     private static List<PacketFamily> families(Sources sources) {
@@ -142,10 +136,8 @@ public final class NftSourceNat extends TableKeeper<SourceNat.Sources> implement
         Expressions.meta(out, Nft.NFT_META_OIFNAME);
         byte[] link = rule.link().getBytes(StandardCharsets.UTF_8);
         Expressions.compare(out, Nft.NFT_CMP_EQ, Arrays.copyOf(link, Nft.IFNAMSIZ));
-        Expressions.loadAddress(out, family, family.gates().getLast());
-        Expressions.lookup(out, from(rule), 0);
-        Expressions.loadAddress(out, family, family.gates().getFirst());
-        Expressions.lookup(out, except(rule), Nft.NFT_LOOKUP_F_INV);
+        Expressions.lookupAddress(out, family, family.gates().getLast(), from(rule), 0);
+        Expressions.lookupAddress(out, family, family.gates().getFirst(), except(rule), Nft.NFT_LOOKUP_F_INV);
         Expressions.onlyIfNotLocal(out, Nft.NFTA_FIB_F_SADDR);
         Expressions.translateSource(out, family.number(), rule.source().getAddress());
     }

@@ -3,7 +3,6 @@ package dev.quorumvip.agent.linux.nftables;
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -25,6 +24,8 @@ abstract class TableKeeper<T> implements AutoCloseable {
 
     /** How often to see whether another program has removed the tables or a part of them. */
     static final Duration LOOK = Duration.ofSeconds(5);
+
+    static final List<NftChange> GONE = FenceTable.gone(PacketFamily.IP);
 
     private static final Duration TO_THE_END = Duration.ofSeconds(2);
 
@@ -81,20 +82,10 @@ abstract class TableKeeper<T> implements AutoCloseable {
         return true;
     }
 
-    /** Deletes the tables, if there are any. Deleting a missing table fails, so each is added first. */
-    static List<NftChange> gone() {
-        List<NftChange> changes = new ArrayList<>();
-        for (PacketFamily family : PacketFamily.IP) {
-            changes.add(new NftChange.NewTable(family.number()));
-            changes.add(new NftChange.DeleteTable(family.number()));
-        }
-        return changes;
-    }
-
     /** Removes the tables of a former run. */
     final void removeLeftover() throws NetlinkException {
         try {
-            kernel.commit(gone());
+            kernel.commit(GONE);
         } catch (NetlinkException e) {
             if (e.errno() != Errno.EOPNOTSUPP) {
                 close();
@@ -133,7 +124,8 @@ abstract class TableKeeper<T> implements AutoCloseable {
                 if (!last.awaitTermination(TO_THE_END.toMillis(), TimeUnit.MILLISECONDS)) {
                     LOG.atWarn()
                             .addKeyValue("thread", thread)
-                            .log("nftables tables of this agent may remain; the next start removes them");
+                            .log(
+                                    "some nftables tables of this agent may remain: the agent will remove them at its next start");
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -155,7 +147,7 @@ abstract class TableKeeper<T> implements AutoCloseable {
         there = content;
         try {
             if (content.equals(nothing)) {
-                kernel.commit(gone());
+                kernel.commit(GONE);
             } else if (damaged) {
                 kernel.commit(tables(content));
             } else {
@@ -179,7 +171,9 @@ abstract class TableKeeper<T> implements AutoCloseable {
         if (problem.isPresent()) {
             write(there, true);
         } else if (!lasts()) {
-            LOG.atWarn().addKeyValue("table", table).log("another program changed this nftables table: restoring it");
+            LOG.atWarn()
+                    .addKeyValue("table", table)
+                    .log("another program changed this nftables table: restoring the table");
             write(there, true);
         }
     }

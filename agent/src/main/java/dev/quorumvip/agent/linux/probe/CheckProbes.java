@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.linux.probe;
 
-import dev.quorumvip.agent.linux.netlink.ListeningSockets;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.check.ExecCheck;
 import dev.quorumvip.agent.model.check.HealthCheck;
@@ -22,7 +21,6 @@ public final class CheckProbes implements AutoCloseable {
     private final MonotonicClock clock;
     private final NameLookup names;
     private final TlsContexts contexts = new TlsContexts();
-    private final ListeningSockets sockets = new ListeningSockets();
 
     /**
      * @param node this node's own address, to which checks of the host {@code node.quorumvip} connect
@@ -38,7 +36,7 @@ public final class CheckProbes implements AutoCloseable {
             case HttpCheck http -> network(http, new HttpAttempt(http, names, contexts));
             case TcpCheck tcp -> network(tcp, deadline -> connect(tcp, deadline));
             case ExecCheck exec -> new ExecProbe(exec, clock);
-            case ListeningCheck listening -> network(listening, new ListeningAttempt(listening, sockets));
+            case ListeningCheck listening -> network(listening, new ListeningAttempt(listening));
             case ProcessCheck process -> network(process, new ProcessAttempt(process, Path.of("/proc"), clock));
         };
     }
@@ -58,6 +56,5 @@ public final class CheckProbes implements AutoCloseable {
     @Override
     public void close() {
         names.close();
-        sockets.close();
     }
 }

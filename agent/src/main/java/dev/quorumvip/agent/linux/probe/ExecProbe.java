@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.linux.probe;
 
-import dev.quorumvip.agent.linux.process.ProcessTree;
 import dev.quorumvip.agent.linux.process.Program;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.check.ExecCheck;
@@ -20,7 +19,7 @@ record ExecProbe(ExecCheck check, MonotonicClock clock) implements Probe {
         Deadline deadline = new Deadline(clock, timeout);
         ProgramRunner.Ended ended;
         try {
-            ended = new Program(check.command(), Map.of(), timeout, ProcessTree::kill).run(clock);
+            ended = new Program(check.command(), Map.of(), timeout).run(clock);
         } catch (IOException e) {
             return ProbeResult.failed(String.valueOf(e.getMessage()), deadline.passed());
         }

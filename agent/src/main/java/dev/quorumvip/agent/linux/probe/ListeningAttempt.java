@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** Looks for a socket that listens on the check's port. */
-record ListeningAttempt(ListeningCheck check, ListeningSockets sockets) implements NetworkProbe.Attempt {
+record ListeningAttempt(ListeningCheck check) implements NetworkProbe.Attempt {
     @Override
     public String make(Deadline deadline) throws IOException, FailedCheckException {
-        List<InetAddress> bound = sockets.on(check.port(), check.protocol());
+        List<InetAddress> bound = ListeningSockets.on(check.port(), check.protocol());
         String port = check.port() + "/" + check.protocol();
         if (bound.stream().anyMatch(check::isServedBy)) {
             return "port " + port + " is open";

@@ -8,8 +8,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +27,6 @@ public final class Administrators {
     private final String group;
     private final MonotonicClock clock;
     private final ProgramRunner programs;
-    private final Lock lock = new ReentrantLock();
     private final Map<Long, Boolean> members = new HashMap<>();
     private long forgottenAt;
 
@@ -49,15 +46,12 @@ public final class Administrators {
         if (uid == 0 || uid == self) {
             return true;
         }
-        lock.lock();
-        try {
+        synchronized (this) {
             if (clock.nanos() - forgottenAt >= REMEMBER.toNanos()) {
                 members.clear();
                 forgottenAt = clock.nanos();
             }
             return members.computeIfAbsent(uid, this::isMember);
-        } finally {
-            lock.unlock();
         }
     }
 

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -26,10 +25,8 @@ import java.util.regex.Pattern;
  *
  * @param command the program's absolute path and its arguments, which are used without a shell
  * @param environment variables besides path and language
- * @param kill kills a process and its descendants
  */
-public record Program(
-        List<String> command, Map<String, String> environment, Duration timeout, Consumer<ProcessHandle> kill) {
+public record Program(List<String> command, Map<String, String> environment, Duration timeout) {
     private static final Map<String, String> USUAL_ENVIRONMENT = Map.of(
             "PATH", "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
             "LANG", "C.UTF-8");
@@ -49,8 +46,7 @@ public record Program(
     }
 
     public static ProgramRunner runner(MonotonicClock clock) {
-        return (command, environment, timeout) ->
-                new Program(command, environment, timeout, ProcessTree::kill).run(clock);
+        return (command, environment, timeout) -> new Program(command, environment, timeout).run(clock);
     }
 
     /**
@@ -64,10 +60,10 @@ public record Program(
         try {
             return end(process, clock, begun);
         } catch (IOException e) {
-            throw new IOException("its output cannot be read: " + e.getMessage(), e);
+            throw new IOException("the program's output cannot be read: " + e.getMessage(), e);
         } finally {
             if (process.isAlive()) {
-                kill.accept(process.toHandle());
+                ProcessTree.kill(process.toHandle());
             }
         }
     }
@@ -85,7 +81,7 @@ public record Program(
             left = timeout.toNanos() - (clock.nanos() - begun);
         }
         if (!ended) {
-            kill.accept(process.toHandle());
+            ProcessTree.kill(process.toHandle());
             // If even this does not end the program, it still runs, and so its run has not ended either.
             process.waitFor();
         }

@@ -45,7 +45,7 @@ public record RealTimeThreads(int priority) implements ThreadFactory {
             try {
                 raisePriority();
             } catch (NetlinkException e) {
-                LOG.atError().setCause(e).log("a thread that leases depend on has no real-time priority");
+                LOG.atError().setCause(e).log("cannot set real-time priority for a thread that renews leases");
             }
             work.run();
         });

@@ -74,20 +74,13 @@ public interface AddressTable {
     }
 
     /**
-     * Prepares to {@link #extend} many, each for itself. It changes nothing yet.
+     * {@link #extend}s many, each for itself.
      *
+     * @return those that were refused, with the reason
      * @throws IllegalArgumentException for a lifetime that is not positive or too long
      */
-    default Extension extension(List<AddressOnLink> all, Duration validLifetime) {
-        Duration lifetime = wholeSeconds(validLifetime);
-        return () -> OneByOne.make(a -> extend(a.interfaceIndex(), a.ip(), a.prefixLength(), lifetime), all);
-    }
-
-    /** Extends the same addresses each time it runs. */
-    @FunctionalInterface
-    interface Extension {
-        /** Returns those that were refused, with the reason. */
-        Map<AddressOnLink, IOException> run();
+    default Map<AddressOnLink, IOException> extendAll(Collection<AddressOnLink> all, Duration validLifetime) {
+        return OneByOne.make(a -> extend(a.interfaceIndex(), a.ip(), a.prefixLength(), validLifetime), all);
     }
 
     /**

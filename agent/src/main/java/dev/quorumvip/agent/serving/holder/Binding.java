@@ -4,7 +4,6 @@ import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.VipRoute;
 import java.net.InetAddress;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -48,11 +47,7 @@ final class Binding {
     }
 
     static List<AddressOnLink> addresses(Collection<Binding> all) {
-        List<AddressOnLink> addresses = new ArrayList<>(all.size());
-        for (Binding holding : all) {
-            addresses.addAll(holding.addresses);
-        }
-        return addresses;
+        return all.stream().flatMap(h -> h.addresses.stream()).toList();
     }
 
     static List<InetAddress> ips(Collection<Binding> all) {

@@ -7,14 +7,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
-/** VIPs whose address lifetimes are extended together. The request to the kernel is reused until a VIP joins or leaves. */
+/** VIPs whose address lifetimes are extended together.  */
 final class LifetimeBatch {
     private static final int CAPACITY = 100;
 
     private final List<Binding> members = new ArrayList<>();
-    private AddressTable.@Nullable Extension extension;
+
     private long extendedAt;
 
     LifetimeBatch(Binding first) {
@@ -24,21 +23,15 @@ final class LifetimeBatch {
 
     /** Returns false if the batch is full. */
     boolean offer(Binding holding) {
-        if (members.size() == CAPACITY) {
-            return false;
-        }
-        extension = null;
-        return members.add(holding);
+        return members.size() < CAPACITY && members.add(holding);
     }
 
     void remove(Binding holding) {
         members.remove(holding);
-        extension = null;
     }
 
     void replace(Binding before, Binding after) {
         members.set(members.indexOf(before), after);
-        extension = null;
     }
 
     boolean isEmpty() {
@@ -55,15 +48,12 @@ final class LifetimeBatch {
     }
 
     /**
-     * Starts the lifetimes anew. Each call must pass the same table and lifetime.
+     * Starts the lifetimes anew.
      *
      * @return the addresses that the kernel refused, with the reason
      */
     Map<AddressOnLink, IOException> extend(AddressTable table, Duration lifetime, long now) {
-        if (extension == null) {
-            extension = table.extension(Binding.addresses(members), lifetime);
-        }
         extendedAt = now;
-        return extension.run();
+        return table.extendAll(Binding.addresses(members), lifetime);
     }
 }

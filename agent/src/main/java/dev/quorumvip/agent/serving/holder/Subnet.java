@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.serving.address.BoundAddress;
+import java.math.BigInteger;
 import java.net.InetAddress;
 
 /**
@@ -8,23 +9,16 @@ import java.net.InetAddress;
  *
  * @param prefixLength in bits. A single address (/32 or /128) has no subnet
  */
-record Subnet(InetAddress ip, int prefixLength) {
+public record Subnet(InetAddress ip, int prefixLength) {
     static Subnet of(BoundAddress address) {
         return new Subnet(address.ip(), address.prefixLength());
     }
 
-    boolean contains(InetAddress other) {
-        byte[] mine = ip.getAddress();
-        byte[] its = other.getAddress();
-        if (mine.length != its.length || prefixLength == mine.length * Byte.SIZE) {
-            return false;
-        }
-        for (int bit = 0; bit < prefixLength; bit++) {
-            int mask = 0x80 >> bit % Byte.SIZE;
-            if ((mine[bit / Byte.SIZE] & mask) != (its[bit / Byte.SIZE] & mask)) {
-                return false;
-            }
-        }
-        return true;
+    public boolean contains(InetAddress other) {
+        int bits = ip.getAddress().length * Byte.SIZE;
+        BigInteger differing = new BigInteger(1, ip.getAddress()).xor(new BigInteger(1, other.getAddress()));
+        return other.getAddress().length * Byte.SIZE == bits
+                && prefixLength < bits
+                && differing.bitLength() <= bits - prefixLength;
     }
 }

@@ -35,12 +35,12 @@ class NetlinkPropertyTest {
     @ValueSource(longs = {1, 2, 3})
     void anyRouteGivesAValueOrARefusal(long seed) {
         List<byte[]> valid = List.of(route("192.0.2.1"), route("2001:db8::1"));
-        List<RtnlChannel.Parser<?>> parsers = List.of(
+        List<NetlinkChannel.Parser<?>> parsers = List.of(
                 RouteMessage::parseNextHop,
                 new RoutesInUse(List.of())::isUnusedRule,
-                in -> RouteMessage.isOthers(in, 3));
+                in -> RouteMessage.parse(in).isOthers(3));
 
-        for (RtnlChannel.Parser<?> parser : parsers) {
+        for (NetlinkChannel.Parser<?> parser : parsers) {
             ParserProperty.check(seed, valid, PacketFormatException.class::isInstance, datagram -> {
                 for (NetlinkMessage message : NetlinkMessage.parseAll(datagram)) {
                     assertThat(parser.parse(message.payload())).isNotNull();

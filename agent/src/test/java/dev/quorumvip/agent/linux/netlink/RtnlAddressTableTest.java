@@ -109,17 +109,16 @@ class RtnlAddressTableTest extends AddressTableContract {
         net.ipNear("address add fd00::1/128 dev lo");
         net.ipNear("-6 route add default dev eth0");
         assertThat(table.bindAll(vips, LIFETIME)).isEmpty();
-        var extension = table.extension(vips, LIFETIME);
-        assertThat(extension.run()).isEmpty();
+        assertThat(table.extendAll(vips, LIFETIME)).isEmpty();
 
         assertThat(table.keepBehindOwn(vips, LIFETIME)).isTrue();
-        assertThat(extension.run()).isEmpty();
+        assertThat(table.extendAll(vips, LIFETIME)).isEmpty();
         assertThat(table.keepBehindOwn(vips, LIFETIME)).isFalse();
         assertThat(sourceTowards("2001:db8::99")).contains("src 2001:db8::10 ");
 
         net.ipNear("address add 2001:db8:1::1/64 dev eth0 nodad");
         assertThat(table.keepBehindOwn(vips, LIFETIME)).isTrue();
-        assertThat(extension.run()).isEmpty();
+        assertThat(table.extendAll(vips, LIFETIME)).isEmpty();
         assertThat(sourceTowards("2001:db8::99")).contains("src 2001:db8:1::1 ");
     }
 

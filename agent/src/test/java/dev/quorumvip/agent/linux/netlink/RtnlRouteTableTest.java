@@ -66,6 +66,18 @@ class RtnlRouteTableTest extends RouteTableContract {
     }
 
     @Test
+    void anAdvertisedRouteHasItsMetricAndSource() {
+        List<VipRoute> routes = List.of(
+                new VipRoute.Advertised(interfaceIndex, VIP, 1_234_567),
+                new VipRoute.Advertised(interfaceIndex, VIP6, 1_234_567));
+        assertThat(table.addAll(routes)).isEmpty();
+        assertThat(net.ipNear("route show")).contains("203.0.113.5 dev eth0", "src 203.0.113.5 metric 1234567");
+        assertThat(net.ipNear("-6 route show")).contains("metric 1234567 expires");
+        assertThat(table.removeAll(routes)).isEmpty();
+        assertThat(net.ipNear("route show") + net.ipNear("-6 route show")).doesNotContain("1234567");
+    }
+
+    @Test
     void aGatewayOfAVipDoesNotAffectOtherRoutes() throws Exception {
         net.ipNear("address add 192.0.2.10/24 dev eth0");
         net.ipNear("route add default via 192.0.2.1");

@@ -86,7 +86,7 @@ class FenceWatchTest {
         fence.cover(new Coverage(many, Set.of()));
         awaitFenced(many);
         try (NftChannel other = net.inNear(() -> NftChannel.open(TABLE))) {
-            other.commit(FenceTable.gone());
+            other.commit(FenceTable.gone(PacketFamily.ALL));
         }
         awaitFenced(many);
     }

@@ -301,7 +301,7 @@ class NftFenceKernelTest {
 
     private void takeTheTableAway() throws Exception {
         try (NftChannel somebody = net.inNear(() -> NftChannel.open(TABLE))) {
-            somebody.commit(FenceTable.gone());
+            somebody.commit(FenceTable.gone(PacketFamily.ALL));
         }
     }
 

@@ -100,7 +100,7 @@ public abstract class AddressTableContract {
         List<AddressOnLink> all = many(250);
         assertThat(table().bindAll(all, LIFETIME)).isEmpty();
         assertThat(ours()).containsExactlyInAnyOrderElementsOf(all);
-        assertThat(table().extension(all, LIFETIME.multipliedBy(10)).run()).isEmpty();
+        assertThat(table().extendAll(all, LIFETIME.multipliedBy(10))).isEmpty();
         assertThat(table().listOurs())
                 .allSatisfy(
                         bound -> assertThat(bound.validLifetime().orElseThrow()).isGreaterThan(LIFETIME));
@@ -135,11 +135,9 @@ public abstract class AddressTableContract {
                 AddressOnLink.single(NO_SUCH_INTERFACE, good.getFirst().ip());
         List<AddressOnLink> all = new ArrayList<>(good);
         all.add(170, bad);
-        AddressTable.Extension extension = table().extension(all, LIFETIME.multipliedBy(10));
-        assertThat(ours()).as("before it runs").isEmpty();
         for (int run = 0; run < 2; run++) {
             assertThat(table().bindAll(good, LIFETIME)).isEmpty();
-            assertThat(extension.run()).containsOnlyKeys(bad);
+            assertThat(table().extendAll(all, LIFETIME.multipliedBy(10))).containsOnlyKeys(bad);
             assertThat(table().listOurs())
                     .hasSameSizeAs(good)
                     .allMatch(bound -> bound.validLifetime().orElseThrow().compareTo(LIFETIME) > 0);
@@ -149,7 +147,7 @@ public abstract class AddressTableContract {
     @Test
     void changesNoneOfNone() throws IOException {
         assertThat(table().bindAll(List.of(), LIFETIME)).isEmpty();
-        assertThat(table().extension(List.of(), LIFETIME).run()).isEmpty();
+        assertThat(table().extendAll(List.of(), LIFETIME)).isEmpty();
         assertThat(table().unbindAll(List.of())).isEmpty();
         assertThat(ours()).isEmpty();
     }

@@ -3,7 +3,6 @@ package dev.quorumvip.agent.serving.layer2.announcement;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
-import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.Link;
@@ -100,7 +99,9 @@ public final class Announcer implements Advertiser, AutoCloseable {
             try {
                 each.getValue().port.listenFor(now);
             } catch (FramePortException e) {
-                LOG.atDebug().addKeyValue("reason", e.getMessage()).log("the interface is opened again when needed");
+                LOG.atDebug()
+                        .addKeyValue("reason", e.getMessage())
+                        .log("cannot set the packet filter: the agent will reopen the interface when needed");
                 forget(each.getKey());
             }
         }
@@ -243,12 +244,6 @@ public final class Announcer implements Advertiser, AutoCloseable {
         nextLook = courses.size() == 1 || course.next - nextLook < 0 ? course.next : nextLook;
     }
 
-    /** Announcing needs no preparation. */
-    @Override
-    public List<AssignedVip> advertisable(List<AssignedVip> assigned) {
-        return assigned;
-    }
-
     @Override
     public void observe(NetworkEvent event) {
         if (event instanceof NetworkEvent.LinkRemoved removed) {
@@ -317,8 +312,8 @@ public final class Announcer implements Advertiser, AutoCloseable {
                         .addKeyValue("vip", held.vip().vip())
                         .addKeyValue("interface", link.name())
                         .addKeyValue("reason", e.getMessage())
-                        .log(
-                                "an announcement could not be sent: clients may still use the former holder until the next one");
+                        .log("an announcement could not be sent: clients may still use the previous holder until the "
+                                + "next announcement");
             }
             return false;
         }

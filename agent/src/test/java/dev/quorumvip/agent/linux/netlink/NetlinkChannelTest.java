@@ -8,14 +8,14 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Sends requests to this machine's kernel that change nothing and need no privilege. */
-class RtnlChannelTest {
+class NetlinkChannelTest {
     private static final int NO_SUCH_INTERFACE = 99_999;
     private static final int SEQUENCE_OF_ANOTHER = 4711;
 
     @Test
     void ignoresALateAnswer() throws Exception {
         try (NetlinkSocket socket = NetlinkSocket.forRequests(NetlinkSocket.Family.ROUTE, Duration.ofSeconds(2));
-                RtnlChannel channel = new RtnlChannel(socket)) {
+                NetlinkChannel channel = new NetlinkChannel(socket)) {
             // As after a timeout, the answer to this request is still in the socket when the next one is sent.
             socket.send(byIndex(NO_SUCH_INTERFACE).toBytes(SEQUENCE_OF_ANOTHER), "another request");
             assertThat(channel.exchange(byIndex(1), "look up the loopback", LinkMessage::parse))
@@ -26,7 +26,7 @@ class RtnlChannelTest {
 
     @Test
     void throwsTheErrorOfItsRequest() throws Exception {
-        try (RtnlChannel channel = RtnlChannel.open()) {
+        try (NetlinkChannel channel = NetlinkChannel.open()) {
             assertThatExceptionOfType(NetlinkException.class)
                     .isThrownBy(() ->
                             channel.exchange(byIndex(NO_SUCH_INTERFACE), "look up an interface", LinkMessage::parse))
@@ -39,8 +39,8 @@ class RtnlChannelTest {
 
     @Test
     void timesOutIfTheKernelDoesNotAnswer() throws Exception {
-        try (RtnlChannel channel =
-                new RtnlChannel(NetlinkSocket.forRequests(NetlinkSocket.Family.ROUTE, Duration.ofMillis(50)))) {
+        try (NetlinkChannel channel =
+                new NetlinkChannel(NetlinkSocket.forRequests(NetlinkSocket.Family.ROUTE, Duration.ofMillis(50)))) {
             NetlinkWriter withoutAnswer = new NetlinkWriter(Netlink.NLMSG_NOOP, Netlink.NLM_F_REQUEST);
             assertThatExceptionOfType(NetlinkException.class)
                     .isThrownBy(() -> channel.exchange(withoutAnswer, "say nothing", LinkMessage::parse))

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.linux.netlink;
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.protocol.PacketReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -14,43 +15,49 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
 
 /**
- * Sends requests over one rtnetlink socket, one after the other, and waits for their answers. An answer counts only if
+ * Sends requests over one netlink socket, one after the other, and waits for their answers. An answer counts only if
  * it has the sequence number of its request, so a late one is not taken for the answer to the next request. Safe for
  * use by several threads.
  */
-final class RtnlChannel implements AutoCloseable {
+public final class NetlinkChannel implements AutoCloseable {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
     private static final int MAX_DUMPS = 10;
 
-    private final ReentrantLock turn = new ReentrantLock();
+    /** The kernel drops answers that do not fit into the socket's buffer, which has room for about 270 by default. */
+    private static final int CHANGES_PER_DATAGRAM = 100;
+
     private final NetlinkSocket socket;
     private int lastSequence;
 
-    RtnlChannel(NetlinkSocket socket) {
+    NetlinkChannel(NetlinkSocket socket) {
         this.socket = socket;
     }
 
-    static RtnlChannel open() throws NetlinkException {
-        return new RtnlChannel(NetlinkSocket.forRequests(NetlinkSocket.Family.ROUTE, ANSWER_TIMEOUT));
+    static NetlinkChannel open() throws NetlinkException {
+        return open(NetlinkSocket.Family.ROUTE);
+    }
+
+    /** Opens a channel in the network namespace of the calling thread. */
+    public static NetlinkChannel open(NetlinkSocket.Family family) throws NetlinkException {
+        return new NetlinkChannel(NetlinkSocket.forRequests(family, ANSWER_TIMEOUT));
     }
 
     /** Opens a channel on which the kernel filters long lists by what a request names. */
-    static RtnlChannel openFiltering() throws NetlinkException {
-        NetlinkSocket socket = NetlinkSocket.forRequests(NetlinkSocket.Family.ROUTE, ANSWER_TIMEOUT);
-        socket.enableStrictChecking();
-        return new RtnlChannel(socket);
+    static NetlinkChannel openFiltering() throws NetlinkException {
+        NetlinkChannel channel = open();
+        channel.socket.enableStrictChecking();
+        return channel;
     }
 
     /** Reads the payload of one message. */
     @FunctionalInterface
-    interface Parser<T> {
+    public interface Parser<T> {
         T parse(PacketReader payload) throws PacketFormatException;
     }
 
@@ -62,14 +69,13 @@ final class RtnlChannel implements AutoCloseable {
      * @throws NetlinkException with the kernel's errno if it refused, ETIMEDOUT if it did not answer
      */
     <T> List<T> exchange(NetlinkWriter request, String what, Parser<T> parser) throws NetlinkException {
-        turn.lock();
         try {
             for (int i = 0; i < MAX_DUMPS; i++) {
-                Optional<List<NetlinkMessage>> answer = exchangeOnce(request, what);
-                if (answer.isPresent()) {
+                List<PacketReader> payloads = new ArrayList<>();
+                if (read(request, what, payloads::add)) {
                     List<T> parsed = new ArrayList<>();
-                    for (NetlinkMessage message : answer.get()) {
-                        parsed.add(parser.parse(message.payload()));
+                    for (PacketReader payload : payloads) {
+                        parsed.add(parser.parse(payload));
                     }
                     return parsed;
                 }
@@ -77,8 +83,38 @@ final class RtnlChannel implements AutoCloseable {
             throw new NetlinkException(Errno.EINTR, what, "the table changed in each of " + MAX_DUMPS + " dumps");
         } catch (PacketFormatException e) {
             throw new NetlinkException(what, e);
-        } finally {
-            turn.unlock();
+        }
+    }
+
+    /**
+     * Like {@link #exchange}, but passes each message on as it arrives, for lists that may be too long for the heap.
+     *
+     * @param reader returns whether it wants more. After it has stopped a dump, close the channel
+     * @return false if entries may be missing, because the table changed during the dump or the reader stopped it
+     */
+    public synchronized boolean read(NetlinkWriter request, String what, Parser<Boolean> reader)
+            throws NetlinkException {
+        int sequence = nextSequences(1);
+        socket.send(request.toBytes(sequence), what);
+        boolean consistent = true;
+        try {
+            while (true) {
+                for (NetlinkMessage message : NetlinkMessage.parseAll(socket.receive(what))) {
+                    if (message.sequence() != sequence || message.type() == Netlink.NLMSG_NOOP) {
+                        continue;
+                    }
+                    consistent &= !message.hasFlag(Netlink.NLM_F_DUMP_INTR);
+                    if (message.type() == Netlink.NLMSG_ERROR || message.type() == Netlink.NLMSG_DONE) {
+                        throwIfRefused(message, () -> what);
+                        return consistent;
+                    }
+                    if (!reader.parse(message.payload())) {
+                        return false;
+                    }
+                }
+            }
+        } catch (PacketFormatException e) {
+            throw new NetlinkException(what, e);
         }
     }
 
@@ -119,12 +155,6 @@ final class RtnlChannel implements AutoCloseable {
      */
     <T> Map<T, IOException> changeAll(
             String verb, Collection<T> items, Function<T, List<Change>> changes, Set<Integer> done) {
-        return prepare(verb, items, changes, done).get();
-    }
-
-    /** Encodes the same changes once. The result makes them each time it is called. */
-    <T> Supplier<Map<T, IOException>> prepare(
-            String verb, Collection<T> items, Function<T, List<Change>> changes, Set<Integer> done) {
         List<T> itemOf = new ArrayList<>();
         List<Change> all = new ArrayList<>();
         for (T item : items) {
@@ -133,15 +163,8 @@ final class RtnlChannel implements AutoCloseable {
                 all.add(change);
             }
         }
-        List<RequestBatch> batches = RequestBatch.of(all);
-        IntFunction<String> what = number -> verb + " " + itemOf.get(number);
-        return () -> byItem(itemOf, send(batches, what), done);
-    }
-
-    private static <T> Map<T, IOException> byItem(
-            List<T> itemOf, Map<Integer, NetlinkException> errors, Set<Integer> done) {
         Map<T, IOException> refused = new LinkedHashMap<>();
-        errors.forEach((number, why) -> {
+        changeAll(all, number -> verb + " " + itemOf.get(number)).forEach((number, why) -> {
             if (!done.contains(why.errno())) {
                 refused.putIfAbsent(itemOf.get(number), why);
             }
@@ -157,29 +180,15 @@ final class RtnlChannel implements AutoCloseable {
      * @return the errors, by the number of the change. If the answer is missing, it is ETIMEDOUT or similar
      */
     Map<Integer, NetlinkException> changeAll(List<Change> changes, IntFunction<String> what) {
-        return send(RequestBatch.of(changes), what);
-    }
-
-    private Map<Integer, NetlinkException> send(List<RequestBatch> batches, IntFunction<String> what) {
         Map<Integer, NetlinkException> refused = new TreeMap<>();
-        int end = 0;
-        for (RequestBatch batch : batches) {
-            int from = end;
-            end += batch.size();
-            @Nullable NetlinkException failure = null;
-            turn.lock();
+        for (int from = 0; from < changes.size(); from += CHANGES_PER_DATAGRAM) {
+            int end = Math.min(changes.size(), from + CHANGES_PER_DATAGRAM);
             try {
-                int first = nextSequences(end - from);
-                changeTogether(batch.numberedFrom(first), first, from, end, what, refused);
-            } catch (NetlinkException e) {
-                failure = e;
-            } catch (PacketFormatException e) {
-                failure = new NetlinkException(what.apply(from), e);
-            } finally {
-                turn.unlock();
-            }
-            for (int i = from; failure != null && i < end; i++) {
-                refused.putIfAbsent(i, failure);
+                changeTogether(changes, from, end, what, refused);
+            } catch (NetlinkException | PacketFormatException e) {
+                NetlinkException failure =
+                        e instanceof NetlinkException known ? known : new NetlinkException(what.apply(from), e);
+                IntStream.range(from, end).forEach(number -> refused.putIfAbsent(number, failure));
             }
         }
         return refused;
@@ -187,51 +196,23 @@ final class RtnlChannel implements AutoCloseable {
 
     /** Closes the socket after the current request. Later requests fail with EBADF. */
     @Override
-    public void close() {
-        turn.lock();
-        try {
-            socket.close();
-        } finally {
-            turn.unlock();
-        }
+    public synchronized void close() {
+        socket.close();
     }
 
-    /** Returns empty if the table changed during the dump, because entries may be missing then. */
-    private Optional<List<NetlinkMessage>> exchangeOnce(NetlinkWriter request, String what)
+    /** Sends the changes with these numbers in one datagram, and adds errors until the last one is answered. */
+    private synchronized void changeTogether(
+            List<Change> changes, int from, int end, IntFunction<String> what, Map<Integer, NetlinkException> refused)
             throws NetlinkException, PacketFormatException {
-        int sequence = nextSequences(1);
-        socket.send(request.toBytes(sequence), what);
-        List<NetlinkMessage> messages = new ArrayList<>();
-        boolean consistent = true;
-        while (true) {
-            for (NetlinkMessage message : NetlinkMessage.parseAll(socket.receive(what))) {
-                if (message.sequence() != sequence) {
-                    continue;
-                }
-                consistent &= !message.hasFlag(Netlink.NLM_F_DUMP_INTR);
-                switch (message.type()) {
-                    case Netlink.NLMSG_ERROR, Netlink.NLMSG_DONE -> {
-                        throwIfRefused(message, () -> what);
-                        return consistent ? Optional.of(messages) : Optional.empty();
-                    }
-                    case Netlink.NLMSG_NOOP -> {}
-                    default -> messages.add(message);
-                }
-            }
+        int firstSequence = nextSequences(end - from);
+        ByteArrayOutputStream datagram = new ByteArrayOutputStream();
+        for (int i = from; i < end; i++) {
+            // The kernel always reports errors, but a success only if the request asks for it.
+            int flags = Netlink.NLM_F_REQUEST | (i == end - 1 ? Netlink.NLM_F_ACK : 0);
+            changes.get(i).write(flags).appendTo(datagram, firstSequence + (i - from));
         }
-    }
-
-    /** Sends the changes with these numbers, and adds errors until the last one is answered. */
-    private void changeTogether(
-            byte[] datagram,
-            int firstSequence,
-            int from,
-            int end,
-            IntFunction<String> what,
-            Map<Integer, NetlinkException> refused)
-            throws NetlinkException, PacketFormatException {
         String first = what.apply(from);
-        socket.send(datagram, first);
+        socket.send(datagram.toByteArray(), first);
         boolean complete = false;
         while (!complete) {
             for (NetlinkMessage message : NetlinkMessage.parseAll(socket.receive(first))) {
