@@ -69,7 +69,7 @@ class BgpManifestTest {
             --local-as 1 --peer fe80::1 --peer-as 1                    | --peer: fe80::1 is link-local
             --local-as 1 --peer 0.0.0.0 --peer-as 1                    | --peer: 0.0.0.0 is not the address
             --local-as 1 --peer 192.0.2.1 --peer-as 1 --router-id ::1  | --router-id: must be an IPv4 address
-            --local-as 1 --peer 192.0.2.1 --peer-as 1 --bfd --multihop | --bfd: works only with
+            --local-as 1 --peer 192.0.2.1 --peer-as 1 --bfd --multihop | --bfd: cannot be combined with --multihop
             """)
     void namesTheOptionThatIsWrong(String options, String problem) {
         Execution run = run("frr " + options);

@@ -117,7 +117,7 @@ class ManifestCommandTest {
     @Test
     void withoutTlsRestStaysOnTheMachineAndProbesAskItThere() throws Exception {
         Execution run = of("static-pod", plain(), "--node-ip", "192.0.2.11");
-        assertThat(run.err()).contains("warning: --tls: without it REST stays on 127.0.0.1");
+        assertThat(run.err()).contains("warning: --tls: is not set, so the REST API listens only on 127.0.0.1");
         JsonNode pod = documents(run.out()).get(1);
         for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
             JsonNode asked = pod.at("/spec/containers/0/" + probe + "/httpGet");
@@ -317,7 +317,7 @@ class ManifestCommandTest {
     void whichManifestHasToBeSaid() {
         Execution run = Execution.of("manifest");
         assertThat(run.code()).isEqualTo(2);
-        assertThat(run.err()).contains("static-pod, daemonset or systemd");
+        assertThat(run.err()).contains("static-pod, daemonset, systemd, bird or frr");
     }
 
     /** The one that the golden file is for: the reader of definitions takes it as it stands there. */

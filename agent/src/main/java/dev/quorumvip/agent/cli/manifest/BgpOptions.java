@@ -29,8 +29,8 @@ final class BgpOptions {
     @Option(
             names = "--local-as",
             paramLabel = "AS",
-            description = "The AS number of this machine. Give all machines the same: "
-                    + "routers compare the MED only within one AS. Required.")
+            description = "The AS number of this machine. Use the same number on all machines, because routers "
+                    + "compare the MED only within one AS. Required.")
     private @Nullable String localAs;
 
     @Option(
@@ -45,31 +45,37 @@ final class BgpOptions {
             names = "--peer-as",
             split = ",",
             paramLabel = "AS",
-            description =
-                    "The routers' AS number: one for all peers, or one per --peer, in the same order. A number equal to --local-as means iBGP. Required.")
+            description = "The AS number of the routers. Specify one number for all peers, or one number per "
+                    + "--peer in the same order. If the number equals --local-as, the session uses iBGP. "
+                    + "Required.")
     private List<String> peerAs = new ArrayList<>();
 
     @Option(
             names = "--router-id",
             paramLabel = "IPV4",
-            description = "This machine's BGP identifier. Needed if it has no IPv4 "
-                    + "address. Default: the routing daemon chooses one of the machine's IPv4 addresses")
+            description = "This machine's BGP identifier. Required if the machine has no IPv4 address. Default: "
+                    + "the routing daemon chooses one of the machine's IPv4 addresses")
     private @Nullable String routerId;
 
-    @Option(names = "--password-file", paramLabel = "FILE", description = "File with the sessions' TCP MD5 password.")
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            description = "The file that contains the TCP MD5 password for the BGP sessions.")
     private @Nullable Path passwordFile;
 
-    @Option(names = "--bfd", description = "Use BFD. Failover needs it only if the machines are in different ASes.")
+    @Option(
+            names = "--bfd",
+            description = "Use BFD. Failover needs BFD only if the machines have different AS numbers.")
     private boolean bfd;
 
-    @Option(names = "--multihop", description = "The peers are not in a subnet of this machine.")
+    @Option(names = "--multihop", description = "Allow peers that are not in a directly connected subnet.")
     private boolean multihop;
 
     /** The values that all peers share; of no use if there were problems. */
     TemplateValues shared(SetupProblems problems) {
         Map<String, String> values = new HashMap<>();
         if (localAs == null) {
-            problems.add("--local-as", "is required: the AS number of this machine, such as 65001");
+            problems.add("--local-as", "is required: specify the AS number of this machine, such as 65001");
         } else {
             values.put("local-as", as("--local-as", localAs, problems));
         }
@@ -77,7 +83,9 @@ final class BgpOptions {
             address("--router-id", routerId, problems).ifPresent(id -> {
                 if (!(id instanceof Inet4Address) || id.isAnyLocalAddress()) {
                     problems.add(
-                            "--router-id", "must be an IPv4 address other than 0.0.0.0; any unique address will do");
+                            "--router-id",
+                            "must be an IPv4 address other than 0.0.0.0. Specify any address that no other BGP "
+                                    + "speaker uses as its identifier");
                 }
                 values.put("router-id", IpText.of(id));
             });
@@ -88,7 +96,9 @@ final class BgpOptions {
             values.put("password", password(passwordFile, problems));
         }
         if (bfd && multihop) {
-            problems.add("--bfd", "works only with peers in a subnet of this machine, not with --multihop");
+            problems.add(
+                    "--bfd",
+                    "cannot be combined with --multihop: BFD works only with peers in a directly connected subnet");
         } else if (bfd || multihop) {
             values.put(bfd ? "bfd" : "multihop", "");
         }
@@ -98,16 +108,19 @@ final class BgpOptions {
     /** The values for each peer, including the shared ones. */
     List<TemplateValues> peers(TemplateValues shared, SetupProblems problems) {
         if (peers.isEmpty()) {
-            problems.add("--peer", "is required: a router's address, such as 192.0.2.1");
+            problems.add("--peer", "is required: specify a router's address, such as 192.0.2.1");
         }
         if (peerAs.isEmpty()) {
-            problems.add("--peer-as", "is required: the routers' AS number, such as 65000");
+            problems.add("--peer-as", "is required: specify the routers' AS number, such as 65000");
         } else if (peerAs.size() > 1 && peerAs.size() != peers.size()) {
-            problems.add("--peer-as", "has " + peerAs.size() + " numbers: give one number, or one for each --peer");
+            problems.add(
+                    "--peer-as",
+                    "has " + peerAs.size()
+                            + " numbers: specify one number for all peers, or one number for each --peer");
         }
         List<String> numbers =
                 peerAs.stream().map(text -> as("--peer-as", text, problems)).toList();
-        List<InetAddress> addresses = peerAddresses("--peer", peers, problems);
+        List<InetAddress> addresses = peerAddresses(problems);
         List<TemplateValues> all = new ArrayList<>();
         for (int i = 0; i < addresses.size() && problems.isEmpty(); i++) {
             String number = numbers.get(numbers.size() == 1 ? 0 : i);
@@ -120,16 +133,16 @@ final class BgpOptions {
         return all;
     }
 
-    private static List<InetAddress> peerAddresses(String option, List<String> texts, SetupProblems problems) {
+    private List<InetAddress> peerAddresses(SetupProblems problems) {
         List<InetAddress> addresses = new ArrayList<>();
-        for (String text : texts) {
-            address(option, text, problems).ifPresent(ip -> {
+        for (String text : peers) {
+            address("--peer", text, problems).ifPresent(ip -> {
                 if (ip.isAnyLocalAddress() || ip.isMulticastAddress() || ip.isLoopbackAddress()) {
-                    problems.add(option, text + " is not the address of another machine");
+                    problems.add("--peer", text + " is not the address of another machine");
                 } else if (ip.isLinkLocalAddress() && !(ip instanceof Inet4Address)) {
-                    problems.add(option, text + " is link-local: give the router's global address");
+                    problems.add("--peer", text + " is link-local: specify the router's global address");
                 } else if (addresses.contains(ip)) {
-                    problems.add(option, text + " is given twice");
+                    problems.add("--peer", text + " is given twice");
                 }
                 addresses.add(ip);
             });
@@ -158,7 +171,9 @@ final class BgpOptions {
         try (InputStream in = Files.newInputStream(file)) {
             String password = new String(in.readNBytes(1024), StandardCharsets.UTF_8).strip();
             if (!PASSWORD.matcher(password).matches()) {
-                problems.add("--password-file", file + " must have 1 to 80 ASCII characters, without space, \" and \\");
+                problems.add(
+                        "--password-file",
+                        file + " must contain 1 to 80 ASCII characters, without spaces, double quotes or backslashes");
             }
             return password;
         } catch (IOException e) {

@@ -20,7 +20,11 @@ import picocli.CommandLine.Spec;
 @Command(
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:printed or written", "1:could not be written", "2:invalid options"})
+        exitCodeList = {
+            "0:the configuration was printed or written",
+            "1:the file could not be written",
+            "2:the options are invalid"
+        })
 abstract class DaemonCommand implements Callable<Integer> {
     @Mixin
     private BgpOptions options = new BgpOptions();
@@ -75,15 +79,15 @@ abstract class DaemonCommand implements Callable<Integer> {
 
     @Command(
             name = "bird",
-            description = "A complete /etc/bird/bird.conf for BIRD 2, which announces this machine's virtual IPs with "
-                    + "'advertise: route' by BGP.",
+            description = "Print a complete /etc/bird/bird.conf for BIRD 2. BIRD then announces this machine's "
+                    + "routed virtual IPs ('advertise: route') over BGP.",
             footer = {"%nExample:", "  quorumvip manifest bird --local-as 65001 --peer 192.0.2.1 --peer-as 65000"})
     static final class Bird extends DaemonCommand {}
 
     @Command(
             name = "frr",
-            description = "A complete /etc/frr/frr.conf for FRR, which announces this machine's virtual IPs with "
-                    + "'advertise: route' by BGP.",
+            description = "Print a complete /etc/frr/frr.conf for FRR. FRR then announces this machine's routed "
+                    + "virtual IPs ('advertise: route') over BGP.",
             footer = {"%nExample:", "  quorumvip manifest frr --local-as 65001 --peer 192.0.2.1 --peer-as 65000"})
     static final class Frr extends DaemonCommand {}
 }

@@ -50,7 +50,7 @@ final class FirstVip {
         String name = options.vipName == null ? NAME : options.vipName;
         VipName.problemOf("name", name).ifPresent(problem -> problems.add("--vip-name", problem.message()));
         if (options.vips == null) {
-            problems.add("--vip", "is required: ADDRESS/PREFIX of the virtual IP, such as 192.0.2.5/24");
+            problems.add("--vip", "is required: specify the virtual IP as ADDRESS/PREFIX, such as 192.0.2.5/24");
             check();
             return Map.of();
         }
@@ -139,7 +139,8 @@ final class FirstVip {
             try {
                 if (taken.contains(VipAddressText.parse(text, new InterfaceChoice.NodeDefault(), Subnets.NONE)
                         .ip())) {
-                    problems.add("--vip", text + " is a machine's own address, which cannot move");
+                    problems.add(
+                            "--vip", text + " is a machine's own address: choose an unused address for the virtual IP");
                 }
             } catch (VipAddressException e) {
                 // The reader of definitions has reported it.

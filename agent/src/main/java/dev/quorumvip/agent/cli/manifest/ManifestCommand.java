@@ -14,8 +14,8 @@ import picocli.CommandLine.Spec;
 /** {@code quorumvip manifest}. */
 @Command(
         name = "manifest",
-        description = "Print the files for a Kubernetes control plane's virtual IP, or for BGP. docs/CONTROL-PLANE.md "
-                + "has all steps for a control plane.",
+        description = "Generate the files for the virtual IP of a Kubernetes control plane, or the "
+                + "configuration of a BGP daemon. To set up a control plane, see docs/CONTROL-PLANE.md.",
         subcommands = {
             ManifestCommand.StaticPod.class,
             ManifestCommand.DaemonSet.class,
@@ -30,7 +30,7 @@ public final class ManifestCommand implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "missing command: static-pod, daemonset or systemd? For BGP: bird or frr");
+                spec.commandLine(), "missing command: specify static-pod, daemonset, systemd, bird or frr");
     }
 
     /** What the three have in common: read the options, report what is wrong, print or write the files. */
@@ -38,9 +38,9 @@ public final class ManifestCommand implements Runnable {
             sortOptions = false,
             exitCodeListHeading = "%nExit codes:%n",
             exitCodeList = {
-                "0:printed or written",
-                "1:could not be written",
-                "2:options are wrong; every problem has been printed"
+                "0:the files were printed or written",
+                "1:a file could not be written",
+                "2:the options are invalid"
             })
     abstract static class Kind implements Callable<Integer> {
         @Mixin
@@ -86,7 +86,8 @@ public final class ManifestCommand implements Runnable {
         final void warnWithoutTls(SetupProblems problems) {
             if (!options.tls) {
                 problems.warn(
-                        "--tls", "without it REST stays on 127.0.0.1, where the operator cannot reach the agents");
+                        "--tls",
+                        "is not set, so the REST API listens only on 127.0.0.1. The operator cannot reach the agents there");
             }
         }
     }
@@ -94,9 +95,10 @@ public final class ManifestCommand implements Runnable {
     /** A Pod that the kubelet runs by itself. It can have no Secrets and no ConfigMaps: what it needs is on the machine. */
     @Command(
             name = "static-pod",
-            description =
-                    "A Pod for /etc/kubernetes/manifests of this machine, and its configuration. With kubeadm, "
-                            + "a kubelet runs only after kubeadm init or join. So on the first machine, list only that machine in --peers. On the other machines, use --join.")
+            description = "Print a static Pod manifest and the agent's configuration for this machine. With "
+                    + "kubeadm, the kubelet starts only during 'kubeadm init' or 'kubeadm join'. On the first "
+                    + "machine, therefore, list only that machine in --peers. On the other machines, use "
+                    + "--join.")
     static final class StaticPod extends Kind {
         @Mixin
         private ManifestOptions.OfMachine machine = new ManifestOptions.OfMachine();
@@ -109,7 +111,8 @@ public final class ManifestCommand implements Runnable {
             if (options.peers != null && options.peers.size() > 1) {
                 problems.warn(
                         "--peers",
-                        "the virtual IP comes up once a majority of these machines run their agents, but a kubelet starts no agent before 'kubeadm join'; see docs/CONTROL-PLANE.md");
+                        "the virtual IP is served only when a majority of these machines run their agents. A "
+                                + "kubelet starts no agent before 'kubeadm join'. See docs/CONTROL-PLANE.md");
             }
             warnWithoutTls(problems);
             return reader.ofMachine(machine).with("image", reader.image(image));
@@ -129,9 +132,9 @@ public final class ManifestCommand implements Runnable {
     /** A DaemonSet for control-plane nodes, with its configuration in a ConfigMap and its secrets in Secrets. */
     @Command(
             name = "daemonset",
-            description = "A DaemonSet for the control-plane nodes of an existing Kubernetes cluster, and its "
-                    + "configuration. All nodes in --peers found one cluster together. Agents on other nodes do "
-                    + "not start.")
+            description = "Print a DaemonSet and its configuration for the control-plane nodes of an existing "
+                    + "Kubernetes cluster. The nodes in --peers form a new quorum-vip cluster. Agents on other "
+                    + "nodes do not start.")
     static final class DaemonSet extends Kind {
         @Mixin
         private ManifestOptions.OfImage image = new ManifestOptions.OfImage();
@@ -156,9 +159,9 @@ public final class ManifestCommand implements Runnable {
     /** The unit that the release has, with the directories that were asked for, its environment and its configuration. */
     @Command(
             name = "systemd",
-            description = "A systemd unit for an agent in /opt/quorumvip, its environment and its configuration. Such "
-                    + "agents need no kubelet, so all machines can found the cluster together before 'kubeadm "
-                    + "init'.")
+            description = "Print a systemd unit, an environment file and the configuration for an agent installed "
+                    + "in /opt/quorumvip. The agent needs no kubelet, so all machines can form the cluster "
+                    + "before 'kubeadm init'.")
     static final class Systemd extends Kind {
         /** A unit keeps its state below this directory, and cannot write to the rest of the machine. */
         private static final String STATE = "/var/lib/";

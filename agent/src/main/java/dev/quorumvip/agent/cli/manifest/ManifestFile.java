@@ -45,12 +45,12 @@ public record ManifestFile(String path, String about, String text) {
         for (ManifestFile file : files) {
             Path target = file.below(directory);
             if (Files.exists(target) && !Files.readString(target).equals(file.commented())) {
-                others.add(target.toString());
+                others.add(target + " exists with different content");
             }
         }
         if (!others.isEmpty()) {
-            throw new IOException("not replaced, and nothing written: " + String.join(", ", others)
-                    + " exists with different content; remove it first");
+            throw new IOException(
+                    "no file was written: " + String.join(", ", others) + ". Remove the existing files first");
         }
         for (ManifestFile file : files) {
             Path target = file.below(directory);

@@ -9,8 +9,8 @@ final class ManifestOptions {
     @Option(
             names = "--vip",
             paramLabel = "ADDRESS/PREFIX",
-            description = "The control plane's virtual IP, such as 192.0.2.5/24. May be repeated; all addresses are "
-                    + "always on the same machine.")
+            description = "The control plane's virtual IP, such as 192.0.2.5/24. May be repeated. All addresses "
+                    + "are always on the same machine.")
     @Nullable
     List<String> vips;
 
@@ -24,8 +24,9 @@ final class ManifestOptions {
     @Option(
             names = "--advertise",
             paramLabel = "MODE",
-            description = "layer2, or route for machines in different subnets. With route, each machine also needs a "
-                    + "routing daemon: see 'manifest bird'. Default: layer2")
+            description = "How the virtual IP is advertised: layer2 or route. If the machines are in different "
+                    + "subnets, use route. With route, each machine also needs a routing daemon (see 'manifest "
+                    + "bird'). Default: layer2")
     @Nullable
     String advertise;
 
@@ -33,7 +34,8 @@ final class ManifestOptions {
             names = "--bgp-peers",
             split = ",",
             paramLabel = "IP[,...]",
-            description = "The routers whose BGP sessions count for a routed virtual IP. Default: all sessions")
+            description = "The addresses of the BGP routers. A machine can hold a routed virtual IP only while it "
+                    + "has a session with one of these routers. Default: any router")
     @Nullable
     List<String> bgpPeers;
 
@@ -48,8 +50,8 @@ final class ManifestOptions {
             names = "--peers",
             split = ",",
             paramLabel = "IP[,...]",
-            description =
-                    "The addresses of all machines that found the cluster, this one included. Use the same list on all of them.")
+            description = "The addresses of all initial members of the cluster, including this machine. Use the "
+                    + "same list on every initial member.")
     @Nullable
     List<String> peers;
 
@@ -66,8 +68,9 @@ final class ManifestOptions {
     @Option(
             names = "--health-check-port",
             paramLabel = "PORT",
-            description = "Keep the virtual IP on machines whose own API server answers on this port, by HTTPS: 6443 "
-                    + "with kubeadm. If no API server answers, the virtual IP stays where it is.")
+            description = "The HTTPS port of the local Kubernetes API server (6443 with kubeadm). The virtual IP "
+                    + "is placed on a machine whose API server answers on this port. If no API server answers, "
+                    + "the virtual IP stays where it is.")
     @Nullable
     String healthCheckPort;
 
@@ -81,23 +84,25 @@ final class ManifestOptions {
     @Option(
             names = "--health-check-ca",
             paramLabel = "FILE",
-            description =
-                    "PEM file with the API server's CA, if you bring your own (kubeadm makes its CA only later). The API server's certificate must be for 'kubernetes'. Default: the certificate is not verified")
+            description = "The PEM file with the CA certificate of the API server. Use this option only with your "
+                    + "own CA, because kubeadm creates its CA later. The API server's certificate must be "
+                    + "valid for the name 'kubernetes'. Default: the certificate is not verified")
     @Nullable
     String healthCheckCa;
 
     @Option(
             names = "--failover-profile",
             paramLabel = "PROFILE",
-            description = "fast, balanced or conservative. Use the same profile on all machines. Default: balanced")
+            description = "The failover profile: fast, balanced or conservative. Use the same profile on all "
+                    + "machines. Default: balanced")
     @Nullable
     String failoverProfile;
 
     @Option(
             names = "--output-dir",
             paramLabel = "DIR",
-            description = "Write the files below this directory, each under its final path, instead of printing them. "
-                    + "If a file exists with other content, nothing is written.")
+            description = "Write the files instead of printing them. DIR is prepended to the path of each file. If "
+                    + "a file exists with different content, nothing is written.")
     @Nullable
     String outputDir;
 
@@ -111,15 +116,17 @@ final class ManifestOptions {
                 names = "--join",
                 split = ",",
                 paramLabel = "IP[,...]",
-                description = "Instead of --peers and --vip: members of an existing cluster that this machine joins.")
+                description = "Join the existing cluster that has members at these addresses. Use this option instead "
+                        + "of --peers and --vip.")
         @Nullable
         List<String> join;
 
         @Option(
                 names = "--config-dir",
                 paramLabel = "DIR",
-                description =
-                        "The directory on the machine that contains the configuration and the file cluster.secret. With --tls, its subdirectory tls contains tls.crt, tls.key and ca.crt. Default: /etc/quorumvip")
+                description = "The directory on the machine that contains the configuration and the file "
+                        + "cluster.secret. With --tls, the subdirectory 'tls' must contain tls.crt, tls.key and "
+                        + "ca.crt. Default: /etc/quorumvip")
         @Nullable
         String configDir;
     }

@@ -50,12 +50,18 @@ final class SetupReader {
     TemplateValues ofMachine(ManifestOptions.OfMachine machine) {
         Optional<String> own = address("--node-ip", machine.nodeIp);
         if (machine.nodeIp == null) {
-            problems.add("--node-ip", "is required: this machine's own address");
+            problems.add("--node-ip", "is required: specify this machine's own address");
         }
         if (machine.join != null && options.peers != null) {
-            problems.add("--join", "cannot be given together with --peers: a machine founds a cluster or joins one");
+            problems.add(
+                    "--join",
+                    "cannot be given together with --peers: use --peers for a new cluster, or --join for an "
+                            + "existing cluster");
         } else if (machine.join == null && options.peers == null) {
-            problems.add("--peers", "is required: the addresses of all founders; or --join for an existing cluster");
+            problems.add(
+                    "--peers",
+                    "is required: specify the addresses of all initial members. To join an existing cluster, "
+                            + "use --join instead");
         }
         String configDir = directory("--config-dir", machine.configDir, CONFIG_DIR);
         return read(own, machine.join, configDir, configDir + "/cluster.secret").with("one", "");
@@ -64,7 +70,7 @@ final class SetupReader {
     /** For several machines, each of which knows its own address; of no use if there were problems. */
     TemplateValues ofAll() {
         if (options.peers == null) {
-            problems.add("--peers", "is required: the addresses of all control-plane nodes");
+            problems.add("--peers", "is required: specify the addresses of all control-plane nodes");
         }
         // A Secret is a directory of its own.
         return read(Optional.empty(), null, CONFIG_DIR, CONFIG_DIR + "/cluster/secret")
@@ -75,7 +81,7 @@ final class SetupReader {
     String image(ManifestOptions.OfImage option) {
         String image = option.image == null ? "ghcr.io/quorum-vip/quorum-vip:" + AgentVersion.text() : option.image;
         if (!IMAGE.matcher(image).matches()) {
-            problems.add("--image", "'" + image + "' is not the name of an image");
+            problems.add("--image", "'" + image + "' is not a valid image name");
         }
         return image;
     }
@@ -88,7 +94,8 @@ final class SetupReader {
         if (isWithin(dataDir, configDir) || isWithin(configDir, dataDir)) {
             problems.add(
                     "--data-dir",
-                    dataDir + " and the configuration in " + configDir + " must be different directories");
+                    dataDir + " and the configuration directory " + configDir
+                            + " must be different directories, and neither may contain the other");
         }
         // In a DaemonSet the kubelet puts the address in. IPv6 wants brackets before a port.
         String host = own.map(SetupReader::inUrl)
@@ -104,7 +111,7 @@ final class SetupReader {
             config.put("bind-http", bindHttp);
         }
         if (options.interfaceName == null) {
-            problems.add("--interface", "is required: the interface that carries virtual IPs");
+            problems.add("--interface", "is required: specify the interface that carries virtual IPs");
         } else {
             config.put("iface", options.interfaceName);
         }
@@ -184,7 +191,7 @@ final class SetupReader {
             InetAddress.ofLiteral(text.strip());
             return Optional.of(text.strip());
         } catch (IllegalArgumentException e) {
-            problems.add(option, "'" + text + "' is not an IP address, which is written without a port");
+            problems.add(option, "'" + text + "' is not an IP address: specify an address without a port");
             return Optional.empty();
         }
     }
@@ -196,7 +203,8 @@ final class SetupReader {
         problems.add(
                 option,
                 "'" + given
-                        + "' is not an absolute path of letters, digits, '.', '_' and '-'; no name may start with '.', and the path may not end with '/'");
+                        + "' is not an absolute path of letters, digits, '.', '_' and '-'. A directory name must "
+                        + "not start with '.', and the path must not end with '/'");
         return otherwise;
     }
 

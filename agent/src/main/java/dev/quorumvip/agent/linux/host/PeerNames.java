@@ -49,8 +49,8 @@ public record PeerNames(Function<String, List<InetAddress>> lookup) {
     private InetAddress only(String name, Optional<InetAddress> own) {
         List<InetAddress> all = lookup.apply(name).stream().distinct().toList();
         if (all.isEmpty()) {
-            throw new UnresolvedException(
-                    "the host name '" + name + "' is unknown on this machine: correct it, or give the IP address");
+            throw new UnresolvedException("the host name '" + name
+                    + "' is unknown on this machine: correct the name, or specify the IP address");
         }
         // Debian maps a machine's own name to 127.0.1.1, which no peer can reach.
         boolean local = name.toLowerCase(Locale.ROOT).equals("localhost");
@@ -59,12 +59,13 @@ public record PeerNames(Function<String, List<InetAddress>> lookup) {
                 .filter(ip -> own.isEmpty() || PeerAddress.isIpv6(own.get()) == PeerAddress.isIpv6(ip))
                 .toList();
         if (usable.isEmpty()) {
-            throw new UnresolvedException("the host name '" + name + "' stands for " + listed(all)
-                    + ", which the other agents cannot reach: correct it in /etc/hosts, or give the IP address");
+            throw new UnresolvedException(
+                    "the host name '" + name + "' resolves to " + listed(all)
+                            + ", which the other agents cannot reach: correct the entry in /etc/hosts, or specify the IP address");
         }
         if (usable.size() > 1) {
-            throw new UnresolvedException("the host name '" + name + "' is ambiguous, it stands for " + listed(usable)
-                    + ": give one of these addresses");
+            throw new UnresolvedException("the host name '" + name + "' is ambiguous, because it resolves to "
+                    + listed(usable) + ": specify one of these addresses");
         }
         return usable.getFirst();
     }

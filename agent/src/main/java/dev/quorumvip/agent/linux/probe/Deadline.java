@@ -38,7 +38,7 @@ final class Deadline {
     int millisLeft() throws SocketTimeoutException {
         long nanos = nanosLeft();
         if (nanos <= 0) {
-            throw new SocketTimeoutException("the time is up");
+            throw new SocketTimeoutException("the check timed out");
         }
         return (int) Math.min(Integer.MAX_VALUE, TimeUnit.NANOSECONDS.toMillis(nanos) + 1);
     }

@@ -192,15 +192,19 @@ public final class HealthMonitor implements AutoCloseable {
 
     private void check(CheckRun run, Probe probe) {
         long begun = clock.nanos();
-        ProbeResult result = ProbeResult.failed("the check itself failed", Duration.ZERO);
+        ProbeResult result = ProbeResult.failed("the check had an internal error", Duration.ZERO);
         try {
             result = probe.run();
         } catch (InterruptedException e) {
             // Nobody needs this result any more: the check was removed, or the monitor is being closed.
-            result = ProbeResult.failed("ended before it had an answer", Duration.ofNanos(clock.nanos() - begun));
+            result = ProbeResult.failed("the check was cancelled", Duration.ofNanos(clock.nanos() - begun));
         } catch (RuntimeException e) {
-            log.atWarn().addKeyValue("check", run.check().name()).setCause(e).log("a health check itself failed");
-            result = ProbeResult.failed("the check itself failed: " + e, Duration.ofNanos(clock.nanos() - begun));
+            log.atWarn()
+                    .addKeyValue("check", run.check().name())
+                    .setCause(e)
+                    .log("a health check had an internal error");
+            result = ProbeResult.failed(
+                    "the check had an internal error: " + e, Duration.ofNanos(clock.nanos() - begun));
         } finally {
             finished(run, result);
         }

@@ -59,7 +59,7 @@ final class HttpAnswerReader {
         Map<String, String> headers = readHeaders();
         for (int i = 0; isInterim(status); i++) {
             if (i == MAX_INTERIM_ANSWERS) {
-                throw new HttpFormatException("only interim answers, the last " + status);
+                throw new HttpFormatException("the server sent only interim responses, the last with status " + status);
             }
             status = readStatus();
             headers = readHeaders();
@@ -80,7 +80,7 @@ final class HttpAnswerReader {
         String line = readLine();
         Matcher matcher = STATUS_LINE.matcher(line);
         if (!matcher.matches()) {
-            throw new HttpFormatException("it begins with '" + OneLine.of(line, 40) + "'");
+            throw new HttpFormatException("the response begins with '" + OneLine.of(line, 40) + "'");
         }
         return Integer.parseInt(matcher.group(1));
     }
@@ -96,7 +96,7 @@ final class HttpAnswerReader {
             Matcher matcher = HEADER.matcher(line);
             if (i == MAX_HEADERS || !matcher.matches()) {
                 throw new HttpFormatException(
-                        i == MAX_HEADERS ? "too many headers" : "a header is '" + OneLine.of(line, 40) + "'");
+                        i == MAX_HEADERS ? "too many headers" : "invalid header '" + OneLine.of(line, 40) + "'");
             }
             headers.put(
                     matcher.group(1).toLowerCase(Locale.ROOT), matcher.group(2).strip());
@@ -114,7 +114,7 @@ final class HttpAnswerReader {
         } else if (LENGTH.matcher(length).matches()) {
             readExactly(Long.parseLong(length));
         } else {
-            throw new HttpFormatException("its Content-Length is '" + OneLine.of(length, 40) + "'");
+            throw new HttpFormatException("invalid Content-Length '" + OneLine.of(length, 40) + "'");
         }
     }
 
@@ -124,7 +124,7 @@ final class HttpAnswerReader {
             String line = readLine();
             Matcher matcher = CHUNK_SIZE.matcher(line);
             if (!matcher.matches()) {
-                throw new HttpFormatException("a chunk's size is '" + OneLine.of(line, 40) + "'");
+                throw new HttpFormatException("invalid chunk size '" + OneLine.of(line, 40) + "'");
             }
             long size = Long.parseLong(matcher.group(1), 16);
             if (size == 0) {
@@ -136,7 +136,7 @@ final class HttpAnswerReader {
                 return;
             }
             if (!readLine().isEmpty()) {
-                throw new HttpFormatException("a chunk is longer than it says");
+                throw new HttpFormatException("a chunk is longer than its declared size");
             }
         }
     }

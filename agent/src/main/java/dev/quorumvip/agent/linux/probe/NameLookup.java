@@ -64,7 +64,7 @@ final class NameLookup implements AutoCloseable {
             task.cancel(false);
             throw (IOException) new SocketTimeoutException("no answer from the resolver").initCause(e);
         } catch (RejectedExecutionException e) {
-            throw new IOException("too many names are being looked up", e);
+            throw new IOException("too many host name lookups are pending", e);
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
         }

@@ -51,9 +51,11 @@ final class ProcessAttempt implements NetworkProbe.Attempt {
         }
         if (pid == null) {
             throw new FailedCheckException("no process is named " + check.process()
-                    + (inContainer() ? " in the agent's container; a Pod needs hostPID to see others" : ""));
+                    + (inContainer()
+                            ? " in the agent's container. A Pod needs hostPID to see the host's processes"
+                            : ""));
         }
-        return "process " + pid + " runs";
+        return "process " + pid + " is running";
     }
 
     private @Nullable String search() throws IOException {

@@ -21,8 +21,8 @@ final class Reasons {
     static String of(IOException failure) {
         return switch (failure) {
             case UnknownHostException e -> "unknown host " + OneLine.of(String.valueOf(e.getMessage()), LONGEST);
-            case EOFException e -> "connection closed before the whole answer";
-            case HttpFormatException e -> "not an HTTP answer: " + e.getMessage();
+            case EOFException e -> "connection closed before the response was complete";
+            case HttpFormatException e -> "not an HTTP response: " + e.getMessage();
             case SSLException e -> "TLS: " + OneLine.of(message(deepest(e)), LONGEST);
             default -> OneLine.of(uncapitalized(message(failure).replace(SYSTEM_CALL, "")), LONGEST);
         };

@@ -235,7 +235,8 @@ public final class ConnectionKeeper {
             case COMPLETE -> mailer.send(from, new ListStored(page.list(), page.version()));
             case NO_ROOM ->
                 warn(
-                        "no room for the other nodes' connections: after a failure, some clients notice only when they send",
+                        "the other nodes have too many connections to store: after a failover, some clients will "
+                                + "notice the broken connection only when they send data",
                         ListStore.MOST_PAGES + " datagrams are stored");
             case INCOMPLETE -> {}
         }
@@ -332,7 +333,7 @@ public final class ConnectionKeeper {
     }
 
     private void failed(IOException e) {
-        warn("cannot list or reset connections: they may hang when a VIP moves", String.valueOf(e.getMessage()));
+        warn("cannot list or reset connections: connections may hang when a VIP moves", String.valueOf(e.getMessage()));
     }
 
     private void warn(String problem, String reason) {

@@ -336,7 +336,7 @@ public final class AddressKeeper {
                 .addKeyValue("vip", Binder.names(there))
                 .addKeyValue("interface", link.name())
                 .addKeyValue("mac", link.mac())
-                .log("the interface has changed: announcing its VIPs again");
+                .log("the interface has changed: announcing the VIPs on the interface again");
         if (keeps() || (lease != null && lease.validAt(clock.nanos()))) {
             there.stream().map(Binding::what).forEach(advertiser::advertiseAgain);
         }
@@ -383,7 +383,7 @@ public final class AddressKeeper {
         if (missing.isEmpty()) {
             return true;
         }
-        binder.letGo(missing, "another program had removed it");
+        binder.letGo(missing, "another program removed the address");
         if (lease == null || !lease.validAt(clock.nanos())) {
             return true;
         }

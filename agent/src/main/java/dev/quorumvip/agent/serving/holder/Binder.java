@@ -150,7 +150,7 @@ record Binder(
                     .addKeyValue("vip", next.vip().vip())
                     .addKeyValue("address", IpText.of(address.ip()))
                     .addKeyValue("reason", why.getMessage())
-                    .log("cannot bind an added address: serving the VIP without it");
+                    .log("cannot bind an added address: serving the VIP without that address");
         });
         if (!refused.isEmpty()) {
             listener.cannotAdd(next.vip(), ips(refused.keySet()));
@@ -229,7 +229,7 @@ record Binder(
             return open;
         } catch (IOException e) {
             LOG.atError().addKeyValue("vip", names(all)).setCause(e).log("cannot open the kernel fence");
-            giveBack(all, "the kernel fence could not be opened for it");
+            giveBack(all, "the kernel fence could not be opened for the VIP");
             return true;
         }
     }
@@ -281,8 +281,8 @@ record Binder(
             LOG.atError()
                     .addKeyValue("vip", names(some))
                     .setCause(e)
-                    .log("cannot open the kernel fence without a deadline");
-            letGo(some, "the kernel fence could not be removed for it");
+                    .log("cannot remove the kernel fence to keep the VIP without a quorum");
+            letGo(some, "the kernel fence could not be removed for the VIP");
             return;
         }
         some.forEach(h -> holdings.kept(h, true));
@@ -352,7 +352,7 @@ record Binder(
                         .log(anew ? "cannot bind the address" : "cannot extend the address's lifetime");
             }
         }
-        giveBack(failed, anew ? "it could not be bound" : "it could not be extended");
+        giveBack(failed, anew ? "the address could not be bound" : "the address's lifetime could not be extended");
     }
 
     private static @Nullable IOException firstOf(Binding holding, Map<AddressOnLink, IOException> refused) {
@@ -428,7 +428,7 @@ record Binder(
         try {
             there = addresses.underEveryPrefix(held);
         } catch (IOException e) {
-            LOG.atWarn().setCause(e).log("cannot list addresses: removing only those that this agent added");
+            LOG.atWarn().setCause(e).log("cannot list addresses: removing only the addresses that this agent added");
         }
         Map<AddressOnLink, IOException> left = new HashMap<>();
         addresses.unbindAll(there).forEach((address, why) -> left.put(address.asSingle(), why));
@@ -438,7 +438,7 @@ record Binder(
         if (!others.isEmpty()) {
             LOG.atWarn()
                     .addKeyValue("address", others)
-                    .log("another program had added the VIP to this interface too: removed");
+                    .log("another program had added the VIP to this interface too: removed the duplicate address");
         }
         return left;
     }

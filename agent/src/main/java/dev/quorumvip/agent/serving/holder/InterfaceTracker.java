@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * one, the VIP moves there; if there is none any more, it is given back.
  */
 final class InterfaceTracker {
-    private static final String REDEFINED = "its definition has changed";
+    private static final String REDEFINED = "the VIP's definition has changed";
 
     private final InterfaceChooser chooser;
     private final BindingTable holdings;
@@ -212,7 +212,7 @@ final class InterfaceTracker {
         if (elsewhere.isEmpty() || due || lease == null) {
             return !due;
         }
-        binder.letGo(elsewhere, "it now belongs on another interface");
+        binder.letGo(elsewhere, "the VIP now belongs on another interface");
         return bind(elsewhere.stream().map(h -> h.what().vip()).toList(), lease);
     }
 

@@ -83,8 +83,8 @@ final class QuorumLossRetention {
         if (!newly.isEmpty()) {
             LOG.atWarn()
                     .addKeyValue("vip", Binder.names(newly))
-                    .log(
-                            "no majority of the voters answers: keeping the VIP, as its definition says; another node may have it too");
+                    .log("no majority of the voters answers: keeping the VIP because of onQuorumLoss: keep. "
+                            + "Another node may hold the VIP too");
             binder.keepWithoutLease(newly);
             listener.keptChanged(held(holdings.kept()));
         }

@@ -97,7 +97,7 @@ final class RouteKeeper {
         try {
             look();
         } catch (IOException e) {
-            LOG.atWarn().setCause(e).log("cannot read the kernel's routes: replies of VIPs may take a wrong one");
+            LOG.atWarn().setCause(e).log("cannot read the kernel's routes: replies from VIPs may take the wrong route");
         }
     }
 
@@ -170,7 +170,7 @@ final class RouteKeeper {
 
     private String nameOf(Optional<NextHop> hop) throws IOException {
         if (hop.isEmpty()) {
-            return "nowhere";
+            return "no interface";
         }
         int index = hop.get().interfaceIndex();
         return links.list().stream()

@@ -51,7 +51,7 @@ public final class StaleAddresses {
                 LOG.atWarn()
                         .addKeyValue("address", IpText.of(address.ip()) + "/" + address.prefixLength())
                         .addKeyValue("interface_index", address.interfaceIndex())
-                        .log("removed an address that a former run of this agent had left");
+                        .log("removed an address left by a previous run of this agent");
             }
         }
     }

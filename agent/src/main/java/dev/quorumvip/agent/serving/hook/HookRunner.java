@@ -147,7 +147,7 @@ public final class HookRunner implements AutoCloseable {
                                     Severity.WARNING,
                                     "HOOK_FAILED",
                                     cause,
-                                    "correct the program; the agent's log has its output")
+                                    "fix the hook program. The program's output is in the agent's log")
                             .forVips(List.of(call.vip())));
         }
         return well;

@@ -210,8 +210,8 @@ public final class ProviderAdvertiser implements Advertiser {
                             served ? "PROVIDER_CHECK_FAILING" : "PROVIDER_NOT_ATTACHED",
                             served
                                     ? "the provider program cannot check whether " + vip + " is still attached"
-                                    : "the provider program has not attached " + vip + ", and is being retried",
-                            "look for 'the provider program failed' in the agent's log on that machine")
+                                    : "the provider program has not attached " + vip + " yet; the agent is retrying",
+                            "look for 'the provider program failed' in the agent's log on the machine that holds the VIP")
                     .forVips(List.of(vip));
         }
 

@@ -6,7 +6,6 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
 /** One call of the provider program. */
 public record ProviderCall(Action action, String vip, GrantNumber grant, List<InetAddress> ips) {
@@ -30,9 +29,5 @@ public record ProviderCall(Action action, String vip, GrantNumber grant, List<In
         command.addAll(List.of(action.word(), grant.toString()));
         ips.forEach(ip -> command.add(IpText.of(ip)));
         return command;
-    }
-
-    Map<String, String> environment() {
-        return Map.of("VIP_NAME", vip);
     }
 }

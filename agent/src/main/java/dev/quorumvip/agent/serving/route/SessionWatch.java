@@ -71,7 +71,7 @@ final class SessionWatch {
             if (failure != null && !failing) {
                 LOG.atError()
                         .addKeyValue("reason", failure.getMessage())
-                        .log("cannot read the BGP sessions: load the module tcp_diag, or set bgp-peers to none");
+                        .log("cannot read the BGP sessions: load the kernel module tcp_diag, or set bgp-peers to none");
             }
             failing = failure != null;
             update(failing ? Set.of() : found);

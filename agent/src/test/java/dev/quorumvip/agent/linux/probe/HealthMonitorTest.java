@@ -106,7 +106,8 @@ class HealthMonitorTest {
         bench.update(Map.of("db", List.of(check)));
         VipChange change = bench.next();
         assertThat(change.after()).isEqualTo(VipHealth.FAILING);
-        assertThat(change.reason()).contains("the check itself failed: java.lang.IllegalStateException: broken");
+        assertThat(change.reason())
+                .contains("the check had an internal error: java.lang.IllegalStateException: broken");
         bench.probe(check, () -> GOOD);
         assertThat(bench.next().after()).isEqualTo(VipHealth.PASSING);
     }

@@ -114,35 +114,36 @@ class HttpProbeTest {
                         "HTTP/1.1 302 Found\r\nLocation: http://other/\u001b[31m\r\nContent-Length: 0\r\n\r\n",
                         "redirect to http://other/ [31m: HTTP 302"),
                 arguments("HTTP/1.1 500 Oops\r\nLocation: /x\r\nContent-Length: 0\r\n\r\n", "HTTP 500"),
-                arguments("", "connection closed before the whole answer"),
-                arguments("HTTP/1.1 200 OK\r\nA: b\r\n", "connection closed before the whole answer"),
+                arguments("", "connection closed before the response was complete"),
+                arguments("HTTP/1.1 200 OK\r\nA: b\r\n", "connection closed before the response was complete"),
                 arguments(
                         "HTTP/1.1 200 OK\r\nContent-Length: 10\r\n\r\nabc",
-                        "connection closed before the whole answer"),
+                        "connection closed before the response was complete"),
                 arguments(
                         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\n",
-                        "connection closed before the whole answer"),
-                arguments("SSH-2.0-OpenSSH\r\n", "not an HTTP answer: it begins with 'SSH-2.0-OpenSSH'"),
-                arguments("HTTP/2 200\r\n\r\n", "not an HTTP answer: it begins with 'HTTP/2 200'"),
-                arguments("HTTP/1.1 099 X\r\n\r\n", "not an HTTP answer: it begins with 'HTTP/1.1 099 X'"),
-                arguments("HTTP/1.1 200 OK\r\nno header\r\n\r\n", "not an HTTP answer: a header is 'no header'"),
+                        "connection closed before the response was complete"),
+                arguments("SSH-2.0-OpenSSH\r\n", "not an HTTP response: the response begins with 'SSH-2.0-OpenSSH'"),
+                arguments("HTTP/2 200\r\n\r\n", "not an HTTP response: the response begins with 'HTTP/2 200'"),
+                arguments("HTTP/1.1 099 X\r\n\r\n", "not an HTTP response: the response begins with 'HTTP/1.1 099 X'"),
+                arguments("HTTP/1.1 200 OK\r\nno header\r\n\r\n", "not an HTTP response: invalid header 'no header'"),
                 arguments(
                         "HTTP/1.1 200 OK\r\nContent-Length: -1\r\n\r\n",
-                        "not an HTTP answer: its Content-Length is '-1'"),
+                        "not an HTTP response: invalid Content-Length '-1'"),
                 arguments(
                         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n",
-                        "not an HTTP answer: a chunk's size is 'zz'"),
+                        "not an HTTP response: invalid chunk size 'zz'"),
                 arguments(
                         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nabc\r\n",
-                        "not an HTTP answer: a chunk is longer than it says"),
+                        "not an HTTP response: a chunk is longer than its declared size"),
                 arguments(
                         "HTTP/1.1 200 OK\r\n" + "A: b\r\n".repeat(101) + "\r\n",
-                        "not an HTTP answer: too many headers"),
+                        "not an HTTP response: too many headers"),
                 arguments(
-                        "HTTP/1.1 100 C\r\n\r\n".repeat(20), "not an HTTP answer: only interim answers, the last 100"),
+                        "HTTP/1.1 100 C\r\n\r\n".repeat(20),
+                        "not an HTTP response: the server sent only interim responses, the last with status 100"),
                 arguments(
                         "HTTP/1.1 200 OK\r\nA: " + "b".repeat(9_000) + "\r\n\r\n",
-                        "not an HTTP answer: a line is longer than 8192 characters"));
+                        "not an HTTP response: a line is longer than 8192 characters"));
     }
 
     @ParameterizedTest(name = "{1}")

@@ -27,7 +27,7 @@ class ProcessProbeTest {
         Process process = new ProcessBuilder(program.toString(), "-c", "echo; read line").start();
         try {
             assertThat(process.getInputStream().read()).isEqualTo('\n');
-            assertThat(probe.run().reason()).isEqualTo("process " + process.pid() + " runs");
+            assertThat(probe.run().reason()).isEqualTo("process " + process.pid() + " is running");
         } finally {
             process.destroyForcibly().waitFor();
         }
@@ -47,10 +47,10 @@ class ProcessProbeTest {
     void anotherProcessOfTheNameTakesOverWithoutAFailure() throws Exception {
         Probe probe = probe("nginx", directory, CheckTiming.KERNEL_DEFAULT);
         process(10, "nginx", 'S');
-        assertThat(probe.run().reason()).isEqualTo("process 10 runs");
+        assertThat(probe.run().reason()).isEqualTo("process 10 is running");
         process(10, "other", 'S');
         process(11, "nginx", 'R');
-        assertThat(probe.run().reason()).isEqualTo("process 11 runs");
+        assertThat(probe.run().reason()).isEqualTo("process 11 is running");
     }
 
     @Test

@@ -109,7 +109,7 @@ class TlsProbeTest {
                             .build())
                     .run();
             assertThat(result.passed()).isFalse();
-            assertThat(result.reason()).matches("not an HTTP answer.*|connection closed.*|connection reset.*");
+            assertThat(result.reason()).matches("not an HTTP response.*|connection closed.*|connection reset.*");
         }
     }
 
@@ -147,7 +147,9 @@ class TlsProbeTest {
 
         String nonsense = "-----BEGIN CERTIFICATE-----\nMAA=\n-----END CERTIFICATE-----\n";
         try (ScriptedServer server = new ScriptedServer(ours.sockets(), status(200))) {
-            assertRefused(run(server, true, Optional.of(nonsense), NONE), "TLS: the given CA is no certificate: .*");
+            assertRefused(
+                    run(server, true, Optional.of(nonsense), NONE),
+                    "TLS: the configured CA is not a valid certificate: .*");
         }
     }
 

@@ -136,7 +136,7 @@ final class AddedAddresses {
                                 addition.vip.vip(),
                                 IpText.of(addition.ip),
                                 addition.conflict == null
-                                        ? "this node has no usable interface for it, or cannot bind it (see its log)"
+                                        ? "this node has no usable interface for the address, or cannot bind it (see the agent's log)"
                                         : addition.conflict.mac() + " has it"))
                 .toList();
     }

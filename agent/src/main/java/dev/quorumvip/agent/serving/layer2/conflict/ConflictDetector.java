@@ -414,9 +414,10 @@ final class ConflictDetector {
                 .addKeyValue("mac", claim.mac())
                 .log(
                         switch (whose) {
-                            case OWN -> "this node has the VIP's address already, and not by assignment";
-                            case MEMBER -> "another member has the VIP's address already, and not by assignment";
-                            case STRANGER -> "a non-member has the VIP's address already";
+                            case OWN -> "this node has the VIP's address already, but the cluster did not assign it";
+                            case MEMBER ->
+                                "another member has the VIP's address already, but the cluster did not assign it";
+                            case STRANGER -> "a host outside the cluster has the VIP's address already";
                         });
     }
 
@@ -427,13 +428,19 @@ final class ConflictDetector {
                 case HoldEffect.Defend(InetAddress ip) -> surroundings.defend(ip);
                 case HoldEffect.ConflictBegan(AddressConflict conflict) -> {
                     surroundings.noticed(ConflictKind.WHILE_HELD);
-                    log(LOG.atWarn(), conflict, "a non-member claims an address that this node holds: defending it");
+                    log(
+                            LOG.atWarn(),
+                            conflict,
+                            "a host outside the cluster claims an address that this node holds: defending the address");
                     tell(zone, conflict);
                     tellAgain.within(SegmentMonitor.TELL_AGAIN);
                     tickForWatches();
                 }
                 case HoldEffect.ConflictGoesOn(AddressConflict conflict) ->
-                    log(LOG.atWarn(), conflict, "a non-member still claims an address that this node holds");
+                    log(
+                            LOG.atWarn(),
+                            conflict,
+                            "a host outside the cluster still claims an address that this node holds");
                 case HoldEffect.ConflictOver(AddressConflict conflict) -> {
                     log(LOG.atInfo(), conflict, "address conflict resolved");
                     tell(zone, conflict, Optional.empty());

@@ -144,7 +144,9 @@ final class ObserverMonitor {
         for (String vip : Set.copyOf(alarms.keySet())) {
             if (!now.containsKey(vip)) {
                 alarms.remove(vip);
-                LOG.atInfo().addKeyValue("vip", vip).log("only the holder answers for the VIP again");
+                LOG.atInfo()
+                        .addKeyValue("vip", vip)
+                        .log("address conflict resolved: only the holder answers for the VIP");
                 segment.tellLeader(vip, Optional.empty());
             }
         }

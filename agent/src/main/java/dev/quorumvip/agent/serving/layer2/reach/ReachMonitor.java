@@ -188,8 +188,8 @@ public final class ReachMonitor {
             each.cutOff = true;
             (each.call.hadCompany() ? LOG.atWarn() : LOG.atInfo())
                     .addKeyValue("interface", each.link.name())
-                    .log(
-                            "no other machine answers on the interface: if other members are running there, check the switch port");
+                    .log("no other machine answers on the interface: if other members are connected to this "
+                            + "network, check the switch port");
         } else if (reach == Reach.CONNECTED && each.cutOff) {
             each.cutOff = false;
             LOG.atInfo().addKeyValue("interface", each.link.name()).log("other machines answer on the interface again");
