@@ -71,17 +71,17 @@ spec:
     name: "v1alpha1"
     schema:
       openAPIV3Schema:
-        description: "Addresses for Services of type LoadBalancer whose loadBalancerClass\
-          \ is quorumvip.io/vip."
+        description: "A pool of addresses for Services of type LoadBalancer whose\
+          \ loadBalancerClass is quorumvip.io/vip."
         properties:
           spec:
-            description: "The addresses, which Services may use them, and a template\
-              \ for their virtual IPs."
+            description: "The desired state of the pool."
             properties:
               addresses:
-                description: "CIDRs, such as 192.0.2.96/28 or 2001:db8:0:1::/64, and\
-                  \ ranges, such as 192.0.2.100-192.0.2.120. The network and broadcast\
-                  \ address of a CIDR are not used; a range is used as it is."
+                description: "The addresses of the pool. Each entry is a CIDR, such\
+                  \ as 192.0.2.96/28 or 2001:db8:0:1::/64, or a range, such as 192.0.2.100-192.0.2.120.\
+                  \ The network and broadcast addresses of a CIDR are not assigned.\
+                  \ Every address of a range can be assigned."
                 items:
                   maxLength: 79
                   type: "string"
@@ -90,8 +90,8 @@ spec:
                 type: "array"
                 x-kubernetes-list-type: "atomic"
                 x-kubernetes-validations:
-                - message: "each must be a CIDR, such as 192.0.2.96/28, or a range,\
-                    \ such as 192.0.2.100-192.0.2.120"
+                - message: "each entry must be a CIDR, such as 192.0.2.96/28, or a\
+                    \ range, such as 192.0.2.100-192.0.2.120"
                   messageExpression: "\"'\" + self.filter(a, !(isCIDR(a) || (a.split('-').size()\
                     \ == 2 && isIP(a.split('-')[0]) && isIP(a.split('-')[1]) && ip(a.split('-')[0]).family()\
                     \ == ip(a.split('-')[1]).family())))[0] + \"' is neither a CIDR,\
@@ -103,10 +103,10 @@ spec:
                 - message: "each CIDR must be a network, without host bits"
                   messageExpression: "\"'\" + self.filter(a, (isCIDR(a) && !(cidr(a).masked().ip()\
                     \ == cidr(a).ip())))[0] + \"' is an address and not a network:\
-                    \ clear the host bits, or give a range\""
+                    \ clear the host bits, or use a range\""
                   rule: "!self.exists(a, (isCIDR(a) && !(cidr(a).masked().ip() ==\
                     \ cidr(a).ip())))"
-                - message: "each range must go from its lowest to its highest address"
+                - message: "each range must start with its lowest address"
                   messageExpression: "\"'\" + self.filter(a, ((a.split('-').size()\
                     \ == 2 && isIP(a.split('-')[0]) && isIP(a.split('-')[1]) && ip(a.split('-')[0]).family()\
                     \ == ip(a.split('-')[1]).family()) && ip(a.split('-')[0]).family()\
@@ -122,7 +122,7 @@ spec:
                     \ * 65536 + int(a.split('-')[0].split('.')[2]) * 256 + int(a.split('-')[0].split('.')[3]))\
                     \ > (int(a.split('-')[1].split('.')[0]) * 16777216 + int(a.split('-')[1].split('.')[1])\
                     \ * 65536 + int(a.split('-')[1].split('.')[2]) * 256 + int(a.split('-')[1].split('.')[3]))))"
-                - message: "each must contain only valid host addresses"
+                - message: "each entry must contain only valid host addresses"
                   messageExpression: "\"'\" + self.filter(a, ((isCIDR(a) && ['0.0.0.0/8',\
                     \ '127.0.0.0/8', '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
                     \ cidr(r).containsCIDR(a) || cidr(a).containsCIDR(r))) || ((a.split('-').size()\
@@ -130,8 +130,8 @@ spec:
                     \ == ip(a.split('-')[1]).family()) && ['0.0.0.0/8', '127.0.0.0/8',\
                     \ '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
                     \ cidr(r).containsIP(a.split('-')[0]) || cidr(r).containsIP(a.split('-')[1])))))[0]\
-                    \ + \"' contains invalid host addresses: unspecified, loopback,\
-                    \ multicast or reserved ones, or IPv4 link-local addresses\""
+                    \ + \"' contains invalid host addresses (unspecified, loopback,\
+                    \ multicast, reserved or IPv4 link-local)\""
                   rule: "!self.exists(a, ((isCIDR(a) && ['0.0.0.0/8', '127.0.0.0/8',\
                     \ '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
                     \ cidr(r).containsCIDR(a) || cidr(a).containsCIDR(r))) || ((a.split('-').size()\
@@ -141,12 +141,13 @@ spec:
                     \ cidr(r).containsIP(a.split('-')[0]) || cidr(r).containsIP(a.split('-')[1])))))"
               autoAssign:
                 default: true
-                description: "If false, only Services that ask for the pool or one\
-                  \ of its addresses by annotation get an address."
+                description: "Whether the pool assigns addresses automatically. If\
+                  \ false, a Service must request the pool or one of its addresses\
+                  \ with an annotation."
                 type: "boolean"
               serviceNamespaces:
-                description: "Namespaces whose Services may get addresses. Default:\
-                  \ all."
+                description: "The namespaces whose Services may use the pool. Default:\
+                  \ all namespaces."
                 items:
                   maxLength: 63
                   type: "string"
@@ -154,24 +155,25 @@ spec:
                 type: "array"
                 x-kubernetes-list-type: "atomic"
                 x-kubernetes-validations:
-                - message: "each must be the name of a namespace: lower-case letters,\
-                    \ digits and '-'"
+                - message: "each entry must be a namespace name, made of lower-case\
+                    \ letters, digits and '-'"
                   rule: "self.all(n, !format.dns1123Label().validate(n).hasValue())"
               serviceSelector:
                 additionalProperties:
                   maxLength: 63
                   type: "string"
-                description: "Labels that a Service must have to get an address. Default:\
-                  \ none."
+                description: "The labels that a Service must have to use the pool.\
+                  \ By default, no labels are required."
                 maxProperties: 16
                 type: "object"
                 x-kubernetes-validations:
-                - message: "each key must be a label key: letters, digits, '-', '_'\
-                    \ and '.', beginning and ending with a letter or digit, with or\
-                    \ without a DNS name and '/' before it"
+                - message: "each key must be a label key, such as zone or example.com/zone;\
+                    \ use letters, digits, '-', '_' and '.', and start and end with\
+                    \ a letter or digit"
                   rule: "self.all(k, !format.qualifiedName().validate(k).hasValue())"
-                - message: "each value must be a label value: up to 63 letters, digits,\
-                    \ '-', '_' and '.', beginning and ending with a letter or digit"
+                - message: "each value must be a label value of up to 63 letters,\
+                    \ digits, '-', '_' and '.', and must start and end with a letter\
+                    \ or digit"
                   rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
               template:
                 default:
@@ -186,13 +188,14 @@ spec:
                   conflictPolicy: "Refuse"
                   onQuorumLoss: "Release"
                   lockDelay: "1s"
-                description: "Settings for the virtual IPs that get the pool's addresses,\
-                  \ as in a VirtualIP's spec."
+                description: "Settings for the VirtualIPs that are created from this\
+                  \ pool. The fields have the same meaning as in the spec of a VirtualIP."
                 properties:
                   advertise:
-                    description: "How traffic is drawn to the holder. Layer2: by ARP.\
-                      \ Route: by a route that a routing daemon announces. Provider:\
-                      \ by a program that calls a cloud's API. Default: Layer2."
+                    description: "How the holder advertises the virtual IP. Layer2\
+                      \ uses ARP and IPv6 neighbor discovery. Route adds a kernel\
+                      \ route for a routing daemon to announce. Provider runs a program\
+                      \ that calls a cloud API. Default: Layer2."
                     enum:
                     - "Layer2"
                     - "Provider"
@@ -203,19 +206,20 @@ spec:
                       count: 5
                       interval: "100ms"
                       refresh: "10s"
-                    description: "How the holder announces the virtual IP, by gratuitous\
-                      \ ARP or neighbor advertisements."
+                    description: "How often the holder announces the virtual IP with\
+                      \ gratuitous ARP or IPv6 neighbor advertisements."
                     properties:
                       count:
                         default: 5
-                        description: "Number of announcements right after a move,\
-                          \ 1 to 20."
+                        description: "The number of announcements that the new holder\
+                          \ sends right after a move, from 1 to 20."
                         maximum: 20.0
                         minimum: 1.0
                         type: "integer"
                       interval:
                         default: "100ms"
-                        description: "Time between two of these, 10ms to 10s."
+                        description: "The time between the announcements that follow\
+                          \ a move, from 10ms to 10s."
                         maxLength: 16
                         type: "string"
                         x-kubernetes-validations:
@@ -226,8 +230,8 @@ spec:
                             \ <= duration('10s')"
                       refresh:
                         default: "10s"
-                        description: "Time between two announcements from then on,\
-                          \ 1s to 1h."
+                        description: "The time between the periodic announcements\
+                          \ that refresh the neighbors' caches, from 1s to 1h."
                         maxLength: 16
                         type: "string"
                         x-kubernetes-validations:
@@ -239,29 +243,30 @@ spec:
                     type: "object"
                   conflictPolicy:
                     default: "Refuse"
-                    description: "What to do when another machine already has one\
-                      \ of the addresses. Refuse: do not take the address. Report:\
-                      \ take it and report the conflict."
+                    description: "What happens when another machine already uses one\
+                      \ of the addresses. Refuse: the node does not bind the address.\
+                      \ Report: the node binds the address and reports the conflict."
                     enum:
                     - "Refuse"
                     - "Report"
                     type: "string"
                   connections:
                     description: "What happens to open TCP connections when the virtual\
-                      \ IP moves. Reset: they are reset on both ends. Keep: they are\
-                      \ left to time out. Default: Reset."
+                      \ IP moves. Reset: the connections are reset at both ends. Keep:\
+                      \ the connections are left to time out. Default: Reset."
                     enum:
                     - "Keep"
                     - "Reset"
                     type: "string"
                   failover:
-                    description: "The failover timing that the virtual IP needs. It\
-                      \ does not change the agents' timing: if they run another one,\
-                      \ the virtual IP is not accepted. Default: any timing."
+                    description: "The failover timing that the virtual IP requires.\
+                      \ This field does not change the timing of the agents. If the\
+                      \ agents use a different timing, the VirtualIP is not accepted.\
+                      \ By default, any timing is accepted."
                     properties:
                       leaseDuration:
-                        description: "How long a lease lasts, 100ms to 30s. Needs\
-                          \ renewInterval."
+                        description: "The duration of a lease, from 100ms to 30s.\
+                          \ Requires renewInterval."
                         maxLength: 16
                         type: "string"
                         x-kubernetes-validations:
@@ -271,17 +276,19 @@ spec:
                             \ && duration(self) >= duration('100ms') && duration(self)\
                             \ <= duration('30s')"
                       profile:
-                        description: "Fast: a lease of 200ms, renewed every 40ms.\
-                          \ Balanced: 500ms and 100ms. Conservative: 2s and 400ms.\
-                          \ Excludes leaseDuration and renewInterval."
+                        description: "A predefined timing. Fast is a 200ms lease that\
+                          \ is renewed every 40ms. Balanced is a 500ms lease that\
+                          \ is renewed every 100ms. Conservative is a 2s lease that\
+                          \ is renewed every 400ms. Cannot be used together with leaseDuration\
+                          \ and renewInterval."
                         enum:
                         - "Balanced"
                         - "Conservative"
                         - "Fast"
                         type: "string"
                       renewInterval:
-                        description: "How often the lease is renewed, 10ms to a fifth\
-                          \ of leaseDuration."
+                        description: "The time between lease renewals, from 10ms to\
+                          \ a fifth of leaseDuration."
                         maxLength: 16
                         type: "string"
                         x-kubernetes-validations:
@@ -292,14 +299,14 @@ spec:
                             \ <= duration('6s')"
                     type: "object"
                     x-kubernetes-validations:
-                    - message: "give either a profile, or leaseDuration and renewInterval"
+                    - message: "set either profile, or both leaseDuration and renewInterval"
                       rule: "has(self.profile) != (has(self.leaseDuration) || has(self.renewInterval))"
-                    - message: "leaseDuration and renewInterval go together"
+                    - message: "leaseDuration and renewInterval must be set together"
                       reason: "FieldValueRequired"
                       rule: "has(self.leaseDuration) == has(self.renewInterval)"
                     - fieldPath: ".renewInterval"
                       message: "must be at most a fifth of leaseDuration, so that\
-                        \ a lease outlives lost renewals"
+                        \ the lease survives a few lost renewals"
                       rule: "!has(self.leaseDuration) || !has(self.renewInterval)\
                         \ || !self.leaseDuration.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
                         \ || !self.renewInterval.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
@@ -307,31 +314,31 @@ spec:
                         \ + duration(self.renewInterval) + duration(self.renewInterval)\
                         \ + duration(self.renewInterval) <= duration(self.leaseDuration)"
                   gateway:
-                    description: "The router through which the virtual IP answers\
-                      \ clients outside its subnet, if the node's default route leads\
-                      \ elsewhere: 192.0.2.1, or one for each address family, 192.0.2.1,fe80::1.\
-                      \ Default: the node's own routes."
+                    description: "The router for replies to clients outside the virtual\
+                      \ IP's subnet, such as 192.0.2.1. Set this field if the node's\
+                      \ default route uses a different router. For both address families,\
+                      \ list two routers, such as 192.0.2.1,fe80::1. By default, replies\
+                      \ use the node's own routes."
                     maxLength: 80
                     minLength: 1
                     type: "string"
                     x-kubernetes-validations:
                     - message: "must be a router's address, such as 192.0.2.1, or\
-                        \ an IPv4 and an IPv6 one with a comma between them"
+                        \ one IPv4 and one IPv6 address separated by a comma"
                       rule: "self.split(',').all(a, isIP(a)) && self.split(',').all(a,\
                         \ self.split(',').exists_one(b, ip(a).family() == ip(b).family()))"
                   healthChecks:
-                    description: "Checks that each node runs against itself. Only\
-                      \ a node on which all of them pass gets the virtual IP."
+                    description: "Health checks that each node runs locally. A node\
+                      \ is eligible to hold the virtual IP only while its checks pass."
                     items:
                       properties:
                         exec:
-                          description: "Passes if a program exits with 0. The agents\
-                            \ must allow such checks (agent.allowExecChecks in the\
-                            \ chart)."
+                          description: "A check that passes if a program exits with\
+                            \ status 0. Requires the chart value agent.allowExecChecks."
                           properties:
                             command:
-                              description: "The program's absolute path, then its\
-                                \ arguments."
+                              description: "The absolute path of the program, followed\
+                                \ by its arguments."
                               items:
                                 maxLength: 4096
                                 type: "string"
@@ -342,24 +349,25 @@ spec:
                               x-kubernetes-validations:
                               - message: "must begin with the absolute path of a program"
                                 rule: "self[0].startsWith('/') && !self[0].endsWith('/')"
-                              - message: "must be at most 4096 characters together"
+                              - message: "must be at most 4096 characters in total"
                                 rule: "self.map(part, part.size()).sum() <= 4096"
                           required:
                           - "command"
                           type: "object"
                         failureThreshold:
                           default: 3
-                          description: "How many failed runs in a row make the check\
-                            \ fail, 1 to 100."
+                          description: "The number of consecutive failed runs after\
+                            \ which the check fails, from 1 to 100."
                           maximum: 100.0
                           minimum: 1.0
                           type: "integer"
                         http:
-                          description: "Passes if an HTTP request is answered as expected."
+                          description: "A check that passes if an HTTP request returns\
+                            \ the expected response."
                           properties:
                             body:
-                              description: "A text that the first 64 KiB of the answer\
-                                \ must contain."
+                              description: "Text that must appear in the first 64\
+                                \ KiB of the response body."
                               maxLength: 1024
                               minLength: 1
                               type: "string"
@@ -376,35 +384,35 @@ spec:
                                 rule: "self.all(h, h.size() <= 64 && h.matches('^[!#$%&\\\
                                   '*+.^_`|~0-9A-Za-z-]+$'))"
                               - message: "each value must be visible ASCII characters\
-                                  \ with blanks between them"
+                                  \ and spaces, and must not start or end with a space"
                                 rule: "self.all(h, self[h].matches('^([!-~]([ -~]*[!-~])?)?$'))"
-                              - message: "Host is given as hostHeader, and what belongs\
-                                  \ to the connection cannot be set"
+                              - message: "must not contain Host or connection headers\
+                                  \ such as Content-Length; to set Host, use hostHeader"
                                 reason: "FieldValueForbidden"
                                 rule: "self.all(h, !(h.lowerAscii() in ['host', 'connection',\
                                   \ 'content-length', 'expect', 'keep-alive', 'te',\
                                   \ 'trailer', 'transfer-encoding', 'upgrade']))"
-                              - message: "a header is given twice, in upper and lower\
-                                  \ case"
+                              - message: "two header names differ only in case: remove\
+                                  \ one of them"
                                 rule: "self.all(h, self.exists_one(other, other.lowerAscii()\
                                   \ == h.lowerAscii()))"
-                              - message: "must be at most 8192 characters together"
+                              - message: "must be at most 8192 characters in total"
                                 rule: "self.map(h, h.size() + self[h].size()).sum()\
                                   \ <= 8192"
                             host:
                               default: "127.0.0.1"
-                              description: "Where to connect to, an IP address or\
-                                \ a host name."
+                              description: "The IP address or host name to connect\
+                                \ to."
                               maxLength: 253
                               type: "string"
                               x-kubernetes-validations:
-                              - message: "must be a host name, or the IP address of\
-                                  \ one machine"
+                              - message: "must be a host name or a unicast IP address"
                                 rule: "isIP(self) ? !ip(self).isUnspecified() && !['224.0.0.0/4',\
                                   \ 'ff00::/8'].exists(r, cidr(r).containsIP(self))\
                                   \ : !self.matches('^[0-9.]+$') && self.matches('^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$')"
                             hostHeader:
-                              description: "The Host header. Default: host and port."
+                              description: "The value of the Host header. Default:\
+                                \ the check's host and port."
                               maxLength: 255
                               minLength: 1
                               type: "string"
@@ -413,8 +421,8 @@ spec:
                                 rule: "self.matches('^[A-Za-z0-9._:\\\\[\\\\]-]+$')"
                             method:
                               default: "GET"
-                              description: "GET, HEAD, POST or OPTIONS. The request\
-                                \ has no body."
+                              description: "The request method: GET, HEAD, POST or\
+                                \ OPTIONS. The request has no body."
                               enum:
                               - "GET"
                               - "HEAD"
@@ -423,21 +431,22 @@ spec:
                               type: "string"
                             path:
                               default: "/"
-                              description: "The path with its query."
+                              description: "The request path, including any query\
+                                \ string."
                               maxLength: 1024
                               type: "string"
                               x-kubernetes-validations:
-                              - message: "must begin with '/' and have visible ASCII\
-                                  \ characters other than '#'"
+                              - message: "must begin with '/' and contain only visible\
+                                  \ ASCII characters other than '#'"
                                 rule: "self.matches('^/[!-\"$-~]*$')"
                             port:
-                              description: "1 to 65535."
+                              description: "The port number, from 1 to 65535."
                               maximum: 65535.0
                               minimum: 1.0
                               type: "integer"
                             scheme:
                               default: "HTTP"
-                              description: "HTTP or HTTPS."
+                              description: "The protocol of the request: HTTP or HTTPS."
                               enum:
                               - "HTTP"
                               - "HTTPS"
@@ -445,8 +454,8 @@ spec:
                             statuses:
                               default:
                               - "200-299"
-                              description: "Status codes that pass, such as \"204\"\
-                                \ or the range \"200-299\"."
+                              description: "The HTTP status codes that count as success,\
+                                \ such as \"204\" or the range \"200-299\"."
                               items:
                                 maxLength: 7
                                 type: "string"
@@ -455,28 +464,29 @@ spec:
                               type: "array"
                               x-kubernetes-list-type: "atomic"
                               x-kubernetes-validations:
-                              - message: "each must be a status within 200-599, such\
-                                  \ as 204, or a range from low to high, such as 200-299"
+                              - message: "each entry must be a status code from 200\
+                                  \ to 599, such as 204, or an ascending range, such\
+                                  \ as 200-299"
                                 rule: "self.all(s, s.matches('^[2-5][0-9]{2}(-[2-5][0-9]{2})?$')\
                                   \ && (s.size() == 3 || s.substring(0, 3) <= s.substring(4)))"
                             tls:
-                              description: "How the server's certificate is verified.\
-                                \ Only with scheme HTTPS."
+                              description: "Settings for verifying the server's certificate.\
+                                \ Requires the scheme HTTPS."
                               properties:
                                 ca:
-                                  description: "CA certificates to trust, in PEM.\
-                                    \ Default: the system's."
+                                  description: "The CA certificates to trust, in PEM\
+                                    \ format. Default: the system's CA certificates."
                                   maxLength: 32768
                                   type: "string"
                                   x-kubernetes-validations:
-                                  - message: "must be certificates in PEM, which begin\
-                                      \ with -----BEGIN CERTIFICATE-----"
+                                  - message: "must be certificates in PEM format,\
+                                      \ starting with -----BEGIN CERTIFICATE-----"
                                     rule: "self.contains('-----BEGIN CERTIFICATE-----')\
                                       \ && self.contains('-----END CERTIFICATE-----')"
                                 serverName:
-                                  description: "The name that the certificate must\
-                                    \ have, also sent as SNI. Default: the check's\
-                                    \ host."
+                                  description: "The host name that the server's certificate\
+                                    \ must contain. The check also sends this name\
+                                    \ as SNI. Default: the check's host."
                                   maxLength: 253
                                   minLength: 1
                                   type: "string"
@@ -485,13 +495,14 @@ spec:
                                     rule: "!self.matches('^[0-9.]+$') && self.matches('^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$')"
                                 skipVerify:
                                   default: false
-                                  description: "If true, any certificate is accepted.\
-                                    \ Excludes ca."
+                                  description: "If true, the check accepts any server\
+                                    \ certificate. Cannot be used together with ca."
                                   type: "boolean"
                               type: "object"
                               x-kubernetes-validations:
                               - fieldPath: ".ca"
-                                message: "has no effect with skipVerify"
+                                message: "cannot be used with skipVerify: remove one\
+                                  \ of the two fields"
                                 reason: "FieldValueForbidden"
                                 rule: "!(has(self.ca) && self.skipVerify)"
                           required:
@@ -499,19 +510,19 @@ spec:
                           type: "object"
                           x-kubernetes-validations:
                           - fieldPath: ".body"
-                            message: "cannot be used with HEAD, whose response has\
-                              \ no body"
+                            message: "cannot be used with HEAD, because a HEAD response\
+                              \ has no body"
                             reason: "FieldValueForbidden"
                             rule: "!has(self.body) || self.method != 'HEAD'"
                           - fieldPath: ".tls"
-                            message: "has no effect with the scheme HTTP: give scheme\
-                              \ HTTPS"
+                            message: "has no effect with the scheme HTTP: set scheme\
+                              \ to HTTPS"
                             reason: "FieldValueForbidden"
                             rule: "!has(self.tls) || self.scheme == 'HTTPS'"
                         interval:
                           default: "1s"
-                          description: "Time from the start of one run to the start\
-                            \ of the next, 100ms to 1h."
+                          description: "The time between the starts of two consecutive\
+                            \ runs, from 100ms to 1h."
                           maxLength: 16
                           type: "string"
                           x-kubernetes-validations:
@@ -521,27 +532,29 @@ spec:
                               \ && duration(self) >= duration('100ms') && duration(self)\
                               \ <= duration('1h')"
                         listening:
-                          description: "Passes while a socket in the node's network\
-                            \ listens on a port. To notice a dead application at once,\
-                            \ set interval to 100ms and failureThreshold to 1."
+                          description: "A check that passes while a socket on the\
+                            \ node listens on the given port. To detect a dead application\
+                            \ quickly, set interval to 100ms and failureThreshold\
+                            \ to 1."
                           properties:
                             address:
-                              description: "The socket must be bound to this IP address\
-                                \ or to all. Default: any address but a loopback address."
+                              description: "The IP address that the socket must be\
+                                \ bound to. A socket that is bound to the wildcard\
+                                \ address also passes. Default: any non-loopback address."
                               maxLength: 45
                               type: "string"
                               x-kubernetes-validations:
-                              - message: "must be the IP address of one machine"
+                              - message: "must be a unicast IP address"
                                 rule: "isIP(self) && !ip(self).isUnspecified() &&\
                                   \ !self.matches('^(2(2[4-9]|3[0-9])[.]|[fF][fF][0-9a-fA-F]{2}:)')"
                             port:
-                              description: "1 to 65535."
+                              description: "The port number, from 1 to 65535."
                               maximum: 65535.0
                               minimum: 1.0
                               type: "integer"
                             protocol:
                               default: "TCP"
-                              description: "TCP or UDP."
+                              description: "The protocol of the socket: TCP or UDP."
                               enum:
                               - "TCP"
                               - "UDP"
@@ -550,22 +563,23 @@ spec:
                           - "port"
                           type: "object"
                         name:
-                          description: "A DNS label, unique in the virtual IP."
+                          description: "The name of the check. Must be a DNS label\
+                            \ that is unique within the virtual IP."
                           maxLength: 63
                           type: "string"
                           x-kubernetes-validations:
                           - message: "must be 1 to 63 lower-case letters, digits and\
-                              \ hyphens, with no hyphen at the ends"
+                              \ hyphens, and must not start or end with a hyphen"
                             rule: "!format.dns1123Label().validate(self).hasValue()"
                         process:
-                          description: "Passes while a process with this name runs.\
-                            \ The agents must see the node's processes (agent.hostPID\
-                            \ in the chart). To notice its end at once, set interval\
-                            \ to 100ms and failureThreshold to 1."
+                          description: "A check that passes while a process with the\
+                            \ given name is running. Requires the chart value agent.hostPID.\
+                            \ To detect a dead process quickly, set interval to 100ms\
+                            \ and failureThreshold to 1."
                           properties:
                             name:
-                              description: "The name that 'ps -e' shows. The first\
-                                \ 15 characters count."
+                              description: "The process name, as shown by 'ps -e'.\
+                                \ Only the first 15 characters are compared."
                               maxLength: 255
                               type: "string"
                               x-kubernetes-validations:
@@ -576,9 +590,9 @@ spec:
                           - "name"
                           type: "object"
                         retryInterval:
-                          description: "Time from a failed run to the next, until\
-                            \ the check passes or reaches failureThreshold; from 10ms\
-                            \ to interval."
+                          description: "The time between runs after a failed run,\
+                            \ from 10ms up to interval. The retries end when the check\
+                            \ passes or reaches failureThreshold."
                           maxLength: 16
                           type: "string"
                           x-kubernetes-validations:
@@ -589,7 +603,7 @@ spec:
                               \ <= duration('1h')"
                         startDelay:
                           default: "0s"
-                          description: "Wait before the first run, up to 1h."
+                          description: "The delay before the first run, up to 1h."
                           maxLength: 16
                           type: "string"
                           x-kubernetes-validations:
@@ -600,28 +614,28 @@ spec:
                               \ <= duration('1h')"
                         successThreshold:
                           default: 2
-                          description: "How many successful runs in a row make the\
-                            \ check pass, 1 to 100."
+                          description: "The number of consecutive successful runs\
+                            \ after which the check passes, from 1 to 100."
                           maximum: 100.0
                           minimum: 1.0
                           type: "integer"
                         tcp:
-                          description: "Passes if a TCP connection can be made."
+                          description: "A check that passes if a TCP connection can\
+                            \ be opened."
                           properties:
                             host:
                               default: "127.0.0.1"
-                              description: "Where to connect to, an IP address or\
-                                \ a host name."
+                              description: "The IP address or host name to connect\
+                                \ to."
                               maxLength: 253
                               type: "string"
                               x-kubernetes-validations:
-                              - message: "must be a host name, or the IP address of\
-                                  \ one machine"
+                              - message: "must be a host name or a unicast IP address"
                                 rule: "isIP(self) ? !ip(self).isUnspecified() && !['224.0.0.0/4',\
                                   \ 'ff00::/8'].exists(r, cidr(r).containsIP(self))\
                                   \ : !self.matches('^[0-9.]+$') && self.matches('^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$')"
                             port:
-                              description: "1 to 65535."
+                              description: "The port number, from 1 to 65535."
                               maximum: 65535.0
                               minimum: 1.0
                               type: "integer"
@@ -629,10 +643,11 @@ spec:
                           - "port"
                           type: "object"
                         timeout:
-                          description: "Limit for a whole run, from 10ms to 1m; for\
-                            \ http and tcp no longer than interval. Default: 500ms,\
-                            \ or the interval if that is shorter; 10s for listening\
-                            \ and process."
+                          description: "The time limit for one run, from 10ms to 1m.\
+                            \ For http and tcp checks, the timeout must not exceed\
+                            \ interval. The default is 10s for listening and process\
+                            \ checks. For other checks, the default is 500ms or interval,\
+                            \ whichever is shorter."
                           maxLength: 16
                           type: "string"
                           x-kubernetes-validations:
@@ -642,9 +657,10 @@ spec:
                               \ && duration(self) >= duration('10ms') && duration(self)\
                               \ <= duration('1m')"
                         weight:
-                          description: "Added to a node's priority while the check\
-                            \ fails there, -1000 to -1. Without a weight, a node whose\
-                            \ check fails cannot hold the virtual IP."
+                          description: "A number from -1000 to -1 that is added to\
+                            \ a node's priority while the check fails on that node.\
+                            \ If no weight is set, a node with a failing check cannot\
+                            \ hold the virtual IP."
                           maximum: -1.0
                           minimum: -1000.0
                           type: "integer"
@@ -677,43 +693,44 @@ spec:
                     - "name"
                     x-kubernetes-list-type: "map"
                     x-kubernetes-validations:
-                    - message: "the name 'local-endpoints' is for the check of Services\
-                        \ with the traffic policy Local"
+                    - message: "the name 'local-endpoints' is reserved for the check\
+                        \ of Services with externalTrafficPolicy Local"
                       rule: "self.all(c, c.name != 'local-endpoints')"
-                    - message: "the certificates in 'ca' must be at most 48 KiB together"
+                    - message: "the certificates in all 'ca' fields must be at most\
+                        \ 48 KiB in total"
                       rule: "self.map(c, has(c.http) && has(c.http.tls) && has(c.http.tls.ca)\
                         \ ? c.http.tls.ca.size() : 0).sum() <= 49152"
                   ifNoneHealthy:
                     default: "Release"
-                    description: "What to do when the health checks pass on no node.\
-                      \ Release: no node has the virtual IP. Stay: it stays where\
-                      \ it is."
+                    description: "What happens when the health checks fail on every\
+                      \ node. Release: no node holds the virtual IP. Stay: the virtual\
+                      \ IP stays on its current holder."
                     enum:
                     - "Release"
                     - "Stay"
                     type: "string"
                   interface:
-                    description: "The interface for the addresses: a name, or a pattern\
-                      \ with * and ?. Default: the interface that each node's agent\
-                      \ uses."
+                    description: "The name of the interface to bind the addresses\
+                      \ to. The wildcards * and ? are allowed. Default: the interface\
+                      \ that each node's agent is configured to use."
                     maxLength: 15
                     minLength: 1
                     type: "string"
                     x-kubernetes-validations:
-                    - message: "must be a Linux interface's name, 1 to 15 characters\
-                        \ without '/', ':' or blanks, or a pattern with '*' and '?'\
-                        \ for such names"
+                    - message: "must be a Linux interface name of 1 to 15 characters\
+                        \ without '/', ':' or spaces; the wildcards '*' and '?' are\
+                        \ allowed"
                       rule: "self.matches('^[!-.0-9;-~]+$') && self != '.' && self\
                         \ != '..'"
                   interfaceBySubnet:
                     default: false
-                    description: "If true, use the interface that has an address in\
-                      \ the virtual IP's subnet."
+                    description: "If true, each node uses the interface that has an\
+                      \ address in the virtual IP's subnet."
                     type: "boolean"
                   lockDelay:
                     default: "1s"
-                    description: "How long a node that failed to serve the virtual\
-                      \ IP does not get it again, up to 1h."
+                    description: "How long a node stays ineligible after it fails\
+                      \ to serve the virtual IP, up to 1h."
                     maxLength: 16
                     type: "string"
                     x-kubernetes-validations:
@@ -723,23 +740,23 @@ spec:
                         \ && duration(self) >= duration('0s') && duration(self) <=\
                         \ duration('1h')"
                   nodeExpressions:
-                    description: "Further conditions on a node's labels, all of which\
-                      \ it must meet to get the virtual IP."
+                    description: "Additional requirements on node labels. A node must\
+                      \ meet all requirements to hold the virtual IP."
                     items:
                       properties:
                         key:
-                          description: "The label's name."
+                          description: "The key of the node label."
                           maxLength: 317
                           type: "string"
                           x-kubernetes-validations:
-                          - message: "must be a label's name: letters, digits, '-',\
-                              \ '_' and '.', with or without a DNS name and '/' before\
-                              \ it"
+                          - message: "must be a label key, such as zone or example.com/zone,\
+                              \ made of letters, digits, '-', '_' and '.'"
                             rule: "!format.qualifiedName().validate(self).hasValue()"
                         operator:
-                          description: "In: the label has one of the values. NotIn:\
-                            \ it has none of them, or is missing. Exists, DoesNotExist:\
-                            \ it is there or missing."
+                          description: "How the label is matched. In: the label has\
+                            \ one of the values. NotIn: the label is missing or has\
+                            \ none of the values. Exists: the label is present. DoesNotExist:\
+                            \ the label is missing."
                           enum:
                           - "DoesNotExist"
                           - "Exists"
@@ -747,7 +764,8 @@ spec:
                           - "NotIn"
                           type: "string"
                         values:
-                          description: "For In and NotIn."
+                          description: "The label values to match. Only for the operators\
+                            \ In and NotIn."
                           items:
                             maxLength: 63
                             type: "string"
@@ -760,8 +778,8 @@ spec:
                       type: "object"
                       x-kubernetes-validations:
                       - fieldPath: ".values"
-                        message: "'In' and 'NotIn' need 'values', and the other operators\
-                          \ have none"
+                        message: "is required for the operators In and NotIn, and\
+                          \ is not allowed for the other operators"
                         rule: "(self.operator in ['In', 'NotIn']) == (has(self.values)\
                           \ && self.values.size() > 0)"
                     maxItems: 16
@@ -771,24 +789,25 @@ spec:
                     additionalProperties:
                       maxLength: 63
                       type: "string"
-                    description: "Labels that a node must have to get the virtual\
+                    description: "The labels that a node must have to hold the virtual\
                       \ IP."
                     maxProperties: 16
                     type: "object"
                     x-kubernetes-validations:
-                    - message: "each key must be a label key: letters, digits, '-',\
-                        \ '_' and '.', beginning and ending with a letter or digit,\
-                        \ with or without a DNS name and '/' before it"
+                    - message: "each key must be a label key, such as zone or example.com/zone;\
+                        \ use letters, digits, '-', '_' and '.', and start and end\
+                        \ with a letter or digit"
                       rule: "self.all(k, !format.qualifiedName().validate(k).hasValue())"
-                    - message: "each value must be a label value: up to 63 letters,\
-                        \ digits, '-', '_' and '.', beginning and ending with a letter\
-                        \ or digit"
+                    - message: "each value must be a label value of up to 63 letters,\
+                        \ digits, '-', '_' and '.', and must start and end with a\
+                        \ letter or digit"
                       rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
                   onQuorumLoss:
                     default: "Release"
                     description: "What the holder does when it loses the quorum. Release:\
-                      \ remove the virtual IP. Keep: go on serving it. WARNING: with\
-                      \ Keep, two nodes may serve it at once."
+                      \ the holder removes the virtual IP. Keep: the holder continues\
+                      \ to serve the virtual IP. WARNING: with Keep, two nodes may\
+                      \ serve the virtual IP at the same time."
                     enum:
                     - "Keep"
                     - "Release"
@@ -796,12 +815,13 @@ spec:
                   preemption:
                     default:
                       policy: "Never"
-                    description: "Whether the virtual IP moves from a healthy node\
-                      \ to a preferred one."
+                    description: "Whether the virtual IP moves from a healthy holder\
+                      \ to a more preferred node."
                     properties:
                       delay:
-                        description: "Required with the policy Delayed, and only allowed\
-                          \ there: 100ms to 24h."
+                        description: "How long the preferred node must be available\
+                          \ before the virtual IP moves, from 100ms to 24h. Required\
+                          \ for the policy Delayed, and not allowed for other policies."
                         maxLength: 16
                         type: "string"
                         x-kubernetes-validations:
@@ -812,9 +832,11 @@ spec:
                             \ <= duration('24h')"
                       policy:
                         default: "Never"
-                        description: "Never: it stays where it is. Always: it moves\
-                          \ at once. Delayed: it moves once the preferred node has\
-                          \ been available for the whole delay."
+                        description: "When the virtual IP moves to a preferred node.\
+                          \ Never: the virtual IP stays on its holder. Always: the\
+                          \ virtual IP moves immediately. Delayed: the virtual IP\
+                          \ moves after the preferred node has been available for\
+                          \ the whole delay."
                         enum:
                         - "Always"
                         - "Delayed"
@@ -823,16 +845,17 @@ spec:
                     type: "object"
                     x-kubernetes-validations:
                     - fieldPath: ".delay"
-                      message: "'delay' is missing: delayed by how long, such as 30s?"
+                      message: "'delay' is missing: the policy Delayed requires a\
+                        \ delay, such as 30s"
                       reason: "FieldValueRequired"
                       rule: "self.policy != 'Delayed' || has(self.delay)"
                     - fieldPath: ".delay"
-                      message: "'delay' goes with the policy Delayed only"
+                      message: "'delay' is only allowed with the policy Delayed"
                       reason: "FieldValueForbidden"
                       rule: "self.policy == 'Delayed' || !has(self.delay)"
                   preferredNodes:
-                    description: "Names of nodes, the most preferred first. Nodes\
-                      \ that are not named come last."
+                    description: "The names of the preferred nodes, starting with\
+                      \ the most preferred. Unlisted nodes have the lowest preference."
                     items:
                       maxLength: 253
                       type: "string"
@@ -840,46 +863,48 @@ spec:
                     type: "array"
                     x-kubernetes-list-type: "atomic"
                     x-kubernetes-validations:
-                    - message: "each must be the name of a node: lower-case letters,\
-                        \ digits, '-' and '.'"
+                    - message: "each entry must be a node name, made of lower-case\
+                        \ letters, digits, '-' and '.'"
                       messageExpression: "\"'\" + self.filter(n, format.dns1123Subdomain().validate(n).hasValue())[0]\
-                        \ + \"' is not a node name: lower-case letters, digits, '-'\
-                        \ and '.'\""
+                        \ + \"' is not a node name: use only lower-case letters, digits,\
+                        \ '-' and '.'\""
                       rule: "self.all(n, !format.dns1123Subdomain().validate(n).hasValue())"
-                    - message: "a node is named twice"
+                    - message: "must not contain the same node twice"
                       messageExpression: "\"'\" + self.filter(n, !self.exists_one(m,\
-                        \ m == n))[0] + \"' is named twice\""
+                        \ m == n))[0] + \"' is listed twice\""
                       rule: "self.all(n, self.exists_one(m, m == n))"
                 type: "object"
                 x-kubernetes-validations:
                 - fieldPath: ".interfaceBySubnet"
-                  message: "give 'interface', or have it found by the subnet, not\
-                    \ both"
+                  message: "cannot be used with 'interface': remove one of the two\
+                    \ fields"
                   reason: "FieldValueForbidden"
                   rule: "!(has(self.interface) && self.interfaceBySubnet)"
             required:
             - "addresses"
             type: "object"
           status:
-            description: "How many addresses are in use."
+            description: "The observed usage of the pool."
             properties:
               addressSummary:
-                description: "The addresses in one line, for the column ADDRESSES."
+                description: "The addresses as one line of text, for the ADDRESSES\
+                  \ column of kubectl get."
                 type: "string"
               assigned:
-                description: "How many of its addresses are in use by VirtualIPs,\
-                  \ including those not made for a Service."
+                description: "The number of the pool's addresses that VirtualIPs use.\
+                  \ VirtualIPs that do not belong to a Service are also counted."
                 type: "integer"
               availableIPv4:
-                description: "How many IPv4 addresses are left, up to 9223372036854775807;\
-                  \ absent if the pool has none."
+                description: "The number of free IPv4 addresses, capped at 9223372036854775807.\
+                  \ Absent if the pool contains no IPv4 addresses."
                 type: "integer"
               availableIPv6:
-                description: "How many IPv6 addresses are left, up to 9223372036854775807;\
-                  \ absent if the pool has none."
+                description: "The number of free IPv6 addresses, capped at 9223372036854775807.\
+                  \ Absent if the pool contains no IPv6 addresses."
                 type: "integer"
               conditions:
-                description: "Accepted, AddressesAvailable and Overlapping."
+                description: "The conditions of the pool: Accepted, AddressesAvailable\
+                  \ and Overlapping."
                 items:
                   description: "One aspect of the pool's state."
                   properties:
@@ -925,8 +950,8 @@ spec:
         - "spec"
         type: "object"
         x-kubernetes-validations:
-        - message: "metadata.name must be 1 to 63 of a-z, 0-9 and '-', and begin and\
-            \ end with a letter or digit"
+        - message: "metadata.name must be 1 to 63 lower-case letters, digits and hyphens,\
+            \ and must not start or end with a hyphen"
           rule: "self.metadata.name.size() <= 63 && self.metadata.name.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?$')"
     served: true
     storage: true
@@ -1011,15 +1036,16 @@ spec:
     name: "v1alpha1"
     schema:
       openAPIV3Schema:
-        description: "A virtual IP that is on exactly one of the cluster's nodes."
+        description: "A virtual IP that is held by exactly one node of the cluster."
         properties:
           spec:
-            description: "The virtual IP that you want."
+            description: "The desired state of the virtual IP."
             properties:
               addresses:
-                description: "One to 64 addresses, each with its prefix, such as 192.0.2.5/24\
-                  \ or 2001:db8::5/64. They are always on the same node. More than\
-                  \ 8 need agents of 0.3.0."
+                description: "A list of 1 to 64 addresses with their prefix lengths,\
+                  \ such as 192.0.2.5/24 or 2001:db8::5/64. All addresses are always\
+                  \ on the same node. More than 8 addresses require agents of version\
+                  \ 0.3.0 or later."
                 items:
                   maxLength: 49
                   type: "string"
@@ -1028,15 +1054,17 @@ spec:
                 type: "array"
                 x-kubernetes-list-type: "atomic"
                 x-kubernetes-validations:
-                - message: "each must be ADDRESS/PREFIX, such as 192.0.2.5/24 or 2001:db8::5/64"
+                - message: "each entry must be ADDRESS/PREFIX, such as 192.0.2.5/24\
+                    \ or 2001:db8::5/64"
                   messageExpression: "\"'\" + self.filter(a, !isCIDR(a))[0] + \"'\
                     \ is not ADDRESS/PREFIX, such as 192.0.2.5/24 or 2001:db8::5/64\""
                   rule: "self.all(a, isCIDR(a))"
-                - message: "each prefix must be 1 or more"
+                - message: "each prefix length must be 1 or more"
                   messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (cidr(a).prefixLength()\
-                    \ == 0))[0] + \"' has the prefix 0; it must be 1 or more\""
+                    \ == 0))[0] + \"' has the prefix length 0; use a prefix length\
+                    \ of 1 or more\""
                   rule: "self.all(a, !isCIDR(a) || !(cidr(a).prefixLength() == 0))"
-                - message: "each must be a valid host address"
+                - message: "each entry must be a valid host address"
                   messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (['0.0.0.0/8',\
                     \ '127.0.0.0/8', '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
                     \ cidr(r).containsIP(cidr(a).ip()))))[0] + \"' is not a valid\
@@ -1045,14 +1073,14 @@ spec:
                   rule: "self.all(a, !isCIDR(a) || !(['0.0.0.0/8', '127.0.0.0/8',\
                     \ '169.254.0.0/16', '224.0.0.0/3', '::/96', 'ff00::/8'].exists(r,\
                     \ cidr(r).containsIP(cidr(a).ip()))))"
-                - message: "none may be a network address"
+                - message: "must not contain a network address"
                   messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (cidr(a).prefixLength()\
                     \ < (cidr(a).ip().family() == 4 ? 31 : 127) && cidr(a).masked().ip()\
                     \ == cidr(a).ip()))[0] + \"' is the network address; use a host\
                     \ address\""
                   rule: "self.all(a, !isCIDR(a) || !(cidr(a).prefixLength() < (cidr(a).ip().family()\
                     \ == 4 ? 31 : 127) && cidr(a).masked().ip() == cidr(a).ip()))"
-                - message: "none may be a broadcast address"
+                - message: "must not contain a broadcast address"
                   messageExpression: "\"'\" + self.filter(a, isCIDR(a) && (cidr(a).ip().family()\
                     \ == 4 && cidr(a).prefixLength() < 31 && [0, 1, 2, 3].all(i, cidr(a).prefixLength()\
                     \ >= 8 * i + 8 || (int(a.split('/')[0].split('.')[i]) + 1) % [256,\
@@ -1064,16 +1092,17 @@ spec:
                     \ >= 8 * i + 8 || (int(a.split('/')[0].split('.')[i]) + 1) % [256,\
                     \ 128, 64, 32, 16, 8, 4, 2][cidr(a).prefixLength() <= 8 * i ?\
                     \ 0 : cidr(a).prefixLength() - 8 * i] == 0)))"
-                - message: "none may be given twice"
+                - message: "must not contain the same address twice"
                   messageExpression: "\"'\" + self.filter(a, !self.exists_one(b, (a\
                     \ == b || (isCIDR(a) && isCIDR(b) && cidr(a).ip() == cidr(b).ip()))))[0]\
-                    \ + \"' is given twice\""
+                    \ + \"' is listed twice\""
                   rule: "self.all(a, self.exists_one(b, (a == b || (isCIDR(a) && isCIDR(b)\
                     \ && cidr(a).ip() == cidr(b).ip()))))"
               advertise:
-                description: "How traffic is drawn to the holder. Layer2: by ARP.\
-                  \ Route: by a route that a routing daemon announces. Provider: by\
-                  \ a program that calls a cloud's API. Default: Layer2."
+                description: "How the holder advertises the virtual IP. Layer2 uses\
+                  \ ARP and IPv6 neighbor discovery. Route adds a kernel route for\
+                  \ a routing daemon to announce. Provider runs a program that calls\
+                  \ a cloud API. Default: Layer2."
                 enum:
                 - "Layer2"
                 - "Provider"
@@ -1084,19 +1113,20 @@ spec:
                   count: 5
                   interval: "100ms"
                   refresh: "10s"
-                description: "How the holder announces the virtual IP, by gratuitous\
-                  \ ARP or neighbor advertisements."
+                description: "How often the holder announces the virtual IP with gratuitous\
+                  \ ARP or IPv6 neighbor advertisements."
                 properties:
                   count:
                     default: 5
-                    description: "Number of announcements right after a move, 1 to\
-                      \ 20."
+                    description: "The number of announcements that the new holder\
+                      \ sends right after a move, from 1 to 20."
                     maximum: 20.0
                     minimum: 1.0
                     type: "integer"
                   interval:
                     default: "100ms"
-                    description: "Time between two of these, 10ms to 10s."
+                    description: "The time between the announcements that follow a\
+                      \ move, from 10ms to 10s."
                     maxLength: 16
                     type: "string"
                     x-kubernetes-validations:
@@ -1107,8 +1137,8 @@ spec:
                         \ <= duration('10s')"
                   refresh:
                     default: "10s"
-                    description: "Time between two announcements from then on, 1s\
-                      \ to 1h."
+                    description: "The time between the periodic announcements that\
+                      \ refresh the neighbors' caches, from 1s to 1h."
                     maxLength: 16
                     type: "string"
                     x-kubernetes-validations:
@@ -1120,24 +1150,24 @@ spec:
                 type: "object"
               conflictPolicy:
                 default: "Refuse"
-                description: "What to do when another machine already has one of the\
-                  \ addresses. Refuse: do not take the address. Report: take it and\
-                  \ report the conflict."
+                description: "What happens when another machine already uses one of\
+                  \ the addresses. Refuse: the node does not bind the address. Report:\
+                  \ the node binds the address and reports the conflict."
                 enum:
                 - "Refuse"
                 - "Report"
                 type: "string"
               connections:
                 description: "What happens to open TCP connections when the virtual\
-                  \ IP moves. Reset: they are reset on both ends. Keep: they are left\
-                  \ to time out. Default: Reset."
+                  \ IP moves. Reset: the connections are reset at both ends. Keep:\
+                  \ the connections are left to time out. Default: Reset."
                 enum:
                 - "Keep"
                 - "Reset"
                 type: "string"
               egress:
-                description: "Forwarded traffic that the holder source-NATs to the\
-                  \ virtual IP. Default: none."
+                description: "The forwarded traffic that the holder source-NATs to\
+                  \ the virtual IP. By default, no traffic is translated."
                 properties:
                   except:
                     description: "Destination addresses and networks that are exempt\
@@ -1149,13 +1179,13 @@ spec:
                     type: "array"
                     x-kubernetes-list-type: "atomic"
                     x-kubernetes-validations:
-                    - message: "each must be an address or a network, such as 10.244.1.7\
-                        \ or 10.244.0.0/16"
+                    - message: "each entry must be an address or a network, such as\
+                        \ 10.244.1.7 or 10.244.0.0/16"
                       rule: "self.all(n, isIP(n) || (isCIDR(n) && cidr(n).masked().ip()\
                         \ == cidr(n).ip()))"
                   from:
-                    description: "The senders: addresses such as 10.244.1.7, and networks\
-                      \ such as 10.88.0.0/24."
+                    description: "The source addresses to translate, such as 10.244.1.7,\
+                      \ or source networks, such as 10.88.0.0/24."
                     items:
                       maxLength: 43
                       type: "string"
@@ -1164,20 +1194,22 @@ spec:
                     type: "array"
                     x-kubernetes-list-type: "atomic"
                     x-kubernetes-validations:
-                    - message: "each must be an address or a network, such as 10.244.1.7\
-                        \ or 10.244.0.0/16"
+                    - message: "each entry must be an address or a network, such as\
+                        \ 10.244.1.7 or 10.244.0.0/16"
                       rule: "self.all(n, isIP(n) || (isCIDR(n) && cidr(n).masked().ip()\
                         \ == cidr(n).ip()))"
                 required:
                 - "from"
                 type: "object"
               failover:
-                description: "The failover timing that the virtual IP needs. It does\
-                  \ not change the agents' timing: if they run another one, the virtual\
-                  \ IP is not accepted. Default: any timing."
+                description: "The failover timing that the virtual IP requires. This\
+                  \ field does not change the timing of the agents. If the agents\
+                  \ use a different timing, the VirtualIP is not accepted. By default,\
+                  \ any timing is accepted."
                 properties:
                   leaseDuration:
-                    description: "How long a lease lasts, 100ms to 30s. Needs renewInterval."
+                    description: "The duration of a lease, from 100ms to 30s. Requires\
+                      \ renewInterval."
                     maxLength: 16
                     type: "string"
                     x-kubernetes-validations:
@@ -1187,17 +1219,18 @@ spec:
                         \ && duration(self) >= duration('100ms') && duration(self)\
                         \ <= duration('30s')"
                   profile:
-                    description: "Fast: a lease of 200ms, renewed every 40ms. Balanced:\
-                      \ 500ms and 100ms. Conservative: 2s and 400ms. Excludes leaseDuration\
-                      \ and renewInterval."
+                    description: "A predefined timing. Fast is a 200ms lease that\
+                      \ is renewed every 40ms. Balanced is a 500ms lease that is renewed\
+                      \ every 100ms. Conservative is a 2s lease that is renewed every\
+                      \ 400ms. Cannot be used together with leaseDuration and renewInterval."
                     enum:
                     - "Balanced"
                     - "Conservative"
                     - "Fast"
                     type: "string"
                   renewInterval:
-                    description: "How often the lease is renewed, 10ms to a fifth\
-                      \ of leaseDuration."
+                    description: "The time between lease renewals, from 10ms to a\
+                      \ fifth of leaseDuration."
                     maxLength: 16
                     type: "string"
                     x-kubernetes-validations:
@@ -1208,43 +1241,45 @@ spec:
                         \ <= duration('6s')"
                 type: "object"
                 x-kubernetes-validations:
-                - message: "give either a profile, or leaseDuration and renewInterval"
+                - message: "set either profile, or both leaseDuration and renewInterval"
                   rule: "has(self.profile) != (has(self.leaseDuration) || has(self.renewInterval))"
-                - message: "leaseDuration and renewInterval go together"
+                - message: "leaseDuration and renewInterval must be set together"
                   reason: "FieldValueRequired"
                   rule: "has(self.leaseDuration) == has(self.renewInterval)"
                 - fieldPath: ".renewInterval"
-                  message: "must be at most a fifth of leaseDuration, so that a lease\
-                    \ outlives lost renewals"
+                  message: "must be at most a fifth of leaseDuration, so that the\
+                    \ lease survives a few lost renewals"
                   rule: "!has(self.leaseDuration) || !has(self.renewInterval) || !self.leaseDuration.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
                     \ || !self.renewInterval.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
                     \ || duration(self.renewInterval) + duration(self.renewInterval)\
                     \ + duration(self.renewInterval) + duration(self.renewInterval)\
                     \ + duration(self.renewInterval) <= duration(self.leaseDuration)"
               gateway:
-                description: "The router through which the virtual IP answers clients\
-                  \ outside its subnet, if the node's default route leads elsewhere:\
-                  \ 192.0.2.1, or one for each address family, 192.0.2.1,fe80::1.\
-                  \ Default: the node's own routes."
+                description: "The router for replies to clients outside the virtual\
+                  \ IP's subnet, such as 192.0.2.1. Set this field if the node's default\
+                  \ route uses a different router. For both address families, list\
+                  \ two routers, such as 192.0.2.1,fe80::1. By default, replies use\
+                  \ the node's own routes."
                 maxLength: 80
                 minLength: 1
                 type: "string"
                 x-kubernetes-validations:
-                - message: "must be a router's address, such as 192.0.2.1, or an IPv4\
-                    \ and an IPv6 one with a comma between them"
+                - message: "must be a router's address, such as 192.0.2.1, or one\
+                    \ IPv4 and one IPv6 address separated by a comma"
                   rule: "self.split(',').all(a, isIP(a)) && self.split(',').all(a,\
                     \ self.split(',').exists_one(b, ip(a).family() == ip(b).family()))"
               healthChecks:
-                description: "Checks that each node runs against itself. Only a node\
-                  \ on which all of them pass gets the virtual IP."
+                description: "Health checks that each node runs locally. A node is\
+                  \ eligible to hold the virtual IP only while its checks pass."
                 items:
                   properties:
                     exec:
-                      description: "Passes if a program exits with 0. The agents must\
-                        \ allow such checks (agent.allowExecChecks in the chart)."
+                      description: "A check that passes if a program exits with status\
+                        \ 0. Requires the chart value agent.allowExecChecks."
                       properties:
                         command:
-                          description: "The program's absolute path, then its arguments."
+                          description: "The absolute path of the program, followed\
+                            \ by its arguments."
                           items:
                             maxLength: 4096
                             type: "string"
@@ -1255,24 +1290,25 @@ spec:
                           x-kubernetes-validations:
                           - message: "must begin with the absolute path of a program"
                             rule: "self[0].startsWith('/') && !self[0].endsWith('/')"
-                          - message: "must be at most 4096 characters together"
+                          - message: "must be at most 4096 characters in total"
                             rule: "self.map(part, part.size()).sum() <= 4096"
                       required:
                       - "command"
                       type: "object"
                     failureThreshold:
                       default: 3
-                      description: "How many failed runs in a row make the check fail,\
-                        \ 1 to 100."
+                      description: "The number of consecutive failed runs after which\
+                        \ the check fails, from 1 to 100."
                       maximum: 100.0
                       minimum: 1.0
                       type: "integer"
                     http:
-                      description: "Passes if an HTTP request is answered as expected."
+                      description: "A check that passes if an HTTP request returns\
+                        \ the expected response."
                       properties:
                         body:
-                          description: "A text that the first 64 KiB of the answer\
-                            \ must contain."
+                          description: "Text that must appear in the first 64 KiB\
+                            \ of the response body."
                           maxLength: 1024
                           minLength: 1
                           type: "string"
@@ -1289,35 +1325,34 @@ spec:
                             rule: "self.all(h, h.size() <= 64 && h.matches('^[!#$%&\\\
                               '*+.^_`|~0-9A-Za-z-]+$'))"
                           - message: "each value must be visible ASCII characters\
-                              \ with blanks between them"
+                              \ and spaces, and must not start or end with a space"
                             rule: "self.all(h, self[h].matches('^([!-~]([ -~]*[!-~])?)?$'))"
-                          - message: "Host is given as hostHeader, and what belongs\
-                              \ to the connection cannot be set"
+                          - message: "must not contain Host or connection headers\
+                              \ such as Content-Length; to set Host, use hostHeader"
                             reason: "FieldValueForbidden"
                             rule: "self.all(h, !(h.lowerAscii() in ['host', 'connection',\
                               \ 'content-length', 'expect', 'keep-alive', 'te', 'trailer',\
                               \ 'transfer-encoding', 'upgrade']))"
-                          - message: "a header is given twice, in upper and lower\
-                              \ case"
+                          - message: "two header names differ only in case: remove\
+                              \ one of them"
                             rule: "self.all(h, self.exists_one(other, other.lowerAscii()\
                               \ == h.lowerAscii()))"
-                          - message: "must be at most 8192 characters together"
+                          - message: "must be at most 8192 characters in total"
                             rule: "self.map(h, h.size() + self[h].size()).sum() <=\
                               \ 8192"
                         host:
                           default: "127.0.0.1"
-                          description: "Where to connect to, an IP address or a host\
-                            \ name."
+                          description: "The IP address or host name to connect to."
                           maxLength: 253
                           type: "string"
                           x-kubernetes-validations:
-                          - message: "must be a host name, or the IP address of one\
-                              \ machine"
+                          - message: "must be a host name or a unicast IP address"
                             rule: "isIP(self) ? !ip(self).isUnspecified() && !['224.0.0.0/4',\
                               \ 'ff00::/8'].exists(r, cidr(r).containsIP(self)) :\
                               \ !self.matches('^[0-9.]+$') && self.matches('^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$')"
                         hostHeader:
-                          description: "The Host header. Default: host and port."
+                          description: "The value of the Host header. Default: the\
+                            \ check's host and port."
                           maxLength: 255
                           minLength: 1
                           type: "string"
@@ -1326,8 +1361,8 @@ spec:
                             rule: "self.matches('^[A-Za-z0-9._:\\\\[\\\\]-]+$')"
                         method:
                           default: "GET"
-                          description: "GET, HEAD, POST or OPTIONS. The request has\
-                            \ no body."
+                          description: "The request method: GET, HEAD, POST or OPTIONS.\
+                            \ The request has no body."
                           enum:
                           - "GET"
                           - "HEAD"
@@ -1336,21 +1371,21 @@ spec:
                           type: "string"
                         path:
                           default: "/"
-                          description: "The path with its query."
+                          description: "The request path, including any query string."
                           maxLength: 1024
                           type: "string"
                           x-kubernetes-validations:
-                          - message: "must begin with '/' and have visible ASCII characters\
-                              \ other than '#'"
+                          - message: "must begin with '/' and contain only visible\
+                              \ ASCII characters other than '#'"
                             rule: "self.matches('^/[!-\"$-~]*$')"
                         port:
-                          description: "1 to 65535."
+                          description: "The port number, from 1 to 65535."
                           maximum: 65535.0
                           minimum: 1.0
                           type: "integer"
                         scheme:
                           default: "HTTP"
-                          description: "HTTP or HTTPS."
+                          description: "The protocol of the request: HTTP or HTTPS."
                           enum:
                           - "HTTP"
                           - "HTTPS"
@@ -1358,8 +1393,8 @@ spec:
                         statuses:
                           default:
                           - "200-299"
-                          description: "Status codes that pass, such as \"204\" or\
-                            \ the range \"200-299\"."
+                          description: "The HTTP status codes that count as success,\
+                            \ such as \"204\" or the range \"200-299\"."
                           items:
                             maxLength: 7
                             type: "string"
@@ -1368,27 +1403,28 @@ spec:
                           type: "array"
                           x-kubernetes-list-type: "atomic"
                           x-kubernetes-validations:
-                          - message: "each must be a status within 200-599, such as\
-                              \ 204, or a range from low to high, such as 200-299"
+                          - message: "each entry must be a status code from 200 to\
+                              \ 599, such as 204, or an ascending range, such as 200-299"
                             rule: "self.all(s, s.matches('^[2-5][0-9]{2}(-[2-5][0-9]{2})?$')\
                               \ && (s.size() == 3 || s.substring(0, 3) <= s.substring(4)))"
                         tls:
-                          description: "How the server's certificate is verified.\
-                            \ Only with scheme HTTPS."
+                          description: "Settings for verifying the server's certificate.\
+                            \ Requires the scheme HTTPS."
                           properties:
                             ca:
-                              description: "CA certificates to trust, in PEM. Default:\
-                                \ the system's."
+                              description: "The CA certificates to trust, in PEM format.\
+                                \ Default: the system's CA certificates."
                               maxLength: 32768
                               type: "string"
                               x-kubernetes-validations:
-                              - message: "must be certificates in PEM, which begin\
+                              - message: "must be certificates in PEM format, starting\
                                   \ with -----BEGIN CERTIFICATE-----"
                                 rule: "self.contains('-----BEGIN CERTIFICATE-----')\
                                   \ && self.contains('-----END CERTIFICATE-----')"
                             serverName:
-                              description: "The name that the certificate must have,\
-                                \ also sent as SNI. Default: the check's host."
+                              description: "The host name that the server's certificate\
+                                \ must contain. The check also sends this name as\
+                                \ SNI. Default: the check's host."
                               maxLength: 253
                               minLength: 1
                               type: "string"
@@ -1397,13 +1433,14 @@ spec:
                                 rule: "!self.matches('^[0-9.]+$') && self.matches('^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$')"
                             skipVerify:
                               default: false
-                              description: "If true, any certificate is accepted.\
-                                \ Excludes ca."
+                              description: "If true, the check accepts any server\
+                                \ certificate. Cannot be used together with ca."
                               type: "boolean"
                           type: "object"
                           x-kubernetes-validations:
                           - fieldPath: ".ca"
-                            message: "has no effect with skipVerify"
+                            message: "cannot be used with skipVerify: remove one of\
+                              \ the two fields"
                             reason: "FieldValueForbidden"
                             rule: "!(has(self.ca) && self.skipVerify)"
                       required:
@@ -1411,19 +1448,19 @@ spec:
                       type: "object"
                       x-kubernetes-validations:
                       - fieldPath: ".body"
-                        message: "cannot be used with HEAD, whose response has no\
-                          \ body"
+                        message: "cannot be used with HEAD, because a HEAD response\
+                          \ has no body"
                         reason: "FieldValueForbidden"
                         rule: "!has(self.body) || self.method != 'HEAD'"
                       - fieldPath: ".tls"
-                        message: "has no effect with the scheme HTTP: give scheme\
+                        message: "has no effect with the scheme HTTP: set scheme to\
                           \ HTTPS"
                         reason: "FieldValueForbidden"
                         rule: "!has(self.tls) || self.scheme == 'HTTPS'"
                     interval:
                       default: "1s"
-                      description: "Time from the start of one run to the start of\
-                        \ the next, 100ms to 1h."
+                      description: "The time between the starts of two consecutive\
+                        \ runs, from 100ms to 1h."
                       maxLength: 16
                       type: "string"
                       x-kubernetes-validations:
@@ -1433,26 +1470,27 @@ spec:
                           \ && duration(self) >= duration('100ms') && duration(self)\
                           \ <= duration('1h')"
                     listening:
-                      description: "Passes while a socket in the node's network listens\
-                        \ on a port. To notice a dead application at once, set interval\
-                        \ to 100ms and failureThreshold to 1."
+                      description: "A check that passes while a socket on the node\
+                        \ listens on the given port. To detect a dead application\
+                        \ quickly, set interval to 100ms and failureThreshold to 1."
                       properties:
                         address:
-                          description: "The socket must be bound to this IP address\
-                            \ or to all. Default: any address but a loopback address."
+                          description: "The IP address that the socket must be bound\
+                            \ to. A socket that is bound to the wildcard address also\
+                            \ passes. Default: any non-loopback address."
                           maxLength: 45
                           type: "string"
                           x-kubernetes-validations:
-                          - message: "must be the IP address of one machine"
+                          - message: "must be a unicast IP address"
                             rule: "isIP(self) && !ip(self).isUnspecified() && !self.matches('^(2(2[4-9]|3[0-9])[.]|[fF][fF][0-9a-fA-F]{2}:)')"
                         port:
-                          description: "1 to 65535."
+                          description: "The port number, from 1 to 65535."
                           maximum: 65535.0
                           minimum: 1.0
                           type: "integer"
                         protocol:
                           default: "TCP"
-                          description: "TCP or UDP."
+                          description: "The protocol of the socket: TCP or UDP."
                           enum:
                           - "TCP"
                           - "UDP"
@@ -1461,22 +1499,23 @@ spec:
                       - "port"
                       type: "object"
                     name:
-                      description: "A DNS label, unique in the virtual IP."
+                      description: "The name of the check. Must be a DNS label that\
+                        \ is unique within the virtual IP."
                       maxLength: 63
                       type: "string"
                       x-kubernetes-validations:
                       - message: "must be 1 to 63 lower-case letters, digits and hyphens,\
-                          \ with no hyphen at the ends"
+                          \ and must not start or end with a hyphen"
                         rule: "!format.dns1123Label().validate(self).hasValue()"
                     process:
-                      description: "Passes while a process with this name runs. The\
-                        \ agents must see the node's processes (agent.hostPID in the\
-                        \ chart). To notice its end at once, set interval to 100ms\
+                      description: "A check that passes while a process with the given\
+                        \ name is running. Requires the chart value agent.hostPID.\
+                        \ To detect a dead process quickly, set interval to 100ms\
                         \ and failureThreshold to 1."
                       properties:
                         name:
-                          description: "The name that 'ps -e' shows. The first 15\
-                            \ characters count."
+                          description: "The process name, as shown by 'ps -e'. Only\
+                            \ the first 15 characters are compared."
                           maxLength: 255
                           type: "string"
                           x-kubernetes-validations:
@@ -1487,8 +1526,9 @@ spec:
                       - "name"
                       type: "object"
                     retryInterval:
-                      description: "Time from a failed run to the next, until the\
-                        \ check passes or reaches failureThreshold; from 10ms to interval."
+                      description: "The time between runs after a failed run, from\
+                        \ 10ms up to interval. The retries end when the check passes\
+                        \ or reaches failureThreshold."
                       maxLength: 16
                       type: "string"
                       x-kubernetes-validations:
@@ -1499,7 +1539,7 @@ spec:
                           \ <= duration('1h')"
                     startDelay:
                       default: "0s"
-                      description: "Wait before the first run, up to 1h."
+                      description: "The delay before the first run, up to 1h."
                       maxLength: 16
                       type: "string"
                       x-kubernetes-validations:
@@ -1510,28 +1550,27 @@ spec:
                           \ <= duration('1h')"
                     successThreshold:
                       default: 2
-                      description: "How many successful runs in a row make the check\
-                        \ pass, 1 to 100."
+                      description: "The number of consecutive successful runs after\
+                        \ which the check passes, from 1 to 100."
                       maximum: 100.0
                       minimum: 1.0
                       type: "integer"
                     tcp:
-                      description: "Passes if a TCP connection can be made."
+                      description: "A check that passes if a TCP connection can be\
+                        \ opened."
                       properties:
                         host:
                           default: "127.0.0.1"
-                          description: "Where to connect to, an IP address or a host\
-                            \ name."
+                          description: "The IP address or host name to connect to."
                           maxLength: 253
                           type: "string"
                           x-kubernetes-validations:
-                          - message: "must be a host name, or the IP address of one\
-                              \ machine"
+                          - message: "must be a host name or a unicast IP address"
                             rule: "isIP(self) ? !ip(self).isUnspecified() && !['224.0.0.0/4',\
                               \ 'ff00::/8'].exists(r, cidr(r).containsIP(self)) :\
                               \ !self.matches('^[0-9.]+$') && self.matches('^[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?([.][A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)*$')"
                         port:
-                          description: "1 to 65535."
+                          description: "The port number, from 1 to 65535."
                           maximum: 65535.0
                           minimum: 1.0
                           type: "integer"
@@ -1539,9 +1578,11 @@ spec:
                       - "port"
                       type: "object"
                     timeout:
-                      description: "Limit for a whole run, from 10ms to 1m; for http\
-                        \ and tcp no longer than interval. Default: 500ms, or the\
-                        \ interval if that is shorter; 10s for listening and process."
+                      description: "The time limit for one run, from 10ms to 1m. For\
+                        \ http and tcp checks, the timeout must not exceed interval.\
+                        \ The default is 10s for listening and process checks. For\
+                        \ other checks, the default is 500ms or interval, whichever\
+                        \ is shorter."
                       maxLength: 16
                       type: "string"
                       x-kubernetes-validations:
@@ -1551,9 +1592,10 @@ spec:
                           \ && duration(self) >= duration('10ms') && duration(self)\
                           \ <= duration('1m')"
                     weight:
-                      description: "Added to a node's priority while the check fails\
-                        \ there, -1000 to -1. Without a weight, a node whose check\
-                        \ fails cannot hold the virtual IP."
+                      description: "A number from -1000 to -1 that is added to a node's\
+                        \ priority while the check fails on that node. If no weight\
+                        \ is set, a node with a failing check cannot hold the virtual\
+                        \ IP."
                       maximum: -1.0
                       minimum: -1000.0
                       type: "integer"
@@ -1586,37 +1628,40 @@ spec:
                 - "name"
                 x-kubernetes-list-type: "map"
                 x-kubernetes-validations:
-                - message: "the certificates in 'ca' must be at most 48 KiB together"
+                - message: "the certificates in all 'ca' fields must be at most 48\
+                    \ KiB in total"
                   rule: "self.map(c, has(c.http) && has(c.http.tls) && has(c.http.tls.ca)\
                     \ ? c.http.tls.ca.size() : 0).sum() <= 49152"
               ifNoneHealthy:
                 default: "Release"
-                description: "What to do when the health checks pass on no node. Release:\
-                  \ no node has the virtual IP. Stay: it stays where it is."
+                description: "What happens when the health checks fail on every node.\
+                  \ Release: no node holds the virtual IP. Stay: the virtual IP stays\
+                  \ on its current holder."
                 enum:
                 - "Release"
                 - "Stay"
                 type: "string"
               interface:
-                description: "The interface for the addresses: a name, or a pattern\
-                  \ with * and ?. Default: the interface that each node's agent uses."
+                description: "The name of the interface to bind the addresses to.\
+                  \ The wildcards * and ? are allowed. Default: the interface that\
+                  \ each node's agent is configured to use."
                 maxLength: 15
                 minLength: 1
                 type: "string"
                 x-kubernetes-validations:
-                - message: "must be a Linux interface's name, 1 to 15 characters without\
-                    \ '/', ':' or blanks, or a pattern with '*' and '?' for such names"
+                - message: "must be a Linux interface name of 1 to 15 characters without\
+                    \ '/', ':' or spaces; the wildcards '*' and '?' are allowed"
                   rule: "self.matches('^[!-.0-9;-~]+$') && self != '.' && self !=\
                     \ '..'"
               interfaceBySubnet:
                 default: false
-                description: "If true, use the interface that has an address in the\
-                  \ virtual IP's subnet."
+                description: "If true, each node uses the interface that has an address\
+                  \ in the virtual IP's subnet."
                 type: "boolean"
               lockDelay:
                 default: "1s"
-                description: "How long a node that failed to serve the virtual IP\
-                  \ does not get it again, up to 1h."
+                description: "How long a node stays ineligible after it fails to serve\
+                  \ the virtual IP, up to 1h."
                 maxLength: 16
                 type: "string"
                 x-kubernetes-validations:
@@ -1625,22 +1670,23 @@ spec:
                   rule: "self.matches('^([0-9]{1,9}ms|[0-9]{1,6}([.][0-9]{1,3})?[smh])$')\
                     \ && duration(self) >= duration('0s') && duration(self) <= duration('1h')"
               nodeExpressions:
-                description: "Further conditions on a node's labels, all of which\
-                  \ it must meet to get the virtual IP."
+                description: "Additional requirements on node labels. A node must\
+                  \ meet all requirements to hold the virtual IP."
                 items:
                   properties:
                     key:
-                      description: "The label's name."
+                      description: "The key of the node label."
                       maxLength: 317
                       type: "string"
                       x-kubernetes-validations:
-                      - message: "must be a label's name: letters, digits, '-', '_'\
-                          \ and '.', with or without a DNS name and '/' before it"
+                      - message: "must be a label key, such as zone or example.com/zone,\
+                          \ made of letters, digits, '-', '_' and '.'"
                         rule: "!format.qualifiedName().validate(self).hasValue()"
                     operator:
-                      description: "In: the label has one of the values. NotIn: it\
-                        \ has none of them, or is missing. Exists, DoesNotExist: it\
-                        \ is there or missing."
+                      description: "How the label is matched. In: the label has one\
+                        \ of the values. NotIn: the label is missing or has none of\
+                        \ the values. Exists: the label is present. DoesNotExist:\
+                        \ the label is missing."
                       enum:
                       - "DoesNotExist"
                       - "Exists"
@@ -1648,7 +1694,8 @@ spec:
                       - "NotIn"
                       type: "string"
                     values:
-                      description: "For In and NotIn."
+                      description: "The label values to match. Only for the operators\
+                        \ In and NotIn."
                       items:
                         maxLength: 63
                         type: "string"
@@ -1661,8 +1708,8 @@ spec:
                   type: "object"
                   x-kubernetes-validations:
                   - fieldPath: ".values"
-                    message: "'In' and 'NotIn' need 'values', and the other operators\
-                      \ have none"
+                    message: "is required for the operators In and NotIn, and is not\
+                      \ allowed for the other operators"
                     rule: "(self.operator in ['In', 'NotIn']) == (has(self.values)\
                       \ && self.values.size() > 0)"
                 maxItems: 16
@@ -1672,34 +1719,38 @@ spec:
                 additionalProperties:
                   maxLength: 63
                   type: "string"
-                description: "Labels that a node must have to get the virtual IP."
+                description: "The labels that a node must have to hold the virtual\
+                  \ IP."
                 maxProperties: 16
                 type: "object"
                 x-kubernetes-validations:
-                - message: "each key must be a label key: letters, digits, '-', '_'\
-                    \ and '.', beginning and ending with a letter or digit, with or\
-                    \ without a DNS name and '/' before it"
+                - message: "each key must be a label key, such as zone or example.com/zone;\
+                    \ use letters, digits, '-', '_' and '.', and start and end with\
+                    \ a letter or digit"
                   rule: "self.all(k, !format.qualifiedName().validate(k).hasValue())"
-                - message: "each value must be a label value: up to 63 letters, digits,\
-                    \ '-', '_' and '.', beginning and ending with a letter or digit"
+                - message: "each value must be a label value of up to 63 letters,\
+                    \ digits, '-', '_' and '.', and must start and end with a letter\
+                    \ or digit"
                   rule: "self.all(k, !format.labelValue().validate(self[k]).hasValue())"
               onQuorumLoss:
                 default: "Release"
                 description: "What the holder does when it loses the quorum. Release:\
-                  \ remove the virtual IP. Keep: go on serving it. WARNING: with Keep,\
-                  \ two nodes may serve it at once."
+                  \ the holder removes the virtual IP. Keep: the holder continues\
+                  \ to serve the virtual IP. WARNING: with Keep, two nodes may serve\
+                  \ the virtual IP at the same time."
                 enum:
                 - "Keep"
                 - "Release"
                 type: "string"
               paused:
                 default: false
-                description: "If true, the virtual IP stays where it is, and no other\
-                  \ node gets it."
+                description: "If true, the virtual IP stays on its current holder\
+                  \ and is not assigned to any other node."
                 type: "boolean"
               ports:
-                description: "The only ports that other machines can reach at the\
-                  \ addresses, such as 443/TCP or 53/UDP. Default: all ports."
+                description: "The ports that other machines may reach at the addresses,\
+                  \ such as 443/TCP or 53/UDP. All other ports are blocked. By default,\
+                  \ all ports are reachable."
                 items:
                   maxLength: 10
                   type: "string"
@@ -1707,19 +1758,20 @@ spec:
                 type: "array"
                 x-kubernetes-list-type: "atomic"
                 x-kubernetes-validations:
-                - message: "each must be a port and its protocol, such as 443/TCP\
+                - message: "each entry must be a port and a protocol, such as 443/TCP\
                     \ or 53/UDP"
                   rule: "self.all(p, p.matches('^[1-9][0-9]{0,4}/(TCP|UDP|SCTP)$')\
                     \ && int(p.split('/')[0]) <= 65535)"
               preemption:
                 default:
                   policy: "Never"
-                description: "Whether the virtual IP moves from a healthy node to\
-                  \ a preferred one."
+                description: "Whether the virtual IP moves from a healthy holder to\
+                  \ a more preferred node."
                 properties:
                   delay:
-                    description: "Required with the policy Delayed, and only allowed\
-                      \ there: 100ms to 24h."
+                    description: "How long the preferred node must be available before\
+                      \ the virtual IP moves, from 100ms to 24h. Required for the\
+                      \ policy Delayed, and not allowed for other policies."
                     maxLength: 16
                     type: "string"
                     x-kubernetes-validations:
@@ -1730,9 +1782,10 @@ spec:
                         \ <= duration('24h')"
                   policy:
                     default: "Never"
-                    description: "Never: it stays where it is. Always: it moves at\
-                      \ once. Delayed: it moves once the preferred node has been available\
-                      \ for the whole delay."
+                    description: "When the virtual IP moves to a preferred node. Never:\
+                      \ the virtual IP stays on its holder. Always: the virtual IP\
+                      \ moves immediately. Delayed: the virtual IP moves after the\
+                      \ preferred node has been available for the whole delay."
                     enum:
                     - "Always"
                     - "Delayed"
@@ -1741,16 +1794,17 @@ spec:
                 type: "object"
                 x-kubernetes-validations:
                 - fieldPath: ".delay"
-                  message: "'delay' is missing: delayed by how long, such as 30s?"
+                  message: "'delay' is missing: the policy Delayed requires a delay,\
+                    \ such as 30s"
                   reason: "FieldValueRequired"
                   rule: "self.policy != 'Delayed' || has(self.delay)"
                 - fieldPath: ".delay"
-                  message: "'delay' goes with the policy Delayed only"
+                  message: "'delay' is only allowed with the policy Delayed"
                   reason: "FieldValueForbidden"
                   rule: "self.policy == 'Delayed' || !has(self.delay)"
               preferredNodes:
-                description: "Names of nodes, the most preferred first. Nodes that\
-                  \ are not named come last."
+                description: "The names of the preferred nodes, starting with the\
+                  \ most preferred. Unlisted nodes have the lowest preference."
                 items:
                   maxLength: 253
                   type: "string"
@@ -1758,39 +1812,43 @@ spec:
                 type: "array"
                 x-kubernetes-list-type: "atomic"
                 x-kubernetes-validations:
-                - message: "each must be the name of a node: lower-case letters, digits,\
-                    \ '-' and '.'"
+                - message: "each entry must be a node name, made of lower-case letters,\
+                    \ digits, '-' and '.'"
                   messageExpression: "\"'\" + self.filter(n, format.dns1123Subdomain().validate(n).hasValue())[0]\
-                    \ + \"' is not a node name: lower-case letters, digits, '-' and\
-                    \ '.'\""
+                    \ + \"' is not a node name: use only lower-case letters, digits,\
+                    \ '-' and '.'\""
                   rule: "self.all(n, !format.dns1123Subdomain().validate(n).hasValue())"
-                - message: "a node is named twice"
+                - message: "must not contain the same node twice"
                   messageExpression: "\"'\" + self.filter(n, !self.exists_one(m, m\
-                    \ == n))[0] + \"' is named twice\""
+                    \ == n))[0] + \"' is listed twice\""
                   rule: "self.all(n, self.exists_one(m, m == n))"
             required:
             - "addresses"
             type: "object"
             x-kubernetes-validations:
             - fieldPath: ".interfaceBySubnet"
-              message: "give 'interface', or have it found by the subnet, not both"
+              message: "cannot be used with 'interface': remove one of the two fields"
               reason: "FieldValueForbidden"
               rule: "!(has(self.interface) && self.interfaceBySubnet)"
           status:
-            description: "What is confirmed about it now. Old facts are not repeated."
+            description: "The observed state of the virtual IP. Values that cannot\
+              \ currently be confirmed are omitted."
             properties:
               addressSummary:
-                description: "The addresses in one line, for the column ADDRESS."
+                description: "The addresses as one line of text, for the ADDRESS column\
+                  \ of kubectl get."
                 type: "string"
               addresses:
-                description: "The addresses that the agents know."
+                description: "The addresses in the definition that the agents currently\
+                  \ use."
                 items:
                   type: "string"
                 type: "array"
                 x-kubernetes-list-type: "atomic"
               conditions:
-                description: "Accepted, Programmed, Ready, QuorumAvailable, HolderHealthy,\
-                  \ AddressConflict, FaultTolerant and Healthy."
+                description: "The conditions of the virtual IP: Accepted, Programmed,\
+                  \ Ready, QuorumAvailable, HolderHealthy, AddressConflict, FaultTolerant\
+                  \ and Healthy."
                 items:
                   description: "One aspect of the virtual IP's state."
                   properties:
@@ -1829,103 +1887,110 @@ spec:
                 - "type"
                 x-kubernetes-list-type: "map"
               eligibleNodes:
-                description: "Nodes that could get it now."
+                description: "The nodes that are currently eligible to hold the virtual\
+                  \ IP."
                 items:
                   type: "string"
                 type: "array"
                 x-kubernetes-list-type: "atomic"
               holder:
-                description: "The node that has the virtual IP, confirmed by a quorum.\
-                  \ Absent if no node has it, or if nothing confirms where it is."
+                description: "The node that holds the virtual IP, as confirmed by\
+                  \ a quorum. Absent if there is no holder or the holder cannot be\
+                  \ confirmed."
                 properties:
                   interface:
-                    description: "The interface that carries it."
+                    description: "The interface to which the virtual IP is bound."
                     type: "string"
                   mac:
-                    description: "The interface's MAC address."
+                    description: "The MAC address of the interface."
                     type: "string"
                   node:
-                    description: "The node's name."
+                    description: "The name of the node."
                     type: "string"
                   since:
-                    description: "When it was bound, by the holder's clock."
+                    description: "The time when the holder bound the virtual IP, according\
+                      \ to the holder's clock."
                     format: "date-time"
                     type: "string"
                 required:
                 - "node"
                 type: "object"
               lastFailoverAt:
-                description: "When the virtual IP last moved from one node to another.\
-                  \ Absent until it has."
+                description: "The time when the virtual IP last moved from one node\
+                  \ to another. Absent if the virtual IP has never moved."
                 format: "date-time"
                 type: "string"
               lastSeen:
-                description: "The last confirmed holder. Only present while nothing\
-                  \ confirms where the virtual IP is now."
+                description: "The last confirmed holder. Present only while the current\
+                  \ holder cannot be confirmed."
                 properties:
                   at:
-                    description: "When that was confirmed."
+                    description: "The time of the last confirmation."
                     format: "date-time"
                     type: "string"
                   node:
-                    description: "The holder at that time."
+                    description: "The node that was last confirmed as the holder."
                     type: "string"
                 required:
                 - "node"
                 type: "object"
               lastTransition:
-                description: "The last change of holder."
+                description: "The most recent change of holder."
                 properties:
                   announcedAt:
-                    description: "When the new holder had sent its first announcement."
+                    description: "The time when the new holder sent its first announcement."
                     format: "date-time"
                     type: "string"
                   boundAt:
-                    description: "When the new holder had the address on its interface."
+                    description: "The time when the new holder bound the address to\
+                      \ its interface."
                     format: "date-time"
                     type: "string"
                   clientOutageMillis:
-                    description: "Milliseconds that clients were without service:\
-                      \ durationMillis plus the time to detect the cause. Absent if\
-                      \ unknown."
+                    description: "The outage for clients in milliseconds, which is\
+                      \ durationMillis plus the detection time. Absent if the outage\
+                      \ is unknown."
                     type: "integer"
                   detectedAt:
-                    description: "When the cause was detected."
+                    description: "The time when the cause of the change was detected."
                     format: "date-time"
                     type: "string"
                   durationMillis:
-                    description: "Milliseconds from the detection to the first announcement,\
-                      \ or to the binding if none could be sent."
+                    description: "The time in milliseconds from detecting the cause\
+                      \ to the first announcement. If no announcement could be sent,\
+                      \ the time ends when the address was bound."
                     type: "integer"
                   from:
-                    description: "The node that had it; absent if none did."
+                    description: "The previous holder. Absent if there was no holder."
                     type: "string"
                   reason:
-                    description: "Why, in one word, such as SESSION_EXPIRED."
+                    description: "The reason for the change, such as SESSION_EXPIRED."
                     type: "string"
                   to:
-                    description: "The node that got it; absent if none did."
+                    description: "The new holder. Absent if there is no new holder."
                     type: "string"
                 type: "object"
               nodes:
-                description: "What each node reports about itself."
+                description: "Each node's eligibility to hold the virtual IP."
                 items:
                   properties:
                     eligible:
-                      description: "Whether the node could get the virtual IP now."
+                      description: "Whether the node is currently eligible to hold\
+                        \ the virtual IP."
                       type: "boolean"
                     name:
-                      description: "The node's name."
+                      description: "The name of the node."
                       type: "string"
                     reasons:
-                      description: "Why it could not, in one word each."
+                      description: "The reasons why the node is not eligible, such\
+                        \ as Drained."
                       items:
                         type: "string"
                       type: "array"
                       x-kubernetes-list-type: "atomic"
                     seenMac:
-                      description: "The MAC address that answered when this node last\
-                        \ asked the network for the virtual IP."
+                      description: "The MAC address that replied when this node last\
+                        \ probed the virtual IP."
                       type: "string"
                   required:
                   - "name"
@@ -1938,39 +2003,42 @@ spec:
                 description: "The metadata.generation that this status describes."
                 type: "integer"
               quorum:
-                description: "Which nodes vote, and how many failures the cluster\
-                  \ survives. Absent without a quorum."
+                description: "The voting members, and the number of failures that\
+                  \ the cluster can survive. Absent while there is no quorum."
                 properties:
                   spares:
-                    description: "The members that do not vote; at most 100 are listed."
+                    description: "The names of the non-voting members. At most 100\
+                      \ are listed."
                     items:
                       type: "string"
                     type: "array"
                     x-kubernetes-list-type: "atomic"
                   survivesFailures:
-                    description: "How many more nodes may fail while virtual IPs are\
-                      \ still served."
+                    description: "The number of further node failures that the cluster\
+                      \ can survive."
                     type: "integer"
                   voters:
-                    description: "The nodes that vote."
+                    description: "The names of the voting members."
                     items:
                       type: "string"
                     type: "array"
                     x-kubernetes-list-type: "atomic"
                 type: "object"
               revision:
-                description: "The revision of the definition that the agents have."
+                description: "The revision of the virtual IP's definition that the\
+                  \ agents currently use."
                 type: "integer"
               transitions:
-                description: "How many times it has been assigned to a node."
+                description: "The number of times that the virtual IP has been assigned\
+                  \ to a node."
                 type: "integer"
             type: "object"
         required:
         - "spec"
         type: "object"
         x-kubernetes-validations:
-        - message: "metadata.name must be 1 to 63 of a-z, 0-9 and '-', and begin and\
-            \ end with a letter or digit"
+        - message: "metadata.name must be 1 to 63 lower-case letters, digits and hyphens,\
+            \ and must not start or end with a hyphen"
           rule: "self.metadata.name.size() <= 63 && self.metadata.name.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?$')"
     served: true
     storage: true

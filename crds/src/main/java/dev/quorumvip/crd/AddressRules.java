@@ -17,7 +17,8 @@ final class AddressRules {
 
     private static final String HAS_NO_PREFIX = "cidr(a).prefixLength() == 0";
     static final String PREFIX = NONE_IS + HAS_NO_PREFIX + END;
-    static final String PREFIX_SAYS = FIRST_THAT_IS + HAS_NO_PREFIX + SAYS + "has the prefix 0; it must be 1 or more\"";
+    static final String PREFIX_SAYS =
+            FIRST_THAT_IS + HAS_NO_PREFIX + SAYS + "has the prefix length 0; use a prefix length of 1 or more\"";
 
     /** Networks whose addresses no host can have on a segment. */
     static final String UNSERVABLE =
@@ -54,7 +55,7 @@ final class AddressRules {
     private static final String SAME = "(a == b || (isCIDR(a) && isCIDR(b) && cidr(a).ip() == cidr(b).ip()))";
     static final String ONCE = "self.all(a, self.exists_one(b, " + SAME + "))";
     static final String ONCE_SAYS =
-            "\"'\" + self.filter(a, !self.exists_one(b, " + SAME + "))[0] + \"' is given twice\"";
+            "\"'\" + self.filter(a, !self.exists_one(b, " + SAME + "))[0] + \"' is listed twice\"";
 
     private AddressRules() {}
 }

@@ -11,10 +11,14 @@ import io.fabric8.generator.annotation.ValidationRule;
 /** How the segment is told where a virtual IP is: by gratuitous ARP, and by unsolicited neighbour advertisements. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Announcement(
-        @JsonPropertyDescription("Number of announcements right after a move, 1 to 20.") @Default("5") @Min(1) @Max(20)
+        @JsonPropertyDescription(
+                "The number of announcements that the new holder sends right after a move, from 1 to 20.")
+        @Default("5")
+        @Min(1)
+        @Max(20)
         Integer count,
 
-        @JsonPropertyDescription("Time between two of these, 10ms to 10s.")
+        @JsonPropertyDescription("The time between the announcements that follow a move, from 10ms to 10s.")
         @Default("100ms")
         @Size(max = 16)
         @ValidationRule(
@@ -22,7 +26,8 @@ public record Announcement(
                 message = "must be a duration from 10ms to 10s, such as 500ms, 2s or 1m")
         String interval,
 
-        @JsonPropertyDescription("Time between two announcements from then on, 1s to 1h.")
+        @JsonPropertyDescription(
+                "The time between the periodic announcements that refresh the neighbors' caches, from 1s to 1h.")
         @Default("10s")
         @Size(max = 16)
         @ValidationRule(

@@ -13,7 +13,8 @@ import java.util.List;
 @JsonInclude(Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record Egress(
-        @JsonPropertyDescription("The senders: addresses such as 10.244.1.7, and networks such as 10.88.0.0/24.")
+        @JsonPropertyDescription(
+                "The source addresses to translate, such as 10.244.1.7, or source networks, such as 10.88.0.0/24.")
         @Required
         @Size(min = 1, max = MOST_NETWORKS)
         @ValidationRule(value = SpecRules.NETWORKS, message = SpecRules.NETWORKS_SAY)

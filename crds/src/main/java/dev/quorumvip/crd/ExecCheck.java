@@ -10,7 +10,7 @@ import java.util.List;
 /** Passes if a program ends with status 0 in time. No shell is between. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ExecCheck(
-        @JsonPropertyDescription("The program's absolute path, then its arguments.")
+        @JsonPropertyDescription("The absolute path of the program, followed by its arguments.")
         @Required
         @Size(min = 1, max = 64)
         @ValidationRule(
@@ -18,7 +18,7 @@ public record ExecCheck(
                 message = "must begin with the absolute path of a program")
         @ValidationRule(
                 value = "self.map(part, part.size()).sum() <= 4096",
-                message = "must be at most 4096 characters together")
+                message = "must be at most 4096 characters in total")
         List<@Size(max = 4096) String> command) {
     public ExecCheck {
         command = command == null ? List.of() : List.copyOf(command);

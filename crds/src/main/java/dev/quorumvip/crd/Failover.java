@@ -9,25 +9,27 @@ import org.jspecify.annotations.Nullable;
 @Tolerant
 @ValidationRule(
         value = "has(self.profile) != (has(self.leaseDuration) || has(self.renewInterval))",
-        message = "give either a profile, or leaseDuration and renewInterval")
+        message = "set either profile, or both leaseDuration and renewInterval")
 @ValidationRule(
         value = "has(self.leaseDuration) == has(self.renewInterval)",
-        message = "leaseDuration and renewInterval go together",
+        message = "leaseDuration and renewInterval must be set together",
         reason = "FieldValueRequired")
 @ValidationRule(
         value =
                 "!has(self.leaseDuration) || !has(self.renewInterval) || !self.leaseDuration.matches(" + Rules.DURATION
                         + ") || !self.renewInterval.matches(" + Rules.DURATION
                         + ") || duration(self.renewInterval) + duration(self.renewInterval) + duration(self.renewInterval) + duration(self.renewInterval) + duration(self.renewInterval) <= duration(self.leaseDuration)",
-        message = "must be at most a fifth of leaseDuration, so that a lease outlives lost renewals",
+        message = "must be at most a fifth of leaseDuration, so that the lease survives a few lost renewals",
         fieldPath = ".renewInterval")
 public record Failover(
         @JsonPropertyDescription(
-                "Fast: a lease of 200ms, renewed every 40ms. Balanced: 500ms and 100ms. Conservative: 2s and 400ms. Excludes leaseDuration and renewInterval.")
+                "A predefined timing. Fast is a 200ms lease that is renewed every 40ms. Balanced is a 500ms lease that"
+                        + " is renewed every 100ms. Conservative is a 2s lease that is renewed every 400ms. Cannot be used"
+                        + " together with leaseDuration and renewInterval.")
         @Nullable
         FailoverProfile profile,
 
-        @JsonPropertyDescription("How long a lease lasts, 100ms to 30s. Needs renewInterval.")
+        @JsonPropertyDescription("The duration of a lease, from 100ms to 30s. Requires renewInterval.")
         @Nullable
         @Size(max = 16)
         @ValidationRule(
@@ -35,7 +37,7 @@ public record Failover(
                 message = "must be a duration from 100ms to 30s, such as 500ms, 2s or 1m")
         String leaseDuration,
 
-        @JsonPropertyDescription("How often the lease is renewed, 10ms to a fifth of leaseDuration.")
+        @JsonPropertyDescription("The time between lease renewals, from 10ms to a fifth of leaseDuration.")
         @Nullable
         @Size(max = 16)
         @ValidationRule(

@@ -32,26 +32,27 @@ import org.jspecify.annotations.Nullable;
         message = "must not be longer than interval",
         fieldPath = ".retryInterval")
 public record HealthCheck(
-        @JsonPropertyDescription("A DNS label, unique in the virtual IP.")
+        @JsonPropertyDescription("The name of the check. Must be a DNS label that is unique within the virtual IP.")
         @Required
         @Size(max = 63)
         @ValidationRule(
                 value = "!format.dns1123Label().validate(self).hasValue()",
-                message = "must be 1 to 63 lower-case letters, digits and hyphens, with no hyphen at the ends")
+                message =
+                        "must be 1 to 63 lower-case letters, digits and hyphens, and must not start or end with a hyphen")
         String name,
 
-        @JsonPropertyDescription("Passes if an HTTP request is answered as expected.") @Nullable
+        @JsonPropertyDescription("A check that passes if an HTTP request returns the expected response.") @Nullable
         HttpCheck http,
 
-        @JsonPropertyDescription("Passes if a TCP connection can be made.") @Nullable
+        @JsonPropertyDescription("A check that passes if a TCP connection can be opened.") @Nullable
         TcpCheck tcp,
 
         @JsonPropertyDescription(
-                "Passes if a program exits with 0. The agents must allow such checks (agent.allowExecChecks in the chart).")
+                "A check that passes if a program exits with status 0. Requires the chart value agent.allowExecChecks.")
         @Nullable
         ExecCheck exec,
 
-        @JsonPropertyDescription("Time from the start of one run to the start of the next, 100ms to 1h.")
+        @JsonPropertyDescription("The time between the starts of two consecutive runs, from 100ms to 1h.")
         @Default("1s")
         @Size(max = 16)
         @ValidationRule(
@@ -60,7 +61,9 @@ public record HealthCheck(
         String interval,
 
         @JsonPropertyDescription(
-                "Limit for a whole run, from 10ms to 1m; for http and tcp no longer than interval. Default: 500ms, or the interval if that is shorter; 10s for listening and process.")
+                "The time limit for one run, from 10ms to 1m. For http and tcp checks, the timeout must not exceed"
+                        + " interval. The default is 10s for listening and process checks. For other checks, the default is 500ms"
+                        + " or interval, whichever is shorter.")
         @Nullable
         @Size(max = 16)
         @ValidationRule(
@@ -68,19 +71,20 @@ public record HealthCheck(
                 message = "must be a duration from 10ms to 1m, such as 500ms, 2s or 1m")
         String timeout,
 
-        @JsonPropertyDescription("How many failed runs in a row make the check fail, 1 to 100.")
+        @JsonPropertyDescription("The number of consecutive failed runs after which the check fails, from 1 to 100.")
         @Default("3")
         @Min(1)
         @Max(100)
         Integer failureThreshold,
 
-        @JsonPropertyDescription("How many successful runs in a row make the check pass, 1 to 100.")
+        @JsonPropertyDescription(
+                "The number of consecutive successful runs after which the check passes, from 1 to 100.")
         @Default("2")
         @Min(1)
         @Max(100)
         Integer successThreshold,
 
-        @JsonPropertyDescription("Wait before the first run, up to 1h.")
+        @JsonPropertyDescription("The delay before the first run, up to 1h.")
         @Default("0s")
         @Size(max = 16)
         @ValidationRule(
@@ -89,24 +93,27 @@ public record HealthCheck(
         String startDelay,
 
         @JsonPropertyDescription(
-                "Added to a node's priority while the check fails there, -1000 to -1. Without a weight, a node whose check fails cannot hold the virtual IP.")
+                "A number from -1000 to -1 that is added to a node's priority while the check fails on that node. If no"
+                        + " weight is set, a node with a failing check cannot hold the virtual IP.")
         @Nullable
         @Min(-1000)
         @Max(-1)
         Integer weight,
 
         @JsonPropertyDescription(
-                "Passes while a socket in the node's network listens on a port. To notice a dead application at once, set interval to 100ms and failureThreshold to 1.")
+                "A check that passes while a socket on the node listens on the given port. To detect a dead application"
+                        + " quickly, set interval to 100ms and failureThreshold to 1.")
         @Nullable
         ListeningCheck listening,
 
         @JsonPropertyDescription(
-                "Passes while a process with this name runs. The agents must see the node's processes (agent.hostPID in the chart). To notice its end at once, set interval to 100ms and failureThreshold to 1.")
+                "A check that passes while a process with the given name is running. Requires the chart value"
+                        + " agent.hostPID. To detect a dead process quickly, set interval to 100ms and failureThreshold to 1.")
         @Nullable
         ProcessCheck process,
 
         @JsonPropertyDescription(
-                "Time from a failed run to the next, until the check passes or reaches failureThreshold; from 10ms to interval.")
+                "The time between runs after a failed run, from 10ms up to interval. The retries end when the check passes or reaches failureThreshold.")
         @Nullable
         @Size(max = 16)
         @ValidationRule(

@@ -9,14 +9,15 @@ import org.jspecify.annotations.Nullable;
 /** The node that has a virtual IP. */
 @Tolerant
 public record HolderStatus(
-        @JsonPropertyDescription("The node's name.") @Required
+        @JsonPropertyDescription("The name of the node.") @Required
         String node,
 
-        @JsonPropertyDescription("The interface that carries it.") @JsonProperty("interface") @Nullable
+        @JsonPropertyDescription("The interface to which the virtual IP is bound.") @JsonProperty("interface") @Nullable
         String interfaceName,
 
-        @JsonPropertyDescription("The interface's MAC address.") @Nullable
+        @JsonPropertyDescription("The MAC address of the interface.") @Nullable
         String mac,
 
-        @JsonPropertyDescription("When it was bound, by the holder's clock.") @Nullable
+        @JsonPropertyDescription("The time when the holder bound the virtual IP, according to the holder's clock.")
+        @Nullable
         Instant since) {}

@@ -17,36 +17,37 @@ import org.jspecify.annotations.Nullable;
 @Tolerant
 @ValidationRule(
         value = "!has(self.body) || self.method != 'HEAD'",
-        message = "cannot be used with HEAD, whose response has no body",
+        message = "cannot be used with HEAD, because a HEAD response has no body",
         fieldPath = ".body",
         reason = "FieldValueForbidden")
 @ValidationRule(
         value = "!has(self.tls) || self.scheme == 'HTTPS'",
-        message = "has no effect with the scheme HTTP: give scheme HTTPS",
+        message = "has no effect with the scheme HTTP: set scheme to HTTPS",
         fieldPath = ".tls",
         reason = "FieldValueForbidden")
 public record HttpCheck(
-        @JsonPropertyDescription("1 to 65535.") @Required @Min(1) @Max(65535)
+        @JsonPropertyDescription("The port number, from 1 to 65535.") @Required @Min(1) @Max(65535)
         Integer port,
 
-        @JsonPropertyDescription("HTTP or HTTPS.") @Default("HTTP")
+        @JsonPropertyDescription("The protocol of the request: HTTP or HTTPS.") @Default("HTTP")
         HttpScheme scheme,
 
-        @JsonPropertyDescription("Where to connect to, an IP address or a host name.")
+        @JsonPropertyDescription("The IP address or host name to connect to.")
         @Default("127.0.0.1")
         @Size(max = 253)
-        @ValidationRule(value = Rules.HOST, message = "must be a host name, or the IP address of one machine")
+        @ValidationRule(value = Rules.HOST, message = "must be a host name or a unicast IP address")
         String host,
 
-        @JsonPropertyDescription("The path with its query.")
+        @JsonPropertyDescription("The request path, including any query string.")
         @Default("/")
         @Size(max = 1024)
         @ValidationRule(
                 value = "self.matches('^/[!-\"$-~]*$')",
-                message = "must begin with '/' and have visible ASCII characters other than '#'")
+                message = "must begin with '/' and contain only visible ASCII characters other than '#'")
         String path,
 
-        @JsonPropertyDescription("GET, HEAD, POST or OPTIONS. The request has no body.") @Default("GET")
+        @JsonPropertyDescription("The request method: GET, HEAD, POST or OPTIONS. The request has no body.")
+        @Default("GET")
         HttpMethod method,
 
         @JsonPropertyDescription("Additional request headers.")
@@ -56,21 +57,23 @@ public record HttpCheck(
                 message = "each name must be a header name of at most 64 characters")
         @ValidationRule(
                 value = "self.all(h, self[h].matches('^([!-~]([ -~]*[!-~])?)?$'))",
-                message = "each value must be visible ASCII characters with blanks between them")
+                message =
+                        "each value must be visible ASCII characters and spaces, and must not start or end with a space")
         @ValidationRule(
                 value =
                         "self.all(h, !(h.lowerAscii() in ['host', 'connection', 'content-length', 'expect', 'keep-alive', 'te', 'trailer', 'transfer-encoding', 'upgrade']))",
-                message = "Host is given as hostHeader, and what belongs to the connection cannot be set",
+                message =
+                        "must not contain Host or connection headers such as Content-Length; to set Host, use hostHeader",
                 reason = "FieldValueForbidden")
         @ValidationRule(
                 value = "self.all(h, self.exists_one(other, other.lowerAscii() == h.lowerAscii()))",
-                message = "a header is given twice, in upper and lower case")
+                message = "two header names differ only in case: remove one of them")
         @ValidationRule(
                 value = "self.map(h, h.size() + self[h].size()).sum() <= 8192",
-                message = "must be at most 8192 characters together")
+                message = "must be at most 8192 characters in total")
         Map<String, @Size(max = 4096) String> headers,
 
-        @JsonPropertyDescription("The Host header. Default: host and port.")
+        @JsonPropertyDescription("The value of the Host header. Default: the check's host and port.")
         @Size(min = 1, max = 255)
         @Nullable
         @ValidationRule(
@@ -78,22 +81,24 @@ public record HttpCheck(
                 message = "must be a host, with or without a port")
         String hostHeader,
 
-        @JsonPropertyDescription("Status codes that pass, such as \"204\" or the range \"200-299\".")
+        @JsonPropertyDescription(
+                "The HTTP status codes that count as success, such as \"204\" or the range \"200-299\".")
         @Default("[\"200-299\"]")
         @Size(min = 1, max = 16)
         @ValidationRule(
                 value =
                         "self.all(s, s.matches('^[2-5][0-9]{2}(-[2-5][0-9]{2})?$') && (s.size() == 3 || s.substring(0, 3) <= s.substring(4)))",
                 message =
-                        "each must be a status within 200-599, such as 204, or a range from low to high, such as 200-299")
+                        "each entry must be a status code from 200 to 599, such as 204, or an ascending range, such as 200-299")
         List<@Size(max = 7) String> statuses,
 
-        @JsonPropertyDescription("A text that the first 64 KiB of the answer must contain.")
+        @JsonPropertyDescription("Text that must appear in the first 64 KiB of the response body.")
         @Size(min = 1, max = 1024)
         @Nullable
         String body,
 
-        @JsonPropertyDescription("How the server's certificate is verified. Only with scheme HTTPS.") @Nullable
+        @JsonPropertyDescription("Settings for verifying the server's certificate. Requires the scheme HTTPS.")
+        @Nullable
         CheckTls tls) {
     /** What is left out, or null, is the default. */
     public HttpCheck {

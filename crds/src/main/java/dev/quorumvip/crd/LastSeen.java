@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /** Where a virtual IP was when that was last confirmed. It is no statement about now. */
 @Tolerant
 public record LastSeen(
-        @JsonPropertyDescription("The holder at that time.") @Required
+        @JsonPropertyDescription("The node that was last confirmed as the holder.") @Required
         String node,
 
-        @JsonPropertyDescription("When that was confirmed.") @Nullable
+        @JsonPropertyDescription("The time of the last confirmation.") @Nullable
         Instant at) {}

@@ -15,24 +15,25 @@ import java.util.Map;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @ValidationRule(
         value = "(self.operator in ['In', 'NotIn']) == (has(self.values) && self.values.size() > 0)",
-        message = "'In' and 'NotIn' need 'values', and the other operators have none",
+        message = "is required for the operators In and NotIn, and is not allowed for the other operators",
         fieldPath = ".values")
 public record NodeExpression(
-        @JsonPropertyDescription("The label's name.")
+        @JsonPropertyDescription("The key of the node label.")
         @Required
         @Size(max = 317)
         @ValidationRule(
                 value = "!format.qualifiedName().validate(self).hasValue()",
                 message =
-                        "must be a label's name: letters, digits, '-', '_' and '.', with or without a DNS name and '/' before it")
+                        "must be a label key, such as zone or example.com/zone, made of letters, digits, '-', '_' and '.'")
         String key,
 
         @JsonPropertyDescription(
-                "In: the label has one of the values. NotIn: it has none of them, or is missing. Exists, DoesNotExist: it is there or missing.")
+                "How the label is matched. In: the label has one of the values. NotIn: the label is missing or has none"
+                        + " of the values. Exists: the label is present. DoesNotExist: the label is missing.")
         @Required
         LabelOperator operator,
 
-        @JsonPropertyDescription("For In and NotIn.") @Size(max = 16)
+        @JsonPropertyDescription("The label values to match. Only for the operators In and NotIn.") @Size(max = 16)
         List<@Size(max = 63) String> values) {
     /** Keeps nodes out that Kubernetes itself keeps load balancers from, such as control planes of kubeadm. */
     public static final NodeExpression NOT_EXCLUDED = new NodeExpression(

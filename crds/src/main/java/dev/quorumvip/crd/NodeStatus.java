@@ -12,18 +12,16 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record NodeStatus(
-        @JsonPropertyDescription("The node's name.") @Required
+        @JsonPropertyDescription("The name of the node.") @Required
         String name,
 
-        @JsonPropertyDescription("Whether the node could get the virtual IP now.") @Nullable
+        @JsonPropertyDescription("Whether the node is currently eligible to hold the virtual IP.") @Nullable
         Boolean eligible,
 
-        @JsonPropertyDescription("Why it could not, in one word each.")
+        @JsonPropertyDescription("The reasons why the node is not eligible, such as Drained.")
         List<String> reasons,
 
-        @JsonPropertyDescription(
-                "The MAC address that answered when this node last asked the network for the virtual IP.")
-        @Nullable
+        @JsonPropertyDescription("The MAC address that replied when this node last probed the virtual IP.") @Nullable
         String seenMac) {
     /** Reasons that are null are none. */
     public NodeStatus {

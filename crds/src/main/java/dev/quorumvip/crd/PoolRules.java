@@ -26,7 +26,7 @@ final class PoolRules {
 
     static final String MASKED = "!self.exists(a, " + HAS_HOST_BITS + ")";
     static final String MASKED_SAYS = FIRST_THAT + HAS_HOST_BITS + SAYS
-            + "is an address and not a network: clear the host bits, or give a range\"";
+            + "is an address and not a network: clear the host bits, or use a range\"";
 
     /** An IPv4 address as one number: octet after octet. */
     private static final String FIRST_NUMBER = "(int(" + FIRST + ".split('.')[0]) * 16777216 + int(" + FIRST
@@ -46,8 +46,7 @@ final class PoolRules {
             + "))))";
     static final String SERVABLE = "!self.exists(a, " + IS_UNSERVABLE + ")";
     static final String SERVABLE_SAYS = FIRST_THAT + IS_UNSERVABLE + SAYS
-            + "contains invalid host addresses: unspecified, loopback, multicast or reserved ones, or"
-            + " IPv4 link-local addresses\"";
+            + "contains invalid host addresses (unspecified, loopback, multicast, reserved or IPv4 link-local)\"";
 
     private PoolRules() {}
 }

@@ -10,21 +10,25 @@ import org.jspecify.annotations.Nullable;
 @Tolerant
 @ValidationRule(
         value = "self.policy != 'Delayed' || has(self.delay)",
-        message = "'delay' is missing: delayed by how long, such as 30s?",
+        message = "'delay' is missing: the policy Delayed requires a delay, such as 30s",
         fieldPath = ".delay",
         reason = "FieldValueRequired")
 @ValidationRule(
         value = "self.policy == 'Delayed' || !has(self.delay)",
-        message = "'delay' goes with the policy Delayed only",
+        message = "'delay' is only allowed with the policy Delayed",
         fieldPath = ".delay",
         reason = "FieldValueForbidden")
 public record Preemption(
         @JsonPropertyDescription(
-                "Never: it stays where it is. Always: it moves at once. Delayed: it moves once the preferred node has been available for the whole delay.")
+                "When the virtual IP moves to a preferred node. Never: the virtual IP stays on its holder. Always: the"
+                        + " virtual IP moves immediately. Delayed: the virtual IP moves after the preferred node has been"
+                        + " available for the whole delay.")
         @Default("Never")
         PreemptionPolicy policy,
 
-        @JsonPropertyDescription("Required with the policy Delayed, and only allowed there: 100ms to 24h.")
+        @JsonPropertyDescription(
+                "How long the preferred node must be available before the virtual IP moves, from 100ms to 24h. Required"
+                        + " for the policy Delayed, and not allowed for other policies.")
         @Nullable
         @Size(max = 16)
         @ValidationRule(

@@ -9,7 +9,7 @@ import io.fabric8.generator.annotation.ValidationRule;
 /** Passes while a process with this name runs on the node. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record ProcessCheck(
-        @JsonPropertyDescription("The name that 'ps -e' shows. The first 15 characters count.")
+        @JsonPropertyDescription("The process name, as shown by 'ps -e'. Only the first 15 characters are compared.")
         @Required
         @Size(max = 255)
         @ValidationRule(

@@ -11,12 +11,13 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record QuorumStatus(
-        @JsonPropertyDescription("How many more nodes may fail while virtual IPs are still served.") @Nullable
+        @JsonPropertyDescription("The number of further node failures that the cluster can survive.") @Nullable
         Integer survivesFailures,
 
-        @JsonPropertyDescription("The nodes that vote.") List<String> voters,
+        @JsonPropertyDescription("The names of the voting members.")
+        List<String> voters,
 
-        @JsonPropertyDescription("The members that do not vote; at most 100 are listed.")
+        @JsonPropertyDescription("The names of the non-voting members. At most 100 are listed.")
         List<String> spares) {
     /** Lists that are null are empty. */
     public QuorumStatus {

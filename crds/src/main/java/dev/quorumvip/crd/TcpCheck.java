@@ -12,13 +12,13 @@ import io.fabric8.generator.annotation.ValidationRule;
 /** Passes if a TCP connection can be made. */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record TcpCheck(
-        @JsonPropertyDescription("1 to 65535.") @Required @Min(1) @Max(65535)
+        @JsonPropertyDescription("The port number, from 1 to 65535.") @Required @Min(1) @Max(65535)
         Integer port,
 
-        @JsonPropertyDescription("Where to connect to, an IP address or a host name.")
+        @JsonPropertyDescription("The IP address or host name to connect to.")
         @Default("127.0.0.1")
         @Size(max = 253)
-        @ValidationRule(value = Rules.HOST, message = "must be a host name, or the IP address of one machine")
+        @ValidationRule(value = Rules.HOST, message = "must be a host name or a unicast IP address")
         String host) {
     /** What is left out, or null, is the default. */
     public TcpCheck {

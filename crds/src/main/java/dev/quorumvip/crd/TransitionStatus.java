@@ -7,31 +7,32 @@ import org.jspecify.annotations.Nullable;
 /** A change of holder. */
 @Tolerant
 public record TransitionStatus(
-        @JsonPropertyDescription("The node that had it; absent if none did.") @Nullable
+        @JsonPropertyDescription("The previous holder. Absent if there was no holder.") @Nullable
         String from,
 
-        @JsonPropertyDescription("The node that got it; absent if none did.") @Nullable
+        @JsonPropertyDescription("The new holder. Absent if there is no new holder.") @Nullable
         String to,
 
-        @JsonPropertyDescription("Why, in one word, such as SESSION_EXPIRED.") @Nullable
+        @JsonPropertyDescription("The reason for the change, such as SESSION_EXPIRED.") @Nullable
         String reason,
 
-        @JsonPropertyDescription("When the cause was detected.") @Nullable
+        @JsonPropertyDescription("The time when the cause of the change was detected.") @Nullable
         Instant detectedAt,
 
-        @JsonPropertyDescription("When the new holder had the address on its interface.") @Nullable
+        @JsonPropertyDescription("The time when the new holder bound the address to its interface.") @Nullable
         Instant boundAt,
 
-        @JsonPropertyDescription("When the new holder had sent its first announcement.") @Nullable
+        @JsonPropertyDescription("The time when the new holder sent its first announcement.") @Nullable
         Instant announcedAt,
 
         @JsonPropertyDescription(
-                "Milliseconds from the detection to the first announcement, or to the binding if none could be sent.")
+                "The time in milliseconds from detecting the cause to the first announcement. If no announcement could"
+                        + " be sent, the time ends when the address was bound.")
         @Nullable
         Long durationMillis,
 
         @JsonPropertyDescription(
-                "Milliseconds that clients were without service: durationMillis plus the time to detect the cause. Absent if unknown.")
+                "The outage for clients in milliseconds, which is durationMillis plus the detection time. Absent if the outage is unknown.")
         @Nullable
         Long clientOutageMillis) {
     /** A transition with the fields of 0.2.0. */

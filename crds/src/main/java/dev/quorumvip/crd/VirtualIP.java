@@ -34,7 +34,8 @@ import io.fabric8.kubernetes.model.annotation.Version;
 @AdditionalPrinterColumn(name = "SPARES", jsonPath = ".status.quorum.spares", priority = 1)
 @ValidationRule(
         value = "self.metadata.name.size() <= 63 && self.metadata.name.matches('^[a-z0-9]([a-z0-9-]*[a-z0-9])?$')",
-        message = "metadata.name must be 1 to 63 of a-z, 0-9 and '-', and begin and end with a letter or digit")
+        message =
+                "metadata.name must be 1 to 63 lower-case letters, digits and hyphens, and must not start or end with a hyphen")
 public final class VirtualIP extends CustomResource<VirtualIPSpec, VirtualIPStatus> {
     public static final String GROUP = "quorumvip.io";
     public static final String VERSION = "v1alpha1";

@@ -14,13 +14,16 @@ import java.util.TreeMap;
 @Tolerant
 public record VirtualIPPoolSpec(
         @JsonPropertyDescription(
-                "CIDRs, such as 192.0.2.96/28 or 2001:db8:0:1::/64, and ranges, such as 192.0.2.100-192.0.2.120. The network and broadcast address of a CIDR are not used; a range is used as it is.")
+                "The addresses of the pool. Each entry is a CIDR, such as 192.0.2.96/28 or 2001:db8:0:1::/64, or a"
+                        + " range, such as 192.0.2.100-192.0.2.120. The network and broadcast addresses of a CIDR are not"
+                        + " assigned. Every address of a range can be assigned.")
         @Required
         @Size(min = 1, max = 64)
         @ValidationRule(
                 value = PoolRules.FORM,
                 messageExpression = PoolRules.FORM_SAYS,
-                message = "each must be a CIDR, such as 192.0.2.96/28, or a range, such as 192.0.2.100-192.0.2.120")
+                message =
+                        "each entry must be a CIDR, such as 192.0.2.96/28, or a range, such as 192.0.2.100-192.0.2.120")
         @ValidationRule(
                 value = PoolRules.MASKED,
                 messageExpression = PoolRules.MASKED_SAYS,
@@ -28,33 +31,34 @@ public record VirtualIPPoolSpec(
         @ValidationRule(
                 value = PoolRules.FORWARD,
                 messageExpression = PoolRules.FORWARD_SAYS,
-                message = "each range must go from its lowest to its highest address")
+                message = "each range must start with its lowest address")
         @ValidationRule(
                 value = PoolRules.SERVABLE,
                 messageExpression = PoolRules.SERVABLE_SAYS,
-                message = "each must contain only valid host addresses")
+                message = "each entry must contain only valid host addresses")
         List<@Size(max = 79) String> addresses,
 
         @JsonPropertyDescription(
-                "If false, only Services that ask for the pool or one of its addresses by annotation get an address.")
+                "Whether the pool assigns addresses automatically. If false, a Service must request the pool or one of its addresses with an annotation.")
         @Default("true")
         Boolean autoAssign,
 
-        @JsonPropertyDescription("Namespaces whose Services may get addresses. Default: all.")
+        @JsonPropertyDescription("The namespaces whose Services may use the pool. Default: all namespaces.")
         @Size(max = 64)
         @ValidationRule(
                 value = "self.all(n, !format.dns1123Label().validate(n).hasValue())",
-                message = "each must be the name of a namespace: lower-case letters, digits and '-'")
+                message = "each entry must be a namespace name, made of lower-case letters, digits and '-'")
         List<@Size(max = 63) String> serviceNamespaces,
 
-        @JsonPropertyDescription("Labels that a Service must have to get an address. Default: none.")
+        @JsonPropertyDescription(
+                "The labels that a Service must have to use the pool. By default, no labels are required.")
         @Size(max = 16)
         @ValidationRule(value = SpecRules.LABEL_KEYS, message = SpecRules.LABEL_KEYS_SAY)
         @ValidationRule(value = SpecRules.LABEL_VALUES, message = SpecRules.LABEL_VALUES_SAY)
         Map<String, @Size(max = 63) String> serviceSelector,
 
         @JsonPropertyDescription(
-                "Settings for the virtual IPs that get the pool's addresses, as in a VirtualIP's spec.")
+                "Settings for the VirtualIPs that are created from this pool. The fields have the same meaning as in the spec of a VirtualIP.")
         @Default("{}")
         VirtualIPTemplate template) {
     /** What is left out, or null, is the default. */

@@ -15,25 +15,26 @@ public record VirtualIPPoolStatus(
         @JsonPropertyDescription("The metadata.generation that this status describes.") @Nullable
         Long observedGeneration,
 
-        @JsonPropertyDescription("The addresses in one line, for the column ADDRESSES.") @Nullable
+        @JsonPropertyDescription("The addresses as one line of text, for the ADDRESSES column of kubectl get.")
+        @Nullable
         String addressSummary,
 
         @JsonPropertyDescription(
-                "How many of its addresses are in use by VirtualIPs, including those not made for a Service.")
+                "The number of the pool's addresses that VirtualIPs use. VirtualIPs that do not belong to a Service are also counted.")
         @Nullable
         Long assigned,
 
         @JsonPropertyDescription(
-                "How many IPv4 addresses are left, up to 9223372036854775807; absent if the pool has none.")
+                "The number of free IPv4 addresses, capped at 9223372036854775807. Absent if the pool contains no IPv4 addresses.")
         @Nullable
         Long availableIPv4,
 
         @JsonPropertyDescription(
-                "How many IPv6 addresses are left, up to 9223372036854775807; absent if the pool has none.")
+                "The number of free IPv6 addresses, capped at 9223372036854775807. Absent if the pool contains no IPv6 addresses.")
         @Nullable
         Long availableIPv6,
 
-        @JsonPropertyDescription("Accepted, AddressesAvailable and Overlapping.")
+        @JsonPropertyDescription("The conditions of the pool: Accepted, AddressesAvailable and Overlapping.")
         List<Condition> conditions) {
     /** Conditions that are null are none. */
     public VirtualIPPoolStatus {

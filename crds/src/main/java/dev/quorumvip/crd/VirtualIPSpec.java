@@ -12,153 +12,112 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What is wanted of a virtual IP. The descriptions of the components are those of the schema. */
+/** What is wanted of a virtual IP. Components without a description have their schema in {@link SharedFields}. */
 @Tolerant
 @ValidationRule(
         value = "!(has(self.interface) && self.interfaceBySubnet)",
-        message = "give 'interface', or have it found by the subnet, not both",
+        message = "cannot be used with 'interface': remove one of the two fields",
         fieldPath = ".interfaceBySubnet",
         reason = "FieldValueForbidden")
 public record VirtualIPSpec(
         @JsonPropertyDescription(
-                "One to 64 addresses, each with its prefix, such as 192.0.2.5/24 or 2001:db8::5/64. They are always on the same node. More than 8 need agents of 0.3.0.")
+                "A list of 1 to 64 addresses with their prefix lengths, such as 192.0.2.5/24 or 2001:db8::5/64. All"
+                        + " addresses are always on the same node. More than 8 addresses require agents of version 0.3.0 or later.")
         @Required
         @Size(min = 1, max = 64)
         @ValidationRule(
                 value = AddressRules.FORM,
                 messageExpression = AddressRules.FORM_SAYS,
-                message = "each must be ADDRESS/PREFIX, such as 192.0.2.5/24 or 2001:db8::5/64")
+                message = "each entry must be ADDRESS/PREFIX, such as 192.0.2.5/24 or 2001:db8::5/64")
         @ValidationRule(
                 value = AddressRules.PREFIX,
                 messageExpression = AddressRules.PREFIX_SAYS,
-                message = "each prefix must be 1 or more")
+                message = "each prefix length must be 1 or more")
         @ValidationRule(
                 value = AddressRules.SERVABLE,
                 messageExpression = AddressRules.SERVABLE_SAYS,
-                message = "each must be a valid host address")
+                message = "each entry must be a valid host address")
         @ValidationRule(
                 value = AddressRules.NETWORK,
                 messageExpression = AddressRules.NETWORK_SAYS,
-                message = "none may be a network address")
+                message = "must not contain a network address")
         @ValidationRule(
                 value = AddressRules.BROADCAST,
                 messageExpression = AddressRules.BROADCAST_SAYS,
-                message = "none may be a broadcast address")
+                message = "must not contain a broadcast address")
         @ValidationRule(
                 value = AddressRules.ONCE,
                 messageExpression = AddressRules.ONCE_SAYS,
-                message = "none may be given twice")
+                message = "must not contain the same address twice")
         List<@Size(max = 49) String> addresses,
 
-        @JsonPropertyDescription(
-                "The interface for the addresses: a name, or a pattern with * and ?. Default: the interface that each node's agent uses.")
-        @JsonProperty("interface")
-        @Size(min = 1, max = 15)
         @ValidationRule(value = SpecRules.INTERFACE, message = SpecRules.INTERFACE_SAYS)
+        @JsonProperty("interface")
         @Nullable
         String interfaceName,
 
-        @JsonPropertyDescription("If true, use the interface that has an address in the virtual IP's subnet.")
-        @Default("false")
         Boolean interfaceBySubnet,
 
-        @JsonPropertyDescription("Labels that a node must have to get the virtual IP.")
-        @Size(max = 16)
         @ValidationRule(value = SpecRules.LABEL_KEYS, message = SpecRules.LABEL_KEYS_SAY)
         @ValidationRule(value = SpecRules.LABEL_VALUES, message = SpecRules.LABEL_VALUES_SAY)
         Map<String, @Size(max = 63) String> nodeSelector,
 
-        @JsonPropertyDescription(
-                "Further conditions on a node's labels, all of which it must meet to get the virtual IP.")
-        @Size(max = 16)
         List<NodeExpression> nodeExpressions,
 
-        @JsonPropertyDescription("Names of nodes, the most preferred first. Nodes that are not named come last.")
-        @Size(max = 50)
         @ValidationRule(
                 value = SpecRules.NODE_NAMES,
-                message = "each must be the name of a node: lower-case letters, digits, '-' and '.'",
+                message = "each entry must be a node name, made of lower-case letters, digits, '-' and '.'",
                 messageExpression = SpecRules.NODE_NAMES_SAY)
         @ValidationRule(
                 value = SpecRules.NODES_ONCE,
-                message = "a node is named twice",
+                message = "must not contain the same node twice",
                 messageExpression = SpecRules.NODES_ONCE_SAYS)
         List<@Size(max = 253) String> preferredNodes,
 
-        @JsonPropertyDescription("Whether the virtual IP moves from a healthy node to a preferred one.") @Default("{}")
         Preemption preemption,
 
         @JsonPropertyDescription(
-                "Checks that each node runs against itself. Only a node on which all of them pass gets the virtual IP.")
+                "Health checks that each node runs locally. A node is eligible to hold the virtual IP only while its checks pass.")
         @Size(max = 16)
         @ValidationRule(
                 value = SpecRules.CERTIFICATES,
-                message = "the certificates in 'ca' must be at most 48 KiB together")
+                message = "the certificates in all 'ca' fields must be at most 48 KiB in total")
         List<HealthCheck> healthChecks,
 
-        @JsonPropertyDescription(
-                "What to do when the health checks pass on no node. Release: no node has the virtual IP. Stay: it stays where it is.")
-        @Default("Release")
         NoneHealthyPolicy ifNoneHealthy,
-
-        @JsonPropertyDescription(
-                "How the holder announces the virtual IP, by gratuitous ARP or neighbor advertisements.")
-        @Default("{}")
         Announcement announcement,
-
-        @JsonPropertyDescription(
-                "What to do when another machine already has one of the addresses. Refuse: do not take the address. Report: take it and report the conflict.")
-        @Default("Refuse")
         ConflictPolicy conflictPolicy,
-
-        @JsonPropertyDescription(
-                "The failover timing that the virtual IP needs. It does not change the agents' timing: if they run another one, the virtual IP is not accepted. Default: any timing.")
-        @Nullable
-        Failover failover,
-
-        @JsonPropertyDescription(
-                "What the holder does when it loses the quorum. Release: remove the virtual IP. Keep: go on serving it. WARNING: with Keep, two nodes may serve it at once.")
-        @Default("Release")
+        @Nullable Failover failover,
         QuorumLossPolicy onQuorumLoss,
 
-        @JsonPropertyDescription("If true, the virtual IP stays where it is, and no other node gets it.")
+        @JsonPropertyDescription(
+                "If true, the virtual IP stays on its current holder and is not assigned to any other node.")
         @Default("false")
         Boolean paused,
 
-        @JsonPropertyDescription("How long a node that failed to serve the virtual IP does not get it again, up to 1h.")
-        @Default("1s")
-        @Size(max = 16)
         @ValidationRule(
                 value = Rules.FROM + "0s" + Rules.TO + "1h" + Rules.END,
                 message = "must be a duration from 0s to 1h, such as 500ms, 2s or 1m")
         String lockDelay,
 
-        @JsonPropertyDescription(
-                "The router through which the virtual IP answers clients outside its subnet, if the node's default route leads elsewhere: 192.0.2.1, or one for each address family, 192.0.2.1,fe80::1. Default: the node's own routes.")
-        @Size(min = 1, max = 80)
-        @ValidationRule(value = SpecRules.GATEWAY, message = SpecRules.GATEWAY_SAYS)
-        @Nullable
+        @ValidationRule(value = SpecRules.GATEWAY, message = SpecRules.GATEWAY_SAYS) @Nullable
         String gateway,
 
         @JsonPropertyDescription(
-                "The only ports that other machines can reach at the addresses, such as 443/TCP or 53/UDP. Default: all ports.")
+                "The ports that other machines may reach at the addresses, such as 443/TCP or 53/UDP. All other ports"
+                        + " are blocked. By default, all ports are reachable.")
         @Size(max = 256)
         @ValidationRule(value = SpecRules.PORTS, message = SpecRules.PORTS_SAY)
         List<@Size(max = 10) String> ports,
 
-        @JsonPropertyDescription("Forwarded traffic that the holder source-NATs to the virtual IP. Default: none.")
+        @JsonPropertyDescription(
+                "The forwarded traffic that the holder source-NATs to the virtual IP. By default, no traffic is translated.")
         @Nullable
         Egress egress,
 
-        @JsonPropertyDescription(
-                "How traffic is drawn to the holder. Layer2: by ARP. Route: by a route that a routing daemon announces. Provider: by a program that calls a cloud's API. Default: Layer2.")
-        @Nullable
-        Advertise advertise,
-
-        @JsonPropertyDescription(
-                "What happens to open TCP connections when the virtual IP moves. Reset: they are reset on both ends. Keep: they are left to time out. Default: Reset.")
-        @Nullable
-        Connections connections) {
+        @Nullable Advertise advertise,
+        @Nullable Connections connections)
+        implements SharedFields {
     /** What is left out, or null, is the default. */
     public VirtualIPSpec {
         addresses = addresses == null ? List.of() : List.copyOf(addresses);

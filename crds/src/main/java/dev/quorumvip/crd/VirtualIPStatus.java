@@ -16,47 +16,48 @@ public record VirtualIPStatus(
         @JsonPropertyDescription("The metadata.generation that this status describes.") @Nullable
         Long observedGeneration,
 
-        @JsonPropertyDescription("The revision of the definition that the agents have.") @Nullable
+        @JsonPropertyDescription("The revision of the virtual IP's definition that the agents currently use.") @Nullable
         Long revision,
 
-        @JsonPropertyDescription("The addresses that the agents know.")
+        @JsonPropertyDescription("The addresses in the definition that the agents currently use.")
         List<String> addresses,
 
-        @JsonPropertyDescription("The addresses in one line, for the column ADDRESS.") @Nullable
+        @JsonPropertyDescription("The addresses as one line of text, for the ADDRESS column of kubectl get.") @Nullable
         String addressSummary,
 
         @JsonPropertyDescription(
-                "The node that has the virtual IP, confirmed by a quorum. Absent if no node has it, or if nothing confirms where it is.")
+                "The node that holds the virtual IP, as confirmed by a quorum. Absent if there is no holder or the holder cannot be confirmed.")
         @Nullable
         HolderStatus holder,
 
-        @JsonPropertyDescription("Nodes that could get it now.")
+        @JsonPropertyDescription("The nodes that are currently eligible to hold the virtual IP.")
         List<String> eligibleNodes,
 
-        @JsonPropertyDescription("How many times it has been assigned to a node.") @Nullable
+        @JsonPropertyDescription("The number of times that the virtual IP has been assigned to a node.") @Nullable
         Long transitions,
 
-        @JsonPropertyDescription("The last change of holder.") @Nullable
+        @JsonPropertyDescription("The most recent change of holder.") @Nullable
         TransitionStatus lastTransition,
 
-        @JsonPropertyDescription("What each node reports about itself.")
+        @JsonPropertyDescription("Each node's eligibility to hold the virtual IP.")
         List<NodeStatus> nodes,
 
         @JsonPropertyDescription(
-                "The last confirmed holder. Only present while nothing confirms where the virtual IP is now.")
+                "The last confirmed holder. Present only while the current holder cannot be confirmed.")
         @Nullable
         LastSeen lastSeen,
 
         @JsonPropertyDescription(
-                "Accepted, Programmed, Ready, QuorumAvailable, HolderHealthy, AddressConflict, FaultTolerant and Healthy.")
+                "The conditions of the virtual IP: Accepted, Programmed, Ready, QuorumAvailable, HolderHealthy, AddressConflict, FaultTolerant and Healthy.")
         List<Condition> conditions,
 
-        @JsonPropertyDescription("When the virtual IP last moved from one node to another. Absent until it has.")
+        @JsonPropertyDescription(
+                "The time when the virtual IP last moved from one node to another. Absent if the virtual IP has never moved.")
         @Nullable
         Instant lastFailoverAt,
 
         @JsonPropertyDescription(
-                "Which nodes vote, and how many failures the cluster survives. Absent without a quorum.")
+                "The voting members, and the number of failures that the cluster can survive. Absent while there is no quorum.")
         @Nullable
         QuorumStatus quorum) {
     /** Lists that are null are empty. */

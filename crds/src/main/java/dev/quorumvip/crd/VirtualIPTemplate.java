@@ -5,7 +5,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.ArrayList;
@@ -25,109 +24,64 @@ import org.jspecify.annotations.Nullable;
 @JsonIgnoreProperties(ignoreUnknown = true)
 @ValidationRule(
         value = "!(has(self.interface) && self.interfaceBySubnet)",
-        message = "give 'interface', or have it found by the subnet, not both",
+        message = "cannot be used with 'interface': remove one of the two fields",
         fieldPath = ".interfaceBySubnet",
         reason = "FieldValueForbidden")
 public record VirtualIPTemplate(
-        @JsonPropertyDescription(
-                "The interface for the addresses: a name, or a pattern with * and ?. Default: the interface that each node's agent uses.")
-        @JsonProperty("interface")
-        @Size(min = 1, max = 15)
         @ValidationRule(value = SpecRules.INTERFACE, message = SpecRules.INTERFACE_SAYS)
+        @JsonProperty("interface")
         @Nullable
         String interfaceName,
 
-        @JsonPropertyDescription("If true, use the interface that has an address in the virtual IP's subnet.")
-        @Default("false")
         Boolean interfaceBySubnet,
 
-        @JsonPropertyDescription("Labels that a node must have to get the virtual IP.")
-        @Size(max = 16)
         @ValidationRule(value = SpecRules.LABEL_KEYS, message = SpecRules.LABEL_KEYS_SAY)
         @ValidationRule(value = SpecRules.LABEL_VALUES, message = SpecRules.LABEL_VALUES_SAY)
         Map<String, @Size(max = 63) String> nodeSelector,
 
-        @JsonPropertyDescription(
-                "Further conditions on a node's labels, all of which it must meet to get the virtual IP.")
-        @Size(max = 16)
         List<NodeExpression> nodeExpressions,
 
-        @JsonPropertyDescription("Names of nodes, the most preferred first. Nodes that are not named come last.")
-        @Size(max = 50)
         @ValidationRule(
                 value = SpecRules.NODE_NAMES,
-                message = "each must be the name of a node: lower-case letters, digits, '-' and '.'",
+                message = "each entry must be a node name, made of lower-case letters, digits, '-' and '.'",
                 messageExpression = SpecRules.NODE_NAMES_SAY)
         @ValidationRule(
                 value = SpecRules.NODES_ONCE,
-                message = "a node is named twice",
+                message = "must not contain the same node twice",
                 messageExpression = SpecRules.NODES_ONCE_SAYS)
         List<@Size(max = 253) String> preferredNodes,
 
-        @JsonPropertyDescription("Whether the virtual IP moves from a healthy node to a preferred one.") @Default("{}")
         Preemption preemption,
 
         @JsonPropertyDescription(
-                "Checks that each node runs against itself. Only a node on which all of them pass gets the virtual IP.")
+                "Health checks that each node runs locally. A node is eligible to hold the virtual IP only while its checks pass.")
         @Size(max = 15)
         @ValidationRule(
                 value = "self.all(c, c.name != '" + VirtualIPTemplate.LOCAL_ENDPOINTS + "')",
                 message = "the name '" + VirtualIPTemplate.LOCAL_ENDPOINTS
-                        + "' is for the check of Services with the traffic policy Local")
+                        + "' is reserved for the check of Services with externalTrafficPolicy Local")
         @ValidationRule(
                 value = SpecRules.CERTIFICATES,
-                message = "the certificates in 'ca' must be at most 48 KiB together")
+                message = "the certificates in all 'ca' fields must be at most 48 KiB in total")
         List<HealthCheck> healthChecks,
 
-        @JsonPropertyDescription(
-                "What to do when the health checks pass on no node. Release: no node has the virtual IP. Stay: it stays where it is.")
-        @Default("Release")
         NoneHealthyPolicy ifNoneHealthy,
-
-        @JsonPropertyDescription(
-                "How the holder announces the virtual IP, by gratuitous ARP or neighbor advertisements.")
-        @Default("{}")
         Announcement announcement,
-
-        @JsonPropertyDescription(
-                "What to do when another machine already has one of the addresses. Refuse: do not take the address. Report: take it and report the conflict.")
-        @Default("Refuse")
         ConflictPolicy conflictPolicy,
-
-        @JsonPropertyDescription(
-                "The failover timing that the virtual IP needs. It does not change the agents' timing: if they run another one, the virtual IP is not accepted. Default: any timing.")
-        @Nullable
-        Failover failover,
-
-        @JsonPropertyDescription(
-                "What the holder does when it loses the quorum. Release: remove the virtual IP. Keep: go on serving it. WARNING: with Keep, two nodes may serve it at once.")
-        @Default("Release")
+        @Nullable Failover failover,
         QuorumLossPolicy onQuorumLoss,
 
-        @JsonPropertyDescription("How long a node that failed to serve the virtual IP does not get it again, up to 1h.")
-        @Default("1s")
-        @Size(max = 16)
         @ValidationRule(
                 value = Rules.FROM + "0s" + Rules.TO + "1h" + Rules.END,
                 message = "must be a duration from 0s to 1h, such as 500ms, 2s or 1m")
         String lockDelay,
 
-        @JsonPropertyDescription(
-                "The router through which the virtual IP answers clients outside its subnet, if the node's default route leads elsewhere: 192.0.2.1, or one for each address family, 192.0.2.1,fe80::1. Default: the node's own routes.")
-        @Size(min = 1, max = 80)
-        @ValidationRule(value = SpecRules.GATEWAY, message = SpecRules.GATEWAY_SAYS)
-        @Nullable
+        @ValidationRule(value = SpecRules.GATEWAY, message = SpecRules.GATEWAY_SAYS) @Nullable
         String gateway,
 
-        @JsonPropertyDescription(
-                "How traffic is drawn to the holder. Layer2: by ARP. Route: by a route that a routing daemon announces. Provider: by a program that calls a cloud's API. Default: Layer2.")
-        @Nullable
-        Advertise advertise,
-
-        @JsonPropertyDescription(
-                "What happens to open TCP connections when the virtual IP moves. Reset: they are reset on both ends. Keep: they are left to time out. Default: Reset.")
-        @Nullable
-        Connections connections) {
+        @Nullable Advertise advertise,
+        @Nullable Connections connections)
+        implements SharedFields {
     /** The name of the check that a Service's virtual IP has for the traffic policy Local. */
     public static final String LOCAL_ENDPOINTS = "local-endpoints";
 

@@ -56,16 +56,16 @@ final class CompletedDefinition {
                             "ELIGIBLE",
                             "VOTERS",
                             "SPARES"),
-                    "A virtual IP that is on exactly one of the cluster's nodes.",
-                    "The virtual IP that you want.",
-                    "What is confirmed about it now. Old facts are not repeated.",
+                    "A virtual IP that is held by exactly one node of the cluster.",
+                    "The desired state of the virtual IP.",
+                    "The observed state of the virtual IP. Values that cannot currently be confirmed are omitted.",
                     "One aspect of the virtual IP's state."),
             "VirtualIPPool",
             new Words(
                     List.of("ADDRESSES", "AUTO-ASSIGN", "ASSIGNED", "FREE-IPV4", "FREE-IPV6", "AGE", "ACCEPTED"),
-                    "Addresses for Services of type LoadBalancer whose loadBalancerClass is quorumvip.io/vip.",
-                    "The addresses, which Services may use them, and a template for their virtual IPs.",
-                    "How many addresses are in use.",
+                    "A pool of addresses for Services of type LoadBalancer whose loadBalancerClass is quorumvip.io/vip.",
+                    "The desired state of the pool.",
+                    "The observed usage of the pool.",
                     "One aspect of the pool's state."));
 
     private static final KubernetesSerialization YAML = new KubernetesSerialization();

@@ -62,8 +62,11 @@ record Refusal(String what, String spec, String message) {
                 address("a prefix that is too long", "192.0.2.5/33", "'192.0.2.5/33' is not ADDRESS/PREFIX"),
                 address("a zone", "\"fe80::5%eth0/64\"", "'fe80::5%eth0/64' is not ADDRESS/PREFIX"),
                 address("IPv4 in IPv6", "\"::ffff:192.0.2.5/120\"", "'::ffff:192.0.2.5/120' is not ADDRESS/PREFIX"),
-                address("the prefix 0", "192.0.2.5/0", "'192.0.2.5/0' has the prefix 0; it must be 1 or more"),
-                address("the prefix 0 of IPv6", "\"2001:db8::5/0\"", "'2001:db8::5/0' has the prefix 0"),
+                address(
+                        "the prefix 0",
+                        "192.0.2.5/0",
+                        "'192.0.2.5/0' has the prefix length 0; use a prefix length of 1 or more"),
+                address("the prefix 0 of IPv6", "\"2001:db8::5/0\"", "'2001:db8::5/0' has the prefix length 0"),
                 address("no address at all", "0.0.0.0/8", "'0.0.0.0/8'" + unservable),
                 address("this network", "0.1.2.3/8", "'0.1.2.3/8'" + unservable),
                 address("loopback", "127.0.0.2/8", "'127.0.0.2/8'" + unservable),
@@ -80,15 +83,15 @@ record Refusal(String what, String spec, String message) {
                 address("a small network's broadcast", "192.0.2.7/30", "'192.0.2.7/30' is the broadcast"),
                 address("a large network's", "10.0.127.255/17", "'10.0.127.255/17' is the broadcast"),
                 address("a huge network's", "11.255.255.255/7", "'11.255.255.255/7' is the broadcast"),
-                address("the same address", "192.0.2.5/24, 192.0.2.5/25", "'192.0.2.5/24' is given twice"),
+                address("the same address", "192.0.2.5/24, 192.0.2.5/25", "'192.0.2.5/24' is listed twice"),
                 address(
                         "the same IPv6 address, written otherwise",
                         "192.0.2.5/24, \"2001:db8::5/64\", \"2001:DB8:0::0005/64\"",
-                        "'2001:db8::5/64' is given twice"));
+                        "'2001:db8::5/64' is listed twice"));
     }
 
     private static List<Refusal> interfaces() {
-        String form = "must be a Linux interface's name, 1 to 15 characters without '/', ':' or blanks, or a pattern";
+        String form = "must be a Linux interface name of 1 to 15 characters without '/', ':' or spaces";
         return List.of(
                 field(
                         "an interface with an alias",
@@ -110,24 +113,24 @@ record Refusal(String what, String spec, String message) {
                 field(
                         "a port without its protocol",
                         "ports: [\"443\"]",
-                        "ports: Invalid value: each must be a port and its protocol, such as 443/TCP or 53/UDP"),
+                        "ports: Invalid value: each entry must be a port and a protocol, such as 443/TCP or 53/UDP"),
                 field(
                         "a port that is too high",
                         "ports: [65536/TCP]",
-                        "ports: Invalid value: each must be a port and its protocol, such as 443/TCP or 53/UDP"),
+                        "ports: Invalid value: each entry must be a port and a protocol, such as 443/TCP or 53/UDP"),
                 field(
                         "a sender by name",
                         "egress: {from: [web]}",
-                        "egress.from: Invalid value: each must be an address or a network, such as 10.244.1.7"),
+                        "egress.from: Invalid value: each entry must be an address or a network, such as 10.244.1.7"),
                 field(
                         "an address with its network's prefix",
                         "egress: {from: [10.244.1.7], except: [10.1.2.3/8]}",
-                        "egress.except: Invalid value: each must be an address or a network, such as 10.244.1.7"),
+                        "egress.except: Invalid value: each entry must be an address or a network, such as 10.244.1.7"),
                 field("no senders", "egress: {except: [10.0.0.0/8]}", "egress.from: Required value"),
                 field(
                         "two ways to the interface",
                         "interface: eth0, interfaceBySubnet: true",
-                        "interfaceBySubnet: Forbidden: give 'interface', or have it found by the subnet, not both"));
+                        "interfaceBySubnet: Forbidden: cannot be used with 'interface'"));
     }
 
     private static List<Refusal> nodes() {
@@ -147,7 +150,7 @@ record Refusal(String what, String spec, String message) {
                 field(
                         "the same node twice",
                         "preferredNodes: [n1, n2, n1]",
-                        "preferredNodes: Invalid value: 'n1' is named twice"));
+                        "preferredNodes: Invalid value: 'n1' is listed twice"));
     }
 
     private static List<Refusal> timing() {
@@ -169,15 +172,15 @@ record Refusal(String what, String spec, String message) {
                 field(
                         "no delay",
                         "preemption: {policy: Delayed}",
-                        "preemption.delay: Required value: 'delay' is missing: delayed by how long"),
+                        "preemption.delay: Required value: 'delay' is missing: the policy Delayed requires a delay"),
                 field(
                         "a delay for nothing",
                         "preemption: {policy: Always, delay: 5s}",
-                        "preemption.delay: Forbidden: 'delay' goes with the policy Delayed only"),
+                        "preemption.delay: Forbidden: 'delay' is only allowed with the policy Delayed"),
                 field(
                         "a delay without a policy",
                         "preemption: {delay: 5s}",
-                        "preemption.delay: Forbidden: 'delay' goes with the policy Delayed only"),
+                        "preemption.delay: Forbidden: 'delay' is only allowed with the policy Delayed"),
                 field(
                         "a burst of none",
                         "announcement: {count: 0}",
@@ -193,15 +196,15 @@ record Refusal(String what, String spec, String message) {
                 field(
                         "nothing about the timing",
                         "failover: {}",
-                        "failover: Invalid value: give either a profile, or leaseDuration and renewInterval"),
+                        "failover: Invalid value: set either profile, or both leaseDuration and renewInterval"),
                 field(
                         "a profile and a lease",
                         "failover: {profile: Fast, leaseDuration: 1s, renewInterval: 100ms}",
-                        "failover: Invalid value: give either a profile, or leaseDuration and renewInterval"),
+                        "failover: Invalid value: set either profile, or both leaseDuration and renewInterval"),
                 field(
                         "half a timing",
                         "failover: {leaseDuration: 1s}",
-                        "failover: Required value: leaseDuration and renewInterval go together"),
+                        "failover: Required value: leaseDuration and renewInterval must be set together"),
                 field(
                         "too few renewals",
                         "failover: {leaseDuration: 1s, renewInterval: 201ms}",
@@ -264,7 +267,7 @@ record Refusal(String what, String spec, String message) {
                 check(
                         "listening on a host name",
                         "name: web, listening: {port: 80, address: localhost}",
-                        ".listening.address: Invalid value: \"localhost\": must be the IP address of one machine"),
+                        ".listening.address: Invalid value: \"localhost\": must be a unicast IP address"),
                 check(
                         "a hurry",
                         "name: web, tcp: {port: 80}, interval: 50ms",
@@ -291,19 +294,19 @@ record Refusal(String what, String spec, String message) {
                 http(
                         "a fragment",
                         "path: \"/a#b\"",
-                        ".path: Invalid value: \"/a#b\": must begin with '/' and have visible ASCII characters other than '#'"),
+                        ".path: Invalid value: \"/a#b\": must begin with '/' and contain only visible ASCII characters other than '#'"),
                 http(
                         "a mistyped address",
                         "host: 300.1.1.1",
-                        ".host: Invalid value: \"300.1.1.1\": must be a host name, or the IP address of one machine"),
+                        ".host: Invalid value: \"300.1.1.1\": must be a host name or a unicast IP address"),
                 http(
                         "a multicast host",
                         "host: \"ff02::1\"",
-                        ".host: Invalid value: \"ff02::1\": must be a host name, or the IP address of one machine"),
+                        ".host: Invalid value: \"ff02::1\": must be a host name or a unicast IP address"),
                 http(
                         "a Host header by the back door",
                         "headers: {HOST: x}",
-                        ".headers: Forbidden: Host is given as hostHeader"),
+                        ".headers: Forbidden: must not contain Host or connection headers"),
                 http(
                         "a header with a blank in its name",
                         "headers: {a b: x}",
@@ -315,7 +318,7 @@ record Refusal(String what, String spec, String message) {
                 http(
                         "a header twice",
                         "headers: {a: v, A: w}",
-                        ".headers: Invalid value: a header is given twice, in upper and lower case"),
+                        ".headers: Invalid value: two header names differ only in case"),
                 http(
                         "a Host header with a line feed",
                         "hostHeader: \"a\\nb\"",
@@ -323,16 +326,16 @@ record Refusal(String what, String spec, String message) {
                 http(
                         "a status that is none",
                         "statuses: [\"199\"]",
-                        ".statuses: Invalid value: each must be a status within 200-599"),
+                        ".statuses: Invalid value: each entry must be a status code from 200 to 599"),
                 http(
                         "a range from high to low",
                         "statuses: [\"299-200\"]",
-                        ".statuses: Invalid value: each must be a status within 200-599"),
+                        ".statuses: Invalid value: each entry must be a status code from 200 to 599"),
                 http("a body of HEAD", "method: HEAD, body: ok", ".body: Forbidden: cannot be used with HEAD"),
                 http(
                         "TLS without HTTPS",
                         "tls: {skipVerify: true}",
-                        ".tls: Forbidden: has no effect with the scheme HTTP: give scheme HTTPS"),
+                        ".tls: Forbidden: has no effect with the scheme HTTP: set scheme to HTTPS"),
                 http(
                         "no certificate",
                         "scheme: HTTPS, tls: {ca: hello}",

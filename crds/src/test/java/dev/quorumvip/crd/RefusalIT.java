@@ -52,8 +52,7 @@ class RefusalIT {
     @ValueSource(strings = {"web.example", "a123456789012345678901234567890123456789012345678901234567890123"})
     void refusesANameThatIsNoDnsLabel(String name) {
         assertThat(create(name, "{addresses: [192.0.2.5/24]}").output())
-                .contains(
-                        "metadata.name must be 1 to 63 of a-z, 0-9 and '-', and begin and end with a letter or digit");
+                .contains("metadata.name must be 1 to 63 lower-case letters, digits and hyphens");
     }
 
     @Test

@@ -186,7 +186,7 @@ class VirtualIPIT {
         assertThat(patch("{\"addresses\":[\"192.0.2.0/24\"]}")).contains("'192.0.2.0/24' is the network address");
         assertThat(patch("{\"addresses\":null}")).contains("spec.addresses: Required value");
         assertThat(patch("{\"preemption\":{\"policy\":\"Always\"}}"))
-                .contains("spec.preemption.delay: Forbidden: 'delay' goes with the policy Delayed only");
+                .contains("spec.preemption.delay: Forbidden: 'delay' is only allowed with the policy Delayed");
         assertThat(patch("{\"preemption\":{\"delay\":null}}"))
                 .contains("spec.preemption.delay: Required value: 'delay' is missing");
         assertThat(stored().getMetadata().getGeneration()).isEqualTo(1);
@@ -290,7 +290,7 @@ class VirtualIPIT {
                         .kubectl()
                         .attempt("", "explain", "vip.spec.preemption.policy")
                         .output())
-                .contains("Never: it stays where it is. Always: it moves at once."));
+                .contains("When the virtual IP moves to a preferred node."));
     }
 
     private static VirtualIPStatus status() {

@@ -104,11 +104,11 @@ class VirtualIPPoolIT {
                 "{addresses: [0.0.0.0/0]}|'0.0.0.0/0' contains invalid host addresses",
                 "{addresses: [127.0.0.1-127.0.0.5]}|'127.0.0.1-127.0.0.5' contains invalid host addresses",
                 "{addresses: [\"ff02::/64\"]}|'ff02::/64' contains invalid host addresses",
-                "{addresses: [192.0.2.0/24], serviceNamespaces: [a.b]}|each must be the name of a namespace",
+                "{addresses: [192.0.2.0/24], serviceNamespaces: [a.b]}|each entry must be a namespace name",
                 "{addresses: [192.0.2.0/24], serviceSelector: {a: \"b c\"}}|each value must be a label value",
                 "{addresses: [192.0.2.0/24], template: {interface: eth0, interfaceBySubnet: true}}|spec.template.interfaceBySubnet: Forbidden",
                 "{addresses: [192.0.2.0/24], template: {preemption: {policy: Delayed}}}|spec.template.preemption.delay: Required value",
-                "{addresses: [192.0.2.0/24], template: {healthChecks: [{name: local-endpoints, tcp: {port: 80}}]}}|the name 'local-endpoints' is for the check of Services",
+                "{addresses: [192.0.2.0/24], template: {healthChecks: [{name: local-endpoints, tcp: {port: 80}}]}}|the name 'local-endpoints' is reserved for the check of Services",
                 "{addresses: [192.0.2.0/24], template: {paused: true}}|unknown field \"spec.template.paused\"",
             })
     void refusesWhatCanNeverBeAndSaysWhy(String spec, String message) {
@@ -121,7 +121,7 @@ class VirtualIPPoolIT {
     @Test
     void refusesANameThatIsNoLabel() {
         assertThat(create("main.example", "{addresses: [192.0.2.0/24]}").output())
-                .contains("metadata.name must be 1 to 63 of a-z, 0-9 and '-'");
+                .contains("metadata.name must be 1 to 63 lower-case letters, digits and hyphens");
     }
 
     @Test

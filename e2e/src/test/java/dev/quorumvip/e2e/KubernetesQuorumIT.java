@@ -116,7 +116,7 @@ class KubernetesQuorumIT extends KubernetesFixture {
     void anAnnotationRecoversFromALostMajorityAndIsRefusedBefore() {
         String lost = published().get("clusterId");
         requestRecovery(lost);
-        awaitEvent("RecoveryRefused", "a majority of the voters answers");
+        awaitEvent("RecoveryRefused", "a majority of the voters is still reachable");
         assertThat(configMap().getMetadata().getAnnotations()).doesNotContainKey("quorumvip.io/recover");
         assertThat(published()).containsEntry("clusterId", lost);
 

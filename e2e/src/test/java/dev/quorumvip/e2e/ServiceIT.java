@@ -156,7 +156,8 @@ class ServiceIT extends KubernetesFixture {
         awaitTrue(
                 "an Event in the Service's namespace",
                 GIVEN,
-                () -> events("shop", "AddressAssigned").stream().anyMatch(note -> note.startsWith(FIRST + " of ")));
+                () -> events("shop", "AddressAssigned").stream()
+                        .anyMatch(note -> note.startsWith("assigned " + FIRST + " ")));
 
         delete("shop");
 
@@ -284,7 +285,7 @@ class ServiceIT extends KubernetesFixture {
                 "a warning",
                 GIVEN,
                 () -> events("late", "AddressNotShared").stream()
-                        .anyMatch(note -> note.contains("'dns-tcp' has port 53/TCP")));
+                        .anyMatch(note -> note.contains("'dns-tcp' already uses port 53/TCP")));
         delete("late");
         Node holder = answering(GIVEN);
 

@@ -28,13 +28,13 @@ final class AgentTls implements AutoCloseable, TlsIdentity.Listener {
      */
     AgentTls(TlsFiles files, MeterRegistry metrics) throws TlsFilesException {
         this.refusals = Counter.builder("quorumvip.operator.tls.refused")
-                .description("Contents of the certificate files that could not be used")
+                .description("Number of times that changed certificate files were rejected")
                 .register(metrics);
         this.identity = TlsIdentity.open(files, Optional.of(TlsRole.OPERATOR), InstantSource.system(), this);
         Gauge.builder(
                         "quorumvip.operator.tls.expiry.seconds",
                         () -> identity.expires().getEpochSecond())
-                .description("When the certificate for the agents expires, in seconds since 1970")
+                .description("Expiry time of the operator's client certificate, as a Unix timestamp")
                 .register(metrics);
         identity.start();
     }
@@ -45,7 +45,7 @@ final class AgentTls implements AutoCloseable, TlsIdentity.Listener {
 
     @Override
     public void taken(Instant until) {
-        LOG.atInfo().addKeyValue("expires", until).log("certificate for the agents read");
+        LOG.atInfo().addKeyValue("expires", until).log("loaded the operator's client certificate");
     }
 
     @Override
@@ -53,7 +53,7 @@ final class AgentTls implements AutoCloseable, TlsIdentity.Listener {
         refusals.increment();
         LOG.atWarn()
                 .addKeyValue("reason", reason)
-                .log("new certificate files cannot be used; the former ones stay in use");
+                .log("the new certificate files cannot be used; keeping the previous certificate");
     }
 
     @Override

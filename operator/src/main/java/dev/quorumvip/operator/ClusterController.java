@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * <p>All of that rests on Nodes, Pods and VirtualIPs as the API server has them. A replica that is cut off from it goes on to
  * read agents, but changes nothing of them: another one may lead by now, and would undo it, or have it undone.
  */
-final class ClusterController extends Loop.Worker {
+final class ClusterController extends Loop {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterController.class);
 
     private static final Duration TICK = Duration.ofMillis(500);
@@ -146,7 +146,7 @@ final class ClusterController extends Loop.Worker {
     void tick() {
         try {
             if (!nodes.known() || !pods.known()) {
-                say("nodes and agents' Pods could not be listed yet");
+                say("the nodes and the agent Pods have not been listed yet");
             } else if (watch.view().equals(QuorumView.NOTHING)) {
                 // Where agents are in two clusters, the view depends on it.
                 remember();
@@ -162,7 +162,7 @@ final class ClusterController extends Loop.Worker {
                 collectOrphans();
             }
         } catch (KubernetesClientException e) {
-            say("Kubernetes' API cannot be used: " + Reason.of(e));
+            say("cannot use the Kubernetes API: " + Reason.of(e));
         }
     }
 
@@ -173,7 +173,7 @@ final class ClusterController extends Loop.Worker {
             // For how long nodes have been gone is counted anew, and who founded the cluster is read anew.
             membership = new NodeMembershipPlanner();
             known = null;
-            say("the Lease was not renewed recently: members are left as they are");
+            say("membership changes are paused because the Lease was not renewed recently");
             return false;
         }
         cutOffAt = cutOffAt.filter(at -> now - at < CAUGHT_UP.toNanos());
@@ -250,7 +250,7 @@ final class ClusterController extends Loop.Worker {
             LOG.atWarn()
                     .addKeyValue("node", agent.node())
                     .addKeyValue("reason", why)
-                    .log("an agent is left alone");
+                    .log("ignoring an agent of another cluster");
             report.accept(agent.node(), why);
         }
     }
@@ -266,7 +266,7 @@ final class ClusterController extends Loop.Worker {
             LOG.atInfo()
                     .addKeyValue("node", agent.node())
                     .addKeyValue("to", what)
-                    .log("agent told");
+                    .log("sent an instruction to an agent");
         }
     }
 
@@ -309,13 +309,13 @@ final class ClusterController extends Loop.Worker {
         switch (step) {
             case MemberStep.Label(String member, Map<String, String> labels, List<String> leftOut) -> {
                 api.label(member, labels);
-                LOG.atInfo().addKeyValue("node", member).log("member has its node's labels");
+                LOG.atInfo().addKeyValue("node", member).log("copied the node's labels to its member");
                 if (!leftOut.isEmpty()) {
                     LOG.atWarn()
                             .addKeyValue("node", member)
                             .addKeyValue("labels", leftOut)
                             .log(
-                                    "the node has more labels than a member can have: these are left out until a nodeSelector names them");
+                                    "the node has too many labels; the listed labels are ignored until a nodeSelector uses them");
                 }
             }
             case MemberStep.Drain(String member, String why) -> {

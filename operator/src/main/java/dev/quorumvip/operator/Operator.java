@@ -7,6 +7,7 @@ import dev.quorumvip.tls.TlsFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,13 +36,13 @@ import picocli.CommandLine.Spec;
         versionProvider = Operator.VersionLine.class,
         defaultValueProvider = Operator.Environment.class,
         description = {
-            "Sends VirtualIP resources to the agents, and writes the agents' state into the resources.",
-            "VIPs fail over without the operator."
+            "Sends VirtualIP resources to the agents, and reports the agents' state in each resource's status.",
+            "VIPs fail over even when the operator is not running."
         },
         footer = {
             "",
-            "Each option can also be given in the environment, as QUORUMVIP_OPERATOR_ and its name in capitals.",
-            "Exit codes: 0 stopped; 1 the operator could not start; 2 wrong usage."
+            "Each option can also be set as an environment variable. For example, QUORUMVIP_OPERATOR_HTTP_PORT sets --http-port.",
+            "Exit codes: 0 = stopped normally, 1 = could not start, 2 = invalid usage."
         })
 public final class Operator implements Callable<Integer> {
     private static final int PORT_MAX = 65_535;
@@ -53,7 +54,7 @@ public final class Operator implements Callable<Integer> {
 
     @Option(
             names = "--namespace",
-            description = "the operator's namespace, for its Lease and ConfigMap; default: ${DEFAULT-VALUE}")
+            description = "the namespace of the operator's Lease and ConfigMap; default: ${DEFAULT-VALUE}")
     private String namespace = "quorum-vip";
 
     @Option(
@@ -64,109 +65,112 @@ public final class Operator implements Callable<Integer> {
     @Option(
             names = "--agent-namespaces",
             split = ",",
-            description =
-                    "the namespaces of agent Pods; default: the operator's namespace and kube-system, for static Pods")
+            description = "the namespaces to search for agent Pods; default: the operator's namespace and kube-system")
     private List<String> agentNamespaces = List.of();
 
-    @Option(names = "--agent-selector", description = "labels of agents' Pods; default: ${DEFAULT-VALUE}")
+    @Option(names = "--agent-selector", description = "the label selector for agent Pods; default: ${DEFAULT-VALUE}")
     private String agentSelector = "app.kubernetes.io/name=quorum-vip,app.kubernetes.io/component=agent";
 
     @Option(
             names = "--agent-http-port",
-            description = "the REST port of agents whose Pod has no port named 'rest'; default: ${DEFAULT-VALUE}")
+            description = "the REST port to use if an agent's Pod has no port named 'rest'; default: ${DEFAULT-VALUE}")
     private int agentHttpPort = 9900;
 
     @Option(
             names = "--founders",
             description =
-                    "how many agents found the cluster: 1, 3, 5 or 7; fewer if fewer agents exist; default: ${DEFAULT-VALUE}")
+                    "the number of founding members: 1, 3, 5 or 7. If there are not enough agents, the number is reduced; default: ${DEFAULT-VALUE}")
     private int founders = 3;
 
     @Option(
             names = "--zone-label",
             description =
-                    "spread the founders over the values of this node label; use the same label as on the agents; default: ${DEFAULT-VALUE}")
+                    "the node label for spreading the founding members across zones. Must match the agents' zone label; default: ${DEFAULT-VALUE}")
     private String zoneLabel = "topology.kubernetes.io/zone";
 
     @Option(
             names = "--leader-election",
             arity = "1",
-            description = "use leader election, for several replicas; default: ${DEFAULT-VALUE}")
+            description = "use leader election, which is required for more than one replica; default: ${DEFAULT-VALUE}")
     private boolean leaderElection = true;
 
     @Option(
             names = "--http-port",
-            description = "the port for /livez, /readyz and /metrics; 0 for any free port; default: ${DEFAULT-VALUE}")
+            description = "the port for /livez, /readyz and /metrics (0 picks a free port); default: ${DEFAULT-VALUE}")
     private int httpPort = 8080;
 
     @Option(
             names = "--tls-cert-file",
             description =
-                    "the operator's client certificate for the agents, PEM; without it, the operator uses plain HTTP")
+                    "the PEM client certificate for connections to the agents; default: no certificate, plain HTTP")
     private String tlsCertFile = "";
 
-    @Option(names = "--tls-key-file", description = "the certificate's key, PEM")
+    @Option(names = "--tls-key-file", description = "the PEM private key of the client certificate")
     private String tlsKeyFile = "";
 
-    @Option(names = "--tls-ca-file", description = "the CA of the agents' certificates, PEM")
+    @Option(names = "--tls-ca-file", description = "the PEM CA certificate for verifying the agents")
     private String tlsCaFile = "";
 
     @Option(
             names = "--services-without-class",
             arity = "1",
             description =
-                    "whether Services of type LoadBalancer without a loadBalancerClass get addresses too; default: ${DEFAULT-VALUE}")
+                    "also assign addresses to LoadBalancer Services that have no loadBalancerClass; default: ${DEFAULT-VALUE}")
     private boolean servicesWithoutClass;
 
     @Option(
             names = "--honour-exclude-label",
             arity = "1",
-            description =
-                    "whether addresses of new Services avoid nodes with the label node.kubernetes.io/exclude-from-external-load-balancers; default: ${DEFAULT-VALUE}")
+            description = "do not place the addresses of new Services on nodes with the label"
+                    + " node.kubernetes.io/exclude-from-external-load-balancers; default: ${DEFAULT-VALUE}")
     private boolean honourExcludeLabel = true;
 
     @Option(
             names = "--service-ports-only",
             arity = "1",
             description =
-                    "whether other machines reach only the ports of a new Service at its address, and not what else listens on the node; default: ${DEFAULT-VALUE}")
+                    "at the address of a new Service, block all ports except the Service's own ports; default: ${DEFAULT-VALUE}")
     private boolean servicePortsOnly = true;
 
     @Option(
             names = "--egress-except",
             split = ",",
             description =
-                    "destinations that are exempt from source NAT for Services with the label quorumvip.io/egress; node and Pod networks are always exempt")
+                    "destination networks that are exempt from source NAT for Services with the label quorumvip.io/egress."
+                            + " Node addresses and Pod networks are always exempt")
     private List<String> egressExcept = List.of();
 
     @Option(
             names = "--make-cluster-secret",
-            description = "the Secret with the agents' cluster secret, created if it does not exist")
+            description =
+                    "the name of the Secret for the cluster secret. The operator creates the Secret if it is missing")
     private String clusterSecret = "";
 
     @Option(
             names = "--make-agent-tls",
-            description = "the Secret with the agents' certificate, created if it does not exist")
+            description =
+                    "the name of the Secret for the agents' certificate. The operator creates the Secret if it is missing")
     private String agentTls = "";
 
     @Option(
             names = "--make-operator-tls",
             description =
-                    "the Secret with the operator's certificate, created if it does not exist; needs --make-agent-tls")
+                    "the name of the Secret for the operator's certificate. The operator creates the Secret if it is missing. Requires --make-agent-tls")
     private String operatorTls = "";
 
     @Option(
             names = "--tls-validity-days",
-            description = "the validity of the certificates that the operator creates; default: ${DEFAULT-VALUE}")
+            description =
+                    "the validity in days of the certificates that the operator creates; default: ${DEFAULT-VALUE}")
     private int tlsValidityDays = 3650;
 
-    @Option(names = "--log-format", description = "${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}")
+    @Option(names = "--log-format", description = "the log format: ${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}")
     private LogSetup.Format logFormat = LogSetup.Format.text;
 
     @Option(
             names = "--log-level",
             defaultValue = "info",
-            description = "error, warn, info, debug or trace; default: ${DEFAULT-VALUE}")
+            description = "the log level: error, warn, info, debug or trace; default: ${DEFAULT-VALUE}")
     private Level logLevel = Level.INFO;
 
     /** Runs the command and exits with its code. */
@@ -209,35 +213,36 @@ public final class Operator implements Callable<Integer> {
 
     /** What was given, all that is wrong with it reported at once. */
     OperatorSettings settings() {
-        StringBuilder wrong = new StringBuilder();
+        List<String> wrong = new ArrayList<>();
         if (!ODD.contains(founders)) {
-            wrong.append("\n--founders is ").append(founders).append(": use 1, 3, 5 or 7");
+            wrong.add("--founders is " + founders + ": use 1, 3, 5 or 7");
         }
         port("--http-port", httpPort, 0, wrong);
         port("--agent-http-port", agentHttpPort, 1, wrong);
         if (namespace.isBlank()) {
-            wrong.append("\n--namespace is empty");
+            wrong.add("--namespace is empty: specify the operator's namespace");
         }
         if (agentSelector.isBlank()) {
-            wrong.append("\n--agent-selector is empty: every Pod would be an agent");
+            wrong.add("--agent-selector is empty and would match every Pod: specify the labels of the agent Pods");
         }
         if (agentTls.isBlank() != operatorTls.isBlank()) {
-            wrong.append("\n--make-agent-tls and --make-operator-tls belong together: give both, or none");
+            wrong.add("--make-agent-tls and --make-operator-tls must be used together: specify both or neither");
         }
         if (tlsValidityDays < 1) {
-            wrong.append("\n--tls-validity-days is ").append(tlsValidityDays).append(": use 1 or more");
+            wrong.add("--tls-validity-days is " + tlsValidityDays + ": use 1 or more");
         }
         List<String> networks = named(egressExcept);
         for (String network : networks) {
             try {
                 AddressRange.network(network);
             } catch (IllegalArgumentException e) {
-                wrong.append("\n--egress-except: ").append(e.getMessage());
+                wrong.add("--egress-except: " + e.getMessage());
             }
         }
         Optional<TlsFiles> tls = tls(wrong);
         if (!wrong.isEmpty()) {
-            throw new ParameterException(java.util.Objects.requireNonNull(spec).commandLine(), wrong.substring(1));
+            throw new ParameterException(
+                    java.util.Objects.requireNonNull(spec).commandLine(), String.join("\n", wrong));
         }
         return new OperatorSettings(
                 namespace,
@@ -259,27 +264,27 @@ public final class Operator implements Callable<Integer> {
                 Duration.ofDays(tlsValidityDays));
     }
 
-    private static void port(String option, int port, int least, StringBuilder wrong) {
+    private static void port(String option, int port, int least, List<String> wrong) {
         if (port < least || port > PORT_MAX) {
-            wrong.append("\n").append(option).append(" is ").append(port).append(": no port");
+            wrong.add(option + " is " + port + ": use a port number from " + least + " to " + PORT_MAX);
         }
     }
 
-    private Optional<TlsFiles> tls(StringBuilder wrong) {
+    private Optional<TlsFiles> tls(List<String> wrong) {
         List<String> given = Arrays.asList(tlsCertFile, tlsKeyFile, tlsCaFile);
         long set = given.stream().filter(file -> !file.isBlank()).count();
         if (set == 0) {
             return Optional.empty();
         }
         if (set < given.size()) {
-            wrong.append(
-                    "\n--tls-cert-file, --tls-key-file and --tls-ca-file belong together: give all three, or none");
+            wrong.add(
+                    "--tls-cert-file, --tls-key-file and --tls-ca-file must be used together: specify all three or none");
             return Optional.empty();
         }
         // Those that it makes itself may not be there yet.
         given.stream()
                 .filter(file -> operatorTls.isBlank() && !Files.isReadable(Path.of(file)))
-                .forEach(file -> wrong.append("\n").append(file).append(" cannot be read"));
+                .forEach(file -> wrong.add(file + " cannot be read"));
         return Optional.of(new TlsFiles(Path.of(tlsCertFile), Path.of(tlsKeyFile), Path.of(tlsCaFile)));
     }
 

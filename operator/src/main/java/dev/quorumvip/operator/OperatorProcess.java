@@ -104,11 +104,11 @@ final class OperatorProcess {
             ends.push(keeper::close);
         }
         Optional<ClientTls> shown = identity;
-        ProbeServer server = new ProbeServer(settings.httpPort(), this::notLive, this::notReady, metrics);
+        ProbeServer server;
         try {
-            server.start();
+            server = new ProbeServer(settings.httpPort(), this::notLive, this::notReady, metrics);
         } catch (IOException e) {
-            throw new StartException("port " + settings.httpPort() + " cannot be listened on: " + e.getMessage(), e);
+            throw new StartException("cannot listen on port " + settings.httpPort() + ": " + e.getMessage(), e);
         }
         ends.push(server::close);
         Rehearsal.begin(kubernetes, shown, server.port());
@@ -144,7 +144,7 @@ final class OperatorProcess {
         try {
             return keeper.files();
         } catch (KubernetesClientException | IOException e) {
-            throw new StartException("its certificate is missing and cannot be created: " + Reason.of(e), e);
+            throw new StartException("the operator's certificate is missing and cannot be created: " + Reason.of(e), e);
         }
     }
 
@@ -161,7 +161,7 @@ final class OperatorProcess {
         } catch (RuntimeException e) {
             // Fabric8 passes on what its parsers throw.
             throw new StartException(
-                    "Kubernetes' API cannot be used: check the service account or KUBECONFIG: " + Reason.of(e), e);
+                    "cannot use the Kubernetes API (check the service account or KUBECONFIG): " + Reason.of(e), e);
         }
     }
 
@@ -170,7 +170,7 @@ final class OperatorProcess {
         if (stopped.getCount() == 0) {
             return false;
         }
-        LOG.info("operator stops");
+        LOG.info("operator stopping");
         ends.forEach(Runnable::run);
         stopped.countDown();
         return true;
@@ -185,14 +185,14 @@ final class OperatorProcess {
         Term acting = alone;
         SecretKeeper keeper = secrets;
         if ((acting != null && !acting.live()) || (keeper != null && !keeper.live())) {
-            return Optional.of("it has stopped reconciling");
+            return Optional.of("the operator has stopped reconciling");
         }
         return contending == null ? Optional.empty() : contending.trouble();
     }
 
     /** A replica that stands by is as ready as the one that acts. */
     private Optional<String> notReady() {
-        return leadership == null && alone == null ? Optional.of("it is starting") : Optional.empty();
+        return leadership == null && alone == null ? Optional.of("the operator is starting") : Optional.empty();
     }
 
     /** How long a call to an agent may take. */

@@ -8,66 +8,47 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Serves {@code /livez}, {@code /readyz} and {@code /metrics}, in clear: they tell nothing that is secret. */
 final class ProbeServer implements AutoCloseable {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
-    private final int port;
-    private final Supplier<Optional<String>> notLive;
-    private final Supplier<Optional<String>> notReady;
-    private final PrometheusMeterRegistry metrics;
-    private @Nullable HttpServer server;
+    private final HttpServer server;
 
     /**
-     * A server that does not listen yet.
+     * Begins to listen.
      *
      * @param port where; 0 for any that is free
      * @param notLive what is wrong for good; empty if nothing is
      * @param notReady what is in the way; empty if nothing is
+     * @throws IOException when the port is taken
      */
     ProbeServer(
             int port,
             Supplier<Optional<String>> notLive,
             Supplier<Optional<String>> notReady,
-            PrometheusMeterRegistry metrics) {
-        this.port = port;
-        this.notLive = notLive;
-        this.notReady = notReady;
-        this.metrics = metrics;
-    }
-
-    /**
-     * Begins to listen.
-     *
-     * @throws IOException when the port is taken
-     */
-    synchronized void start() throws IOException {
-        HttpServer listening = HttpServer.create(new InetSocketAddress(port), 16);
-        listening.setExecutor(Thread::startVirtualThread);
-        listening.createContext("/livez", exchange -> probe(exchange, notLive.get()));
-        listening.createContext("/readyz", exchange -> probe(exchange, notReady.get()));
-        listening.createContext("/metrics", exchange -> answer(exchange, 200, PROMETHEUS, metrics.scrape()));
-        listening.createContext("/", exchange -> answer(exchange, 404, TEXT, "/livez, /readyz or /metrics\n"));
-        listening.start();
-        server = listening;
+            PrometheusMeterRegistry metrics)
+            throws IOException {
+        server = HttpServer.create(new InetSocketAddress(port), 16);
+        server.setExecutor(Thread::startVirtualThread);
+        server.createContext("/livez", exchange -> probe(exchange, notLive.get()));
+        server.createContext("/readyz", exchange -> probe(exchange, notReady.get()));
+        server.createContext("/metrics", exchange -> answer(exchange, 200, PROMETHEUS, metrics.scrape()));
+        server.createContext(
+                "/",
+                exchange -> answer(exchange, 404, TEXT, "not found; the paths are /livez, /readyz and /metrics\n"));
+        server.start();
     }
 
     /** The port it listens on. */
-    synchronized int port() {
-        if (server == null) {
-            throw new IllegalStateException("not listening");
-        }
+    int port() {
         return server.getAddress().getPort();
     }
 
     @Override
-    public synchronized void close() {
-        if (server != null) {
-            server.stop(0);
-        }
+    public void close() {
+        server.stop(0);
     }
 
     private static void probe(HttpExchange exchange, Optional<String> trouble) throws IOException {

@@ -23,8 +23,8 @@ import dev.quorumvip.operator.service.Surroundings;
 import dev.quorumvip.operator.vip.FinalStatuses;
 import dev.quorumvip.operator.vip.Orphans;
 import dev.quorumvip.operator.vip.VirtualIPReconciler;
-import io.fabric8.kubernetes.api.model.ObjectReference;
-import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.OperatorException;
 import io.javaoperatorsdk.operator.processing.event.rate.LinearRateLimiter;
@@ -178,7 +178,7 @@ final class ReconcilingTerm implements Term {
         return keeper.cluster();
     }
 
-    private void tell(ObjectReference about, Notice notice) {
+    private void tell(HasMetadata about, Notice notice) {
         poster.tell(about, notice);
     }
 
@@ -186,11 +186,11 @@ final class ReconcilingTerm implements Term {
     private void tellOfNode(String node, String note) {
         Instant now = InstantSource.system().instant();
         poster.tell(
-                new ObjectReferenceBuilder()
-                        .withApiVersion("v1")
-                        .withKind("Node")
+                new NodeBuilder()
+                        .withNewMetadata()
                         .withName(node)
                         .withUid(node)
+                        .endMetadata()
                         .build(),
                 new Notice(node, note + "/" + now, true, "AnotherCluster", "LeaveAlone", note, now));
     }
@@ -246,7 +246,7 @@ final class ReconcilingTerm implements Term {
                 part.close();
             } catch (Exception e) {
                 // The others are to be closed all the same.
-                LOG.atWarn().setCause(e).log("a part did not close cleanly");
+                LOG.atWarn().setCause(e).log("a component did not shut down cleanly");
             }
         }
     }

@@ -56,7 +56,9 @@ final class Rehearsal {
                 resources(client.getKubernetesSerialization());
                 answers();
             } catch (KubernetesClientException | IllegalArgumentException | IOException e) {
-                LOG.atWarn().addKeyValue("reason", e.getMessage()).log("the first term will start more slowly");
+                LOG.atWarn()
+                        .addKeyValue("reason", e.getMessage())
+                        .log("warm-up failed; the first reconciliation will be slower");
             }
             agents(tls, ownPort);
         });
@@ -84,7 +86,7 @@ final class Rehearsal {
                     .to(new AgentPod("rehearsal", "127.0.0.1", ownPort, true))
                     .standing();
         } catch (AgentCallException e) {
-            LOG.atTrace().addKeyValue("reason", e.getMessage()).log("as it should be");
+            LOG.atTrace().addKeyValue("reason", e.getMessage()).log("the warm-up request failed as expected");
         }
     }
 }

@@ -158,7 +158,7 @@ class ClusterControllerTest {
         assertThat(changes()).contains("label n1");
         assertThat(reports)
                 .singleElement()
-                .satisfies(report -> assertThat(report).startsWith("n4: the agent is in the cluster another"));
+                .satisfies(report -> assertThat(report).startsWith("n4: the agent belongs to cluster another"));
     }
 
     /** A new replica would take the labels of conditions away that it does not know of yet. */

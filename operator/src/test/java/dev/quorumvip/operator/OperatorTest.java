@@ -56,11 +56,11 @@ class OperatorTest {
                         "--egress-except=10.0.0.0/8, 10.1.2.3/8,web"))
                 .isInstanceOf(ParameterException.class)
                 .hasMessageContaining("--founders is 4: use 1, 3, 5 or 7")
-                .hasMessageContaining("--http-port is 70000: no port")
-                .hasMessageContaining("--agent-http-port is 0: no port")
+                .hasMessageContaining("--http-port is 70000: use a port number from 0 to 65535")
+                .hasMessageContaining("--agent-http-port is 0: use a port number from 1 to 65535")
                 .hasMessageContaining("--egress-except: '10.1.2.3/8' is an address and not a network")
                 .hasMessageContaining("--egress-except: 'web' is not a network")
-                .hasMessageContaining("belong together: give all three, or none");
+                .hasMessageContaining("must be used together: specify all three or none");
     }
 
     @Test
@@ -120,7 +120,7 @@ class OperatorTest {
                 .isEqualTo(new SecretNames(Optional.empty(), Optional.of(new SecretNames.Tls("a", "o"))));
         assertThat(settings().secrets().none()).isTrue();
         assertThatThrownBy(() -> settings("--make-agent-tls=a", "--tls-validity-days=0"))
-                .hasMessageContaining("--make-agent-tls and --make-operator-tls belong together")
+                .hasMessageContaining("--make-agent-tls and --make-operator-tls must be used together")
                 .hasMessageContaining("--tls-validity-days is 0");
     }
 

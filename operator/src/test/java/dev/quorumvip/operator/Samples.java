@@ -155,7 +155,8 @@ public final class Samples {
                         new FailureTolerance((members.size() - 1) / 2, false, null))),
                 List.of(BALANCED),
                 2,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     public static QuorumView unconfirmed(Reach reach) {
@@ -168,6 +169,7 @@ public final class Samples {
                 Optional.empty(),
                 List.of(BALANCED),
                 2,
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 }

@@ -50,7 +50,7 @@ public record Address(Family family, BigInteger value) implements Comparable<Add
     }
 
     private static IllegalArgumentException none(String text) {
-        return new IllegalArgumentException("'" + text + "' is no IP address");
+        return new IllegalArgumentException("'" + text + "' is not an IP address");
     }
 
     Address plus(BigInteger steps) {

@@ -58,7 +58,7 @@ public record AddressRange(Address first, Address last) {
         int prefix = Integer.parseInt(cidr.substring(slash + 1));
         int bits = Address.parse(network).family().bits();
         if (prefix > bits) {
-            throw new IllegalArgumentException("'" + cidr + "' has a prefix of over " + bits);
+            throw new IllegalArgumentException("'" + cidr + "' has a prefix length greater than " + bits);
         }
         return whole(network, prefix);
     }

@@ -81,7 +81,7 @@ public final class AllocationPlanner {
                         vip,
                         new Allocation.Refused(
                                 Refusal.EXCHANGING,
-                                "releases its address first, to exchange addresses with another Service",
+                                "the Service releases its address first, so that it can exchange addresses with another Service",
                                 List.of(),
                                 "")));
         Map<String, PoolUse> uses = new HashMap<>();
@@ -224,11 +224,12 @@ public final class AllocationPlanner {
             }
             if (!request.families().contains(address.family())) {
                 throw new RefusedException(
-                        Refusal.INVALID_WISH, address + " is asked for, but the Service has no " + address.family());
+                        Refusal.INVALID_WISH,
+                        "the Service requests " + address + ", but its ipFamilies do not include " + address.family());
             }
             if (wishes.putIfAbsent(address.family(), address) != null) {
                 throw new RefusedException(
-                        Refusal.INVALID_WISH, "a Service has one " + address.family() + " address at most");
+                        Refusal.INVALID_WISH, "a Service can request only one " + address.family() + " address");
             }
             refuseUnlessItMayHave(address, request);
         }
@@ -253,12 +254,13 @@ public final class AllocationPlanner {
             throw others.isPresent()
                     ? new RefusedException(
                             Refusal.POOL_NOT_ALLOWED,
-                            address + " is of the pool '" + others.get().name() + "', which is not for this Service")
+                            address + " belongs to the pool '" + others.get().name()
+                                    + "', which this Service is not allowed to use")
                     : new RefusedException(
                             Refusal.OUTSIDE_POOLS,
-                            address + " is in no VirtualIPPool"
+                            address + " is not in any VirtualIPPool"
                                     + request.pool()
-                                            .map(pool -> " of the name '" + pool + "'")
+                                            .map(pool -> " named '" + pool + "'")
                                             .orElse(""));
         }
     }
@@ -271,11 +273,11 @@ public final class AllocationPlanner {
         Pool named = pools.stream()
                 .filter(pool -> pool.name().equals(name))
                 .findFirst()
-                .orElseThrow(
-                        () -> new RefusedException(Refusal.NO_SUCH_POOL, "there is no VirtualIPPool '" + name + "'"));
+                .orElseThrow(() ->
+                        new RefusedException(Refusal.NO_SUCH_POOL, "the VirtualIPPool '" + name + "' does not exist"));
         if (!named.isFor(request)) {
             throw new RefusedException(
-                    Refusal.POOL_NOT_ALLOWED, "the VirtualIPPool '" + name + "' is not for this Service");
+                    Refusal.POOL_NOT_ALLOWED, "this Service is not allowed to use the VirtualIPPool '" + name + "'");
         }
     }
 
@@ -309,7 +311,8 @@ public final class AllocationPlanner {
 
     private static RefusedException nothingLeft(List<Pool> candidates, List<Family> missing) {
         if (candidates.isEmpty()) {
-            return new RefusedException(Refusal.NO_POOL, "no VirtualIPPool serves this Service automatically");
+            return new RefusedException(
+                    Refusal.NO_POOL, "no VirtualIPPool assigns addresses to this Service automatically");
         }
         String families = missing.stream().map(Family::toString).collect(Collectors.joining(" and no "));
         String names = candidates.stream().map(pool -> "'" + pool.name() + "'").collect(Collectors.joining(", "));

@@ -4,6 +4,7 @@ import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.loops.Loop;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.MicroTime;
 import io.fabric8.kubernetes.api.model.ObjectReference;
 import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
@@ -50,7 +51,7 @@ import org.slf4j.LoggerFactory;
  *       some time.
  * </ul>
  */
-public final class EventPoster extends Loop.Worker {
+public final class EventPoster extends Loop {
     private static final Logger LOG = LoggerFactory.getLogger(EventPoster.class);
 
     static final int WAITING_MAX = 2_000;
@@ -146,13 +147,14 @@ public final class EventPoster extends Loop.Worker {
     }
 
     /** Posts a notice about another object. Returns immediately. */
-    public void tell(ObjectReference about, Notice notice) {
-        offer(() -> enqueue(new Due(notice, Optional.of(about))));
+    public void tell(HasMetadata about, Notice notice) {
+        Optional<ObjectReference> reference = Optional.of(reference(about));
+        offer(() -> enqueue(new Due(notice, reference)));
     }
 
     private void offer(Runnable work) {
         if (!incoming.offer(work)) {
-            LOG.warn("too many events at once: one was dropped");
+            LOG.warn("the Event queue is full; dropped an Event");
         }
     }
 
@@ -227,7 +229,7 @@ public final class EventPoster extends Loop.Worker {
                         .addKeyValue("about", notice.about())
                         .addKeyValue("event", notice.reason())
                         .addKeyValue("reason", Reason.of(e))
-                        .log("an Event was refused");
+                        .log("the API server rejected an Event");
             }
         }
         return Outcome.DONE;
@@ -245,13 +247,14 @@ public final class EventPoster extends Loop.Worker {
         return now - due.since().computeIfAbsent(outcome, first -> now) < time.toNanos();
     }
 
-    private static ObjectReference reference(VirtualIP vip) {
+    private static ObjectReference reference(HasMetadata object) {
         return new ObjectReferenceBuilder()
-                .withApiVersion(vip.getApiVersion())
-                .withKind(vip.getKind())
-                .withName(vip.getMetadata().getName())
-                .withUid(vip.getMetadata().getUid())
-                .withResourceVersion(vip.getMetadata().getResourceVersion())
+                .withApiVersion(object.getApiVersion())
+                .withKind(object.getKind())
+                .withNamespace(object.getMetadata().getNamespace())
+                .withName(object.getMetadata().getName())
+                .withUid(object.getMetadata().getUid())
+                .withResourceVersion(object.getMetadata().getResourceVersion())
                 .build();
     }
 

@@ -66,15 +66,9 @@ final class EventTranslator {
                         true,
                         "ConflictDetected",
                         "Watch",
-                        "another machine has an address of it" + detail(event)));
+                        "another machine uses one of the VIP's addresses" + detail(event)));
             case ADDRESS_CONFLICT_OVER ->
-                notices.add(notice(
-                        cluster,
-                        event,
-                        false,
-                        "ConflictOver",
-                        "Watch",
-                        "no other machine is known to have its addresses"));
+                notices.add(notice(cluster, event, false, "ConflictOver", "Watch", "the address conflict is over"));
             case VIP_STAYS ->
                 notices.add(
                         notice(cluster, event, true, "Stays", "Place", "stays on " + event.member() + detail(event)));
@@ -141,7 +135,7 @@ final class EventTranslator {
     }
 
     private static String who(@org.jspecify.annotations.Nullable String node) {
-        return node == null ? "nobody" : node;
+        return node == null ? "no node" : node;
     }
 
     private static String why(ClusterEvent event) {

@@ -29,7 +29,7 @@ public record ConfigMapFoundingStore(KubernetesClient client, String namespace) 
 
     @Override
     public Optional<Founding> read() {
-        return Optional.ofNullable(map().get()).map(ConfigMapFoundingStore::founding);
+        return get().map(ConfigMapFoundingStore::founding);
     }
 
     @Override
@@ -110,7 +110,7 @@ public record ConfigMapFoundingStore(KubernetesClient client, String namespace) 
                 .addToLabels("app.kubernetes.io/name", "quorum-vip")
                 .addToAnnotations(
                         "quorumvip.io/about",
-                        "Who founded the agents' cluster. Delete it only when that cluster is gone for good, on every node.")
+                        "Records the founders of the agents' cluster. Delete this ConfigMap only if that cluster is permanently gone from every node.")
                 .endMetadata()
                 .addToData(FOUNDERS, String.join(",", founding.founders()));
         founding.clusterId().ifPresent(id -> map.addToData(CLUSTER, id));

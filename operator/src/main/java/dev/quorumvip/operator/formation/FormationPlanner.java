@@ -93,10 +93,9 @@ public record FormationPlanner(int foundersWanted) {
             steps.add(new FormationStep.Wait(
                     forming
                             ? "cluster " + cluster + " is being formed"
-                            : "none of cluster " + cluster
-                                    + "'s agents can be reached. If they are gone for good, with their disks,"
-                                    + " delete the ConfigMap " + FoundingStore.NAME
-                                    + " to found a new cluster"));
+                            : "no agent of cluster " + cluster
+                                    + " is reachable. If all agents and their disks are permanently lost,"
+                                    + " delete the ConfigMap " + FoundingStore.NAME + " to found a new cluster"));
             return steps;
         }
         unformed.forEach(each -> steps.add(new FormationStep.Join(each.agent(), contacts)));
@@ -104,8 +103,8 @@ public record FormationPlanner(int foundersWanted) {
     }
 
     private static String astray(AgentSight agent, String cluster) {
-        return "the agent is in the cluster " + agent.clusterId().orElseThrow() + " and not in " + cluster
-                + ", which the operator remembers: empty the agent's data directory on this node, and delete its Pod";
+        return "the agent belongs to cluster " + agent.clusterId().orElseThrow() + ", but the operator manages cluster "
+                + cluster + ". Empty the agent's data directory on this node, then delete the agent's Pod";
     }
 
     private static boolean isRemoved(AgentSight agent) {
@@ -136,21 +135,21 @@ public record FormationPlanner(int foundersWanted) {
         boolean others = agents.stream().anyMatch(a -> a.state().isPresent() && !unformed.contains(a));
         if (others) {
             // They were told by their own configuration whom to form a cluster with.
-            return List.of(new FormationStep.Wait("agents form a cluster by their own configuration"));
+            return List.of(new FormationStep.Wait("the agents are forming a cluster from their own configuration"));
         }
         Optional<AgentSight> unseen = agents.stream()
                 .filter(a -> a.agent().running() && a.state().isEmpty())
                 .findFirst();
         if (unseen.isPresent()) {
-            return List.of(new FormationStep.Wait(unseen.get().agent().node()
-                    + "'s agent runs, and may be in a cluster already, but cannot be reached: "
+            return List.of(new FormationStep.Wait("the agent on "
+                    + unseen.get().agent().node() + " may already belong to a cluster, but cannot be reached: "
                     + unseen.get().trouble().orElse("")));
         }
         boolean enough = unformed.size() >= foundersWanted;
         Duration wait = unformed.size() == agents.size() ? SETTLE : NOT_STARTING;
         if (!enough && (unformed.isEmpty() || unchanged.compareTo(wait) < 0)) {
             return List.of(new FormationStep.Wait(unformed.size() + " of " + agents.size()
-                    + " agents are ready to found a cluster, " + foundersWanted + " are wanted"));
+                    + " agents are ready to found a cluster; waiting for " + foundersWanted + " founders"));
         }
         List<String> founders = chosen(unformed, zones).stream()
                 .flatMap(each -> each.clusterAddress().stream())
@@ -186,10 +185,10 @@ public record FormationPlanner(int foundersWanted) {
                 .filter(a -> a.clusterId().isPresent())
                 .map(a -> a.agent().node() + " in " + a.clusterId().get())
                 .collect(Collectors.joining(", "));
-        return "the agents are not one cluster (" + seen
+        return "the agents belong to different clusters (" + seen
                 + known.flatMap(Founding::clusterId)
-                        .map(id -> "; " + id + " was there first")
+                        .map(id -> "; " + id + " is the original cluster")
                         .orElse("")
-                + "): stop the agents that are in the wrong one, empty their data directories, and start them again";
+                + "). Stop the agents of the wrong cluster, empty their data directories, and start them again";
     }
 }

@@ -9,8 +9,7 @@ import dev.quorumvip.operator.events.Notice;
 import dev.quorumvip.operator.quorum.AgentSight;
 import dev.quorumvip.operator.quorum.QuorumView;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.ObjectReference;
-import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,7 +57,7 @@ public final class Recovery {
 
     private final ConfigMapFoundingStore store;
     private final AgentSwitchboard agents;
-    private final BiConsumer<ObjectReference, Notice> events;
+    private final BiConsumer<HasMetadata, Notice> events;
     private final LongSupplier nanos;
     private final InstantSource wall;
     private @Nullable Long polledAt;
@@ -67,7 +66,7 @@ public final class Recovery {
     public Recovery(
             ConfigMapFoundingStore store,
             AgentSwitchboard agents,
-            BiConsumer<ObjectReference, Notice> events,
+            BiConsumer<HasMetadata, Notice> events,
             LongSupplier nanos,
             InstantSource wall) {
         this.store = store;
@@ -98,14 +97,15 @@ public final class Recovery {
             return refuse(map, "no cluster has been founded yet");
         }
         if (!requested.equals(cluster)) {
-            return refuse(
-                    map, REQUEST + " must be the id of the cluster, " + cluster + ", and not '" + requested + "'");
+            return refuse(map, REQUEST + " is '" + requested + "', but must be the cluster id " + cluster);
         }
         String survivor = annotations.get(SURVIVOR);
         if (survivor != null) {
             return recover(map, cluster, survivor, view);
         }
-        return view.confirmed() ? refuse(map, "a majority of the voters answers") : choose(map, cluster, view);
+        return view.confirmed()
+                ? refuse(map, "a majority of the voters is still reachable")
+                : choose(map, cluster, view);
     }
 
     private boolean choose(ConfigMap map, String cluster, QuorumView view) {
@@ -123,7 +123,7 @@ public final class Recovery {
                     .map(answer ->
                             answer.agent().node() + ": " + answer.refusal().orElseThrow())
                     .collect(Collectors.joining("; "));
-            return refuse(map, why.isEmpty() ? "no member of the cluster answers" : why);
+            return refuse(map, why.isEmpty() ? "no member of the cluster is reachable" : why);
         }
         store.annotate(SURVIVOR, best.get());
         return recover(map, cluster, best.get(), view);
@@ -147,7 +147,7 @@ public final class Recovery {
             LOG.atWarn()
                     .addKeyValue("node", survivor)
                     .addKeyValue("reason", e.getMessage())
-                    .log("no answer to the recovery; trying again until the annotations are removed");
+                    .log("the recovery request failed; retrying until the recovery annotations are removed");
             return false;
         }
     }
@@ -183,7 +183,7 @@ public final class Recovery {
 
     private static String reason(AgentCallException e) {
         return e.status().orElse(0) == HttpURLConnection.HTTP_NOT_FOUND
-                ? "its agent is older than 0.3.0 and cannot recover; upgrade it first"
+                ? "the agent is older than 0.3.0 and does not support recovery. Upgrade the agent first"
                 : String.valueOf(e.getMessage());
     }
 
@@ -195,21 +195,13 @@ public final class Recovery {
 
     private boolean refuse(ConfigMap map, String why) {
         store.conclude(List.of(REQUEST, SURVIVOR), Optional.empty());
-        report(map, "RecoveryRefused", "recovery refused, nothing was changed: " + why);
+        report(map, "RecoveryRefused", "the recovery was refused and nothing was changed: " + why);
         return false;
     }
 
     private void report(ConfigMap map, String reason, String note) {
         LOG.warn(note);
         Instant now = wall.instant();
-        events.accept(
-                new ObjectReferenceBuilder()
-                        .withApiVersion("v1")
-                        .withKind("ConfigMap")
-                        .withNamespace(map.getMetadata().getNamespace())
-                        .withName(map.getMetadata().getName())
-                        .withUid(map.getMetadata().getUid())
-                        .build(),
-                new Notice(FoundingStore.NAME, now.toString(), true, reason, "Recover", note, now));
+        events.accept(map, new Notice(FoundingStore.NAME, now.toString(), true, reason, "Recover", note, now));
     }
 }

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the list of voters in the cluster's ConfigMap current. The chart reads it to refuse an unsafe upgrade. */
-public final class RosterPublisher extends Loop.Worker {
+public final class RosterPublisher extends Loop {
     private static final Logger LOG = LoggerFactory.getLogger(RosterPublisher.class);
 
     private static final Duration TICK = Duration.ofMillis(500);

@@ -109,19 +109,21 @@ public final class Leadership implements AutoCloseable {
     public Optional<String> trouble() {
         Term acting = begun;
         if (!thread.isAlive()) {
-            return Optional.of("it no longer contends for the Lease");
+            return Optional.of("this replica no longer takes part in leader election");
         }
         if (broken) {
-            return Optional.of("it could not start or stop working");
+            return Optional.of("this replica failed to start or stop reconciling");
         }
-        return acting == null || acting.live() ? Optional.empty() : Optional.of("it leads, but has stopped working");
+        return acting == null || acting.live()
+                ? Optional.empty()
+                : Optional.of("this replica is the leader, but has stopped working");
     }
 
     @Override
     public void close() {
         closed = true;
         // Ended first, so that two do not act at once when the Lease is given back.
-        end("this replica stops");
+        end("this replica is stopping");
         discard();
         CompletableFuture<?> running = election;
         if (running != null) {
@@ -193,11 +195,11 @@ public final class Leadership implements AutoCloseable {
     private void await(CompletableFuture<?> running) {
         try {
             running.get();
-            LOG.info("the Lease could not be renewed in time: contending for it again");
+            LOG.info("the Lease was not renewed in time; trying to acquire the Lease again");
         } catch (InterruptedException | CancellationException e) {
             running.cancel(true);
         } catch (ExecutionException e) {
-            LOG.atWarn().setCause(e.getCause()).log("leader election failed: contending again");
+            LOG.atWarn().setCause(e.getCause()).log("leader election failed; trying again");
         }
     }
 
@@ -216,7 +218,7 @@ public final class Leadership implements AutoCloseable {
 
     private void leaderIs(String leader) {
         if (leader != null && !leader.isEmpty() && !leader.equals(lease.identity())) {
-            end(leader + " leads");
+            end(leader + " is the leader");
         }
     }
 
@@ -243,7 +245,7 @@ public final class Leadership implements AutoCloseable {
                 next.start();
             } catch (RuntimeException | Error e) {
                 // A part of it may act already.
-                end("it could not begin");
+                end("this replica failed to start reconciling");
                 throw e;
             }
             begun = next;
@@ -252,7 +254,7 @@ public final class Leadership implements AutoCloseable {
 
     private synchronized void end(String why) {
         if (term != null) {
-            LOG.atInfo().addKeyValue("reason", why).log("leading no more");
+            LOG.atInfo().addKeyValue("reason", why).log("stopped leading");
             begun = null;
             if (closed) {
                 term.shutDown();

@@ -86,22 +86,22 @@ public final class NodeInformer implements NodeSource, AutoCloseable {
 
     private static Optional<String> leaving(Node node) {
         if (node.getMetadata().getDeletionTimestamp() != null) {
-            return Optional.of("its node is being deleted");
+            return Optional.of("the node is being deleted");
         }
         if ("always".equals(node.getMetadata().getAnnotations().get(DRAIN_ANNOTATION))) {
-            return Optional.of("its node has the annotation " + DRAIN_ANNOTATION + "=always");
+            return Optional.of("the node has the annotation " + DRAIN_ANNOTATION + "=always");
         }
         if (node.getSpec() != null
                 && Boolean.TRUE.equals(node.getSpec().getUnschedulable())
                 && "true".equals(node.getMetadata().getAnnotations().get(DRAIN_ANNOTATION))) {
-            return Optional.of("its node is cordoned, with the annotation " + DRAIN_ANNOTATION);
+            return Optional.of("the node is cordoned and has the annotation " + DRAIN_ANNOTATION);
         }
         return Stream.ofNullable(node.getSpec())
                 .flatMap(spec -> spec.getTaints().stream())
                 .map(Taint::getKey)
                 .filter(GOING::contains)
                 .findFirst()
-                .map(key -> "its node has the taint " + key)
+                .map(key -> "the node has the taint " + key)
                 .or(() -> shutdown(node));
     }
 
@@ -111,6 +111,6 @@ public final class NodeInformer implements NodeSource, AutoCloseable {
                 .filter(c -> "Ready".equals(c.getType()) && "False".equals(c.getStatus()))
                 .filter(c -> c.getMessage() != null && c.getMessage().contains(SHUTTING_DOWN))
                 .findFirst()
-                .map(c -> "its machine shuts down");
+                .map(c -> "the node is shutting down");
     }
 }

@@ -118,7 +118,7 @@ public final class NodeMembershipPlanner {
             labels.put(DRAIN_LABEL, "true");
             steps.add(new MemberStep.Label(member.name(), labels, List.of()));
         }
-        steps.add(new MemberStep.Drain(member.name(), "its node was deleted"));
+        steps.add(new MemberStep.Drain(member.name(), "the node was deleted"));
     }
 
     private static boolean isLive(MemberStatus member) {
@@ -146,10 +146,10 @@ public final class NodeMembershipPlanner {
             return Optional.empty();
         }
         if (!hasNode && nodeSince >= NODE_GONE.toNanos()) {
-            return Optional.of(new MemberStep.Remove(member.name(), "its node was deleted"));
+            return Optional.of(new MemberStep.Remove(member.name(), "the node was deleted"));
         }
         if (!hasAgent && agentSince >= AGENT_GONE.toNanos()) {
-            return Optional.of(new MemberStep.Remove(member.name(), "its node has no agent any more"));
+            return Optional.of(new MemberStep.Remove(member.name(), "the node no longer runs an agent"));
         }
         return Optional.empty();
     }

@@ -9,25 +9,25 @@ final class Explanation {
     /** The most agents that a text names. */
     private static final int NAMED = 5;
 
-    private static final String NOT_RUNNING = "its container does not run; its log says why";
+    private static final String NOT_RUNNING = "the agent's container is not running (see its log)";
 
     private Explanation() {}
 
     static String of(Reach reach, List<AgentSight> agents) {
         return switch (reach) {
             case CONFIRMED -> "";
-            case NO_AGENTS -> "there is no agent's Pod: does the DaemonSet select any node?";
+            case NO_AGENTS -> "there are no agent Pods. Check that the DaemonSet selects at least one node";
             case UNFORMED ->
-                "the agents are in no cluster yet: " + standings(agents)
+                "the agents have not formed a cluster yet: " + standings(agents)
                         + (agents.stream().allMatch(a -> a.trouble().isEmpty())
                                 ? ""
-                                : "; these do not answer: " + troubles(agents));
+                                : ". Unreachable agents: " + troubles(agents));
             case UNREACHABLE -> unreachable(agents);
             case NO_QUORUM ->
-                "no majority of the voters answers the agents that can be reached. Start the missing nodes."
-                        + " If they are gone for good, see 'Recover from a lost majority' in docs/KUBERNETES.md";
+                "the agents cannot reach a majority of the voters. Start the missing nodes. If those nodes are"
+                        + " permanently lost, see 'Recover from a lost majority' in docs/KUBERNETES.md";
             case SPLIT ->
-                "the agents are not one cluster, or not the one that the operator remembers: "
+                "the agents do not all belong to the cluster that the operator manages: "
                         + agents.stream()
                                 .filter(a -> a.clusterId().isPresent())
                                 .map(a -> a.agent().node() + " in "
@@ -39,11 +39,11 @@ final class Explanation {
 
     private static String unreachable(List<AgentSight> agents) {
         if (agents.isEmpty()) {
-            return "the agents' Pods could not be listed yet";
+            return "the agent Pods have not been listed yet";
         }
         return agents.stream().anyMatch(AgentSight::confirmed)
                 ? "the operator is still reading the agents' state"
-                : "no agent answers: " + troubles(agents);
+                : "no agent is reachable: " + troubles(agents);
     }
 
     private static String standings(List<AgentSight> agents) {
@@ -55,12 +55,12 @@ final class Explanation {
 
     private static String word(MembershipState state) {
         return switch (state) {
-            case UNFORMED -> "waits for an instruction";
-            case FORMING -> "is founding one";
-            case JOINING -> "asks to join one";
-            case MEMBER -> "is in one";
-            case REMOVED -> "was removed from one";
-            case UNRECOGNISED -> "is in a state that this operator does not know";
+            case UNFORMED -> "is waiting for the operator";
+            case FORMING -> "is founding a cluster";
+            case JOINING -> "is joining a cluster";
+            case MEMBER -> "is a member";
+            case REMOVED -> "was removed from its cluster";
+            case UNRECOGNISED -> "is in an unknown state";
         };
     }
 

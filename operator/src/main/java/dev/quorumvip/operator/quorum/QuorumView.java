@@ -41,34 +41,21 @@ public record QuorumView(
     /** Before the agents had time to answer. Nothing follows from it, not even that they cannot be reached. */
     public static final QuorumView NOTHING = new QuorumView(
             Reach.UNREACHABLE,
-            "no agent has been asked yet",
+            "no agent has been queried yet",
             Optional.empty(),
             Map.of(),
             Map.of(),
             Optional.empty(),
             List.of(),
             1,
-            List.of());
+            List.of(),
+            Optional.empty());
 
     public QuorumView {
         vips = Collections.unmodifiableMap(new TreeMap<>(vips));
         members = Collections.unmodifiableMap(new TreeMap<>(members));
         timings = List.copyOf(timings);
         agents = List.copyOf(agents);
-    }
-
-    /** A view without findings. */
-    public QuorumView(
-            Reach reach,
-            String detail,
-            Optional<Instant> confirmedAt,
-            Map<String, VipStatus> vips,
-            Map<String, MemberStatus> members,
-            Optional<Roster> roster,
-            List<TimingStatus> timings,
-            int featureLevel,
-            List<AgentSight> agents) {
-        this(reach, detail, confirmedAt, vips, members, roster, timings, featureLevel, agents, Optional.empty());
     }
 
     /**

@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * <p>One thread of its own holds all that it knows; what takes time is done on virtual threads, which signal to it. After
  * {@link #start} it runs until {@link #close}.
  */
-public final class QuorumWatch extends Loop.Worker {
+public final class QuorumWatch extends Loop {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumWatch.class);
 
     /** What was read is good for so long when nothing comes after it: a source changes within that. */
@@ -118,7 +118,7 @@ public final class QuorumWatch extends Loop.Worker {
     @Override
     public void close() {
         super.close();
-        leaveSource("the watch ends");
+        leaveSource("the operator stopped watching the agents");
     }
 
     @Override
@@ -153,36 +153,34 @@ public final class QuorumWatch extends Loop.Worker {
                 sightings.saw(AgentSight.of(agent, standing), isSource(agent), now);
             case Signal.Silent(AgentPod agent, String why) ->
                 sightings.saw(AgentSight.unreached(agent, why), isSource(agent), now);
-            case Signal.Read(long session, NodeStatus status) -> {
-                if (current(session) && source != null) {
-                    took(status, now);
-                    source.done(vips, now);
+            case Signal.FromSource result -> {
+                if (source != null && current(result.session())) {
+                    take(result, source, now);
                 }
             }
-            case Signal.ReadSome(long session, var some) -> {
-                if (current(session) && source != null) {
-                    source.done(took(some, now), now);
-                }
+        }
+    }
+
+    private void take(Signal.FromSource result, SourceSession from, long now) {
+        switch (result) {
+            case Signal.Read all -> {
+                took(all.status(), now);
+                from.done(vips, now);
             }
-            case Signal.ReadFailed(long session, String why) -> {
-                if (current(session) && source != null) {
-                    source.failed(now);
-                    sightings.askSoon(source.agent(), now);
-                }
+            case Signal.ReadSome some -> from.done(took(some.vips(), now), now);
+            case Signal.ReadFailed failed -> {
+                from.failed(now);
+                sightings.askSoon(from.agent(), now);
             }
             case Signal.Happened(long session, ClusterEvent event) -> {
-                if (current(session) && source != null) {
-                    lastEvent = Optional.of(event.id());
-                    source.want(event);
-                    eventsOf.ifPresent(cluster -> listener.happened(cluster, event));
-                }
+                lastEvent = Optional.of(event.id());
+                from.want(event);
+                eventsOf.ifPresent(cluster -> listener.happened(cluster, event));
             }
-            case Signal.StreamEnded(long session, String why) -> {
-                if (current(session) && source != null) {
-                    LOG.atDebug().addKeyValue("reason", why).log("the stream of events ended");
-                    source.streamEnded(now);
-                    sightings.askSoon(source.agent(), now);
-                }
+            case Signal.StreamEnded ended -> {
+                LOG.atDebug().addKeyValue("reason", ended.why()).log("the event stream ended");
+                from.streamEnded(now);
+                sightings.askSoon(from.agent(), now);
             }
         }
     }

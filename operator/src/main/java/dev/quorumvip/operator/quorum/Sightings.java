@@ -45,7 +45,8 @@ final class Sightings {
         agents.keySet().retainAll(pods);
         pods.forEach(pod -> {
             Asked asked = agents.computeIfAbsent(
-                    pod, unasked -> new Asked(AgentSight.unreached(unasked, "has not been asked yet"), now));
+                    pod,
+                    unasked -> new Asked(AgentSight.unreached(unasked, "the agent has not been queried yet"), now));
             asked.sight = asked.sight.by(pod);
         });
     }

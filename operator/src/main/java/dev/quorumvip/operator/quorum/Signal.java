@@ -19,18 +19,23 @@ sealed interface Signal {
     /** An agent did not answer. */
     record Silent(AgentPod agent, String why) implements Signal {}
 
+    /** A result of one {@link SourceSession}. It is ignored once that session has ended. */
+    sealed interface FromSource extends Signal {
+        long session();
+    }
+
     /** The complete state of the source. */
-    record Read(long session, NodeStatus status) implements Signal {}
+    record Read(long session, NodeStatus status) implements FromSource {}
 
     /** The state of some VIPs from the source. An empty one no longer exists. */
-    record ReadSome(long session, Map<String, Optional<VipStatus>> vips) implements Signal {}
+    record ReadSome(long session, Map<String, Optional<VipStatus>> vips) implements FromSource {}
 
     /** The source did not answer. */
-    record ReadFailed(long session, String why) implements Signal {}
+    record ReadFailed(long session, String why) implements FromSource {}
 
     /** An event from the source. */
-    record Happened(long session, ClusterEvent event) implements Signal {}
+    record Happened(long session, ClusterEvent event) implements FromSource {}
 
     /** The source's stream of events has ended. */
-    record StreamEnded(long session, String why) implements Signal {}
+    record StreamEnded(long session, String why) implements FromSource {}
 }

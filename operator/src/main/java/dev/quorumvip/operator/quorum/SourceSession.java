@@ -188,7 +188,7 @@ final class SourceSession implements AutoCloseable {
     }
 
     private void followNow(Optional<String> after) {
-        String why = "it ended";
+        String why = "the agent closed the stream";
         try (EventStream events = api.follow(after)) {
             stream.set(events);
             Optional<ClusterEvent> event = closed ? Optional.empty() : events.next();

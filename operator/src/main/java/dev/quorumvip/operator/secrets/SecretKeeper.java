@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * <p>The operator's Secret has the agents' certificate too. So both come from one authority, however many replicas are at it,
  * and wherever one of them is stopped.
  */
-public final class SecretKeeper extends Loop.Worker {
+public final class SecretKeeper extends Loop {
     private static final Logger LOG = LoggerFactory.getLogger(SecretKeeper.class);
 
     private static final Duration PAUSE = Duration.ofSeconds(30);
@@ -145,7 +145,7 @@ public final class SecretKeeper extends Loop.Worker {
                 .build();
         try {
             Secret created = client.resource(secret).create();
-            LOG.atInfo().addKeyValue("secret", name).log("Secret made");
+            LOG.atInfo().addKeyValue("secret", name).log("Secret created");
             return created;
         } catch (KubernetesClientException e) {
             Secret anothers = e.getCode() == HttpURLConnection.HTTP_CONFLICT
@@ -186,7 +186,8 @@ public final class SecretKeeper extends Loop.Worker {
         String key = operator.get(AGENTS_KEY);
         if (certificate == null || key == null) {
             throw new KubernetesClientException(
-                    "the agents' certificate is gone, and the operator's Secret does not have it: delete that one too");
+                    "the agents' certificate is missing, and the operator's TLS Secret has no copy. Delete the operator's"
+                            + " TLS Secret too, so that both Secrets are recreated");
         }
         return Map.of(CERTIFICATE, certificate, KEY, key, AUTHORITIES, operator.getOrDefault(AUTHORITIES, ""));
     }

@@ -16,9 +16,8 @@ final class ClassHints {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final String HINT =
-            "no load balancer has served this Service. For an address of a VirtualIPPool, create it"
-                    + " again with spec.loadBalancerClass: " + Marks.CLASS
-                    + ", or set the chart's value services.withoutClass=true";
+            "no load balancer has assigned an address to this Service. To use a VirtualIPPool, recreate the Service with spec.loadBalancerClass: "
+                    + Marks.CLASS + ". Alternatively, set the chart value services.withoutClass=true";
 
     private final EventPoster poster;
     private final Set<String> hinted = new HashSet<>();
@@ -35,7 +34,7 @@ final class ClassHints {
             if (now.isAfter(Facts.made(service).plus(PATIENCE))
                     && hinted.add(service.getMetadata().getUid())) {
                 poster.tell(
-                        Facts.reference(service),
+                        service,
                         new Notice(
                                 service.getMetadata().getName(),
                                 "class",

@@ -16,8 +16,6 @@ import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
-import io.fabric8.kubernetes.api.model.ObjectReference;
-import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
 import java.time.Instant;
@@ -39,17 +37,6 @@ final class Facts {
     static ServiceKey key(Service service) {
         return new ServiceKey(
                 service.getMetadata().getNamespace(), service.getMetadata().getName());
-    }
-
-    /** The subject of an Event. */
-    static ObjectReference reference(Service service) {
-        return new ObjectReferenceBuilder()
-                .withApiVersion("v1")
-                .withKind("Service")
-                .withNamespace(service.getMetadata().getNamespace())
-                .withName(service.getMetadata().getName())
-                .withUid(service.getMetadata().getUid())
-                .build();
     }
 
     /**

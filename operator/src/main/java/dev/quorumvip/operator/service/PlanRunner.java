@@ -241,7 +241,7 @@ final class PlanRunner implements AutoCloseable {
             return;
         }
         poster.tell(
-                Facts.reference(service),
+                service,
                 new Notice(
                         service.getMetadata().getName(),
                         key,
@@ -272,7 +272,7 @@ final class PlanRunner implements AutoCloseable {
             failures.remove(what);
             return WITHOUT_CHANGE;
         } catch (KubernetesClientException e) {
-            return failed(e, "its status", what, use, version);
+            return failed(e, "UpdateStatus", what, use, version);
         }
     }
 }

@@ -52,7 +52,7 @@ final class PoolStatuses {
     private static Word accepted(List<String> problems) {
         return problems.isEmpty()
                 ? Word.yes("Accepted", "")
-                : Word.no("InvalidAddresses", "left out: " + String.join("; ", problems));
+                : Word.no("InvalidAddresses", "invalid entries are ignored: " + String.join("; ", problems));
     }
 
     private static Word overlapping(PoolUse use) {
@@ -60,8 +60,8 @@ final class PoolStatuses {
                 ? Word.no("NoOverlap", "")
                 : Word.yes(
                         "Overlap",
-                        "overlaps with " + String.join(", ", use.overlapping())
-                                + ": only the pool with the narrower range assigns the common addresses, or both if the ranges are of one size");
+                        "this pool overlaps with " + String.join(", ", use.overlapping())
+                                + ". The pool with the smaller range assigns the shared addresses. If the ranges have the same size, both pools assign them");
     }
 
     private static Word available(PoolUse use) {

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * <p>A look begins only when what the last one wrote has come back from the API server: the VirtualIPs are the only record of
  * who has which address, and one that is missing would be given away again.
  */
-public final class ServiceController extends Loop.Worker {
+public final class ServiceController extends Loop {
     /**
      * Changes that come together are looked at together, and a pool that was applied with its first Service is known when that
      * is looked at.
@@ -88,7 +88,7 @@ public final class ServiceController extends Loop.Worker {
         this.hints = new ClassHints(poster);
         this.mandate = mandate;
         this.free = MultiGauge.builder("quorumvip.operator.pool.free.addresses")
-                .description("Addresses that a VirtualIPPool has left")
+                .description("Number of free addresses in a VirtualIPPool")
                 .register(metrics);
         this.writes = new ServiceWrites(client, policy);
         this.runner = new PlanRunner(client, policy, poster, mandate, nanos, wall, written::add, this::progressed);

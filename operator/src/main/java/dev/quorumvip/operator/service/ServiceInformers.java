@@ -8,11 +8,14 @@ import dev.quorumvip.operator.vip.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
+import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
+import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,8 +81,7 @@ final class ServiceInformers implements AutoCloseable {
             if (!started && warned.compareAndSet(false, true)) {
                 LOG.atWarn()
                         .addKeyValue("reason", Reason.of(failure))
-                        .log(
-                                "Services, EndpointSlices, VirtualIPPools or VirtualIPs cannot be watched yet; trying again");
+                        .log("cannot watch Services, EndpointSlices, VirtualIPPools or VirtualIPs yet; trying again");
             }
             return true;
         });
@@ -191,6 +193,32 @@ final class ServiceInformers implements AutoCloseable {
                 case Service service -> !service.equals(before);
                 default -> false;
             };
+        }
+    }
+
+    /** Keeps of Services that are not ours, of which a cluster may have thousands, no more than that they are there. */
+    private static final class OurServices extends BasicItemStore<Service> {
+        private final ServicePolicy policy;
+
+        OurServices(ServicePolicy policy) {
+            super(Cache::metaNamespaceKeyFunc);
+            this.policy = policy;
+        }
+
+        @Override
+        public Service put(String key, Service service) {
+            return super.put(key, policy.isOurs(service) || policy.isUnserved(service) ? service : remainder(service));
+        }
+
+        private static Service remainder(Service service) {
+            Service remainder = new Service();
+            remainder.setMetadata(new ObjectMetaBuilder()
+                    .withNamespace(service.getMetadata().getNamespace())
+                    .withName(service.getMetadata().getName())
+                    .withUid(service.getMetadata().getUid())
+                    .withResourceVersion(service.getMetadata().getResourceVersion())
+                    .build());
+            return remainder;
         }
     }
 }

@@ -213,7 +213,7 @@ final class ServicePlanner {
                 steps.add(new ServiceStep.Tell(
                         true,
                         why.reason(),
-                        message + (kept.isEmpty() ? "" : "; the Service keeps " + text(kept) + " until then")));
+                        message + (kept.isEmpty() ? "" : "; the Service keeps " + text(kept) + " for now")));
             }
         }
         steps.addAll(show(service, vip, allocation.addresses()));
@@ -228,7 +228,7 @@ final class ServicePlanner {
                         true,
                         "AddressConflict",
                         Objects.requireNonNull(surroundings.conflicts().get(address))
-                                        .claimant() + " has " + address + " already"))
+                                        .claimant() + " already uses " + address))
                 .limit(1)
                 .toList();
     }
@@ -239,7 +239,7 @@ final class ServicePlanner {
         ServiceStep.Tell assigned = new ServiceStep.Tell(
                 false,
                 "AddressAssigned",
-                text(addresses) + " of the VirtualIPPool '" + pool + "', by the VirtualIP '" + name + "'");
+                "assigned " + text(addresses) + " from the VirtualIPPool '" + pool + "' (VirtualIP '" + name + "')");
         if (vip == null) {
             return List.of(new ServiceStep.Create(service.owner(), pool, spec), assigned);
         }

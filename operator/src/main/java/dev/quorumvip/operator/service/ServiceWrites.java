@@ -37,7 +37,7 @@ record ServiceWrites(KubernetesClient client, ServicePolicy policy) {
             operations.add(
                     Map.of("op", "remove", "path", "/metadata/annotations/" + Marks.ASSIGNED.replace("/", "~1")));
         }
-        resource(service).patch(JSON_PATCH, json(operations.toArray()));
+        resource(Facts.key(service)).patch(JSON_PATCH, json(operations.toArray()));
     }
 
     /** Records its addresses in its annotation; refused with 409 if the Service has changed since it was read. */
@@ -65,19 +65,17 @@ record ServiceWrites(KubernetesClient client, ServicePolicy policy) {
         // VIP is the mode of traffic that reaches a node with the address as its destination.
         List<Map<String, String>> ingress =
                 addresses.stream().map(ip -> Map.of("ip", ip, "ipMode", "VIP")).toList();
-        resource(service)
+        resource(Facts.key(service))
                 .subresource("status")
                 .patch(JSON_PATCH, json(put("/status/loadBalancer", Map.of("ingress", ingress))));
         LOG.atInfo()
                 .addKeyValue("service", Facts.key(service))
                 .addKeyValue("addresses", addresses)
-                .log("the Service's status has its addresses");
+                .log("updated the addresses in the Service's status");
     }
 
-    private ServiceResource<Service> resource(Service service) {
-        return client.services()
-                .inNamespace(service.getMetadata().getNamespace())
-                .withName(service.getMetadata().getName());
+    private ServiceResource<Service> resource(ServiceKey key) {
+        return client.services().inNamespace(key.namespace()).withName(key.name());
     }
 
     /** Answers with what the API server has then. */
@@ -116,10 +114,7 @@ record ServiceWrites(KubernetesClient client, ServicePolicy policy) {
 
     /** Whether a Service is ours, asked of the API server itself. */
     boolean isOurs(ServiceKey key) {
-        Service service = client.services()
-                .inNamespace(key.namespace())
-                .withName(key.name())
-                .get();
+        Service service = resource(key).get();
         return service != null && policy.isOurs(service);
     }
 

@@ -61,19 +61,19 @@ final class Sharing {
         boolean local = service.healthPort().isPresent();
         if (local != other.healthPort().isPresent()) {
             return Optional.of("the Service '" + other.key().name()
-                    + "' shares the address, and has another externalTrafficPolicy");
+                    + "' uses the shared address with a different externalTrafficPolicy");
         }
         // One node has the address, so it must have endpoints of both.
         if (local && (service.selector().isEmpty() || !service.selector().equals(other.selector()))) {
             return Optional.of(
-                    "Services with externalTrafficPolicy Local share an address only if they have the same selector,"
-                            + " which this one and '" + other.key().name() + "' do not");
+                    "this Service and '" + other.key().name() + "' do not have the same selector. Services with"
+                            + " externalTrafficPolicy Local can share an address only if their selectors are equal and not empty");
         }
         return service.ports().stream()
                 .filter(other.ports()::contains)
                 .findFirst()
-                .map(port -> "the Service '" + other.key().name() + "' has port " + port
-                        + " of the address that they share");
+                .map(port -> "the Service '" + other.key().name() + "' already uses port " + port
+                        + " of the shared address");
     }
 
     /** Who asks for each group: the first of it that wishes an address, or else the first. */

@@ -109,17 +109,17 @@ final class Definitions {
             return Optional.empty();
         }
         TimingStatus run = timings.getFirst();
-        return Optional.of("spec.failover asks for " + text(wanted) + ", but the agents run " + run.profile()
+        return Optional.of("spec.failover requires " + text(wanted) + ", but the agents use " + run.profile()
                 + " (lease " + run.leaseMillis() + " ms, renewed every " + run.renewMillis()
-                + " ms): install them with that timing, or leave spec.failover out");
+                + " ms). Change the agents' timing, or remove spec.failover");
     }
 
     private static boolean fits(Failover wanted, TimingStatus timing) {
         if (wanted.profile() != null) {
             return word(wanted.profile()).equals(timing.profile());
         }
-        return Durations.millis(wanted.leaseDuration()).equals(Optional.of(timing.leaseMillis()))
-                && Durations.millis(wanted.renewInterval()).equals(Optional.of(timing.renewMillis()));
+        return SpecComparison.millis(wanted.leaseDuration()).equals(Optional.of(timing.leaseMillis()))
+                && SpecComparison.millis(wanted.renewInterval()).equals(Optional.of(timing.renewMillis()));
     }
 
     private static String text(Failover wanted) {

@@ -39,7 +39,9 @@ public final class FinalStatuses {
         if (vips.isEmpty() || hasSuccessor(namespace, identity)) {
             return;
         }
-        LOG.atInfo().addKeyValue("virtualips", vips.size()).log("no other replica runs: setting status to Unknown");
+        LOG.atInfo()
+                .addKeyValue("virtualips", vips.size())
+                .log("no other replica is running; setting the status of all VirtualIPs to Unknown");
         ExecutorService writers =
                 Executors.newFixedThreadPool(WRITES_AT_ONCE, Thread.ofVirtual().factory());
         List<Callable<Object>> writes = vips.stream()

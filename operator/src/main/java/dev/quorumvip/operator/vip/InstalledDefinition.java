@@ -36,7 +36,7 @@ final class InstalledDefinition {
         if (String.valueOf(failure.getMessage()).contains(UNKNOWN_FIELD) && !isOutdated()) {
             refusedAt = nanos.getAsLong();
             LOG.warn(
-                    "the VirtualIP CRD is older than the operator, so status is incomplete: apply the chart's crds directory");
+                    "the status is incomplete because the VirtualIP CRD is older than the operator. Apply the chart's crds directory");
         }
     }
 

@@ -42,9 +42,14 @@ record MoveRequests(EventPoster poster, InstantSource wall) {
     private void move(String name, String to, AgentApi agent) {
         try {
             agent.moveVip(name, to);
-            tell(name, to, false, "HandoverRequested", "asked to move to " + to);
+            tell(name, to, false, "HandoverRequested", "requested a move to " + to);
         } catch (AgentCallException e) {
-            tell(name, to, true, "MoveRefused", e.getMessage() + (e.lasting() ? "" : "; ask again"));
+            tell(
+                    name,
+                    to,
+                    true,
+                    "MoveRefused",
+                    e.getMessage() + (e.lasting() ? "" : "; set the annotation again to retry"));
         }
     }
 

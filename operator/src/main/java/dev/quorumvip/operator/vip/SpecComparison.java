@@ -1,14 +1,17 @@
 package dev.quorumvip.operator.vip;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorumvip.api.DurationText;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipSpec;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether two definitions mean the same. Agents return a definition in their own form: {@code 1s} for {@code
@@ -55,8 +58,17 @@ final class SpecComparison {
 
     private static String text(JsonNode value) {
         String text = value.asText();
-        Optional<Long> millis = Durations.millis(text);
+        Optional<Long> millis = millis(text);
         return millis.isPresent() ? millis.get() + "ms" : address(text);
+    }
+
+    /** A duration such as {@code 1.5s} in milliseconds; empty if the text is missing or something else. */
+    static Optional<Long> millis(@Nullable String text) {
+        try {
+            return Optional.ofNullable(text).map(DurationText::parse).map(Duration::toMillis);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     private static String address(String text) {

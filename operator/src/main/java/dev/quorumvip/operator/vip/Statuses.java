@@ -2,6 +2,7 @@ package dev.quorumvip.operator.vip;
 
 import dev.quorumvip.api.AddressConflictStatus;
 import dev.quorumvip.api.FailureTolerance;
+import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.TransitionTimes;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
@@ -30,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes a VirtualIP's status from what the agents report. It claims nothing that no quorum confirms. */
 final class Statuses {
+    /** Limits the size of a status. */
+    private static final int FINDINGS_SHOWN = 5;
+
     private Statuses() {}
 
     /**
@@ -50,7 +54,7 @@ final class Statuses {
                 .map(NodeStatus::name)
                 .toList();
         Map<String, Word> words = words(view, told, acceptance, programmed, nodes);
-        words.putIfAbsent(ConditionType.HEALTHY, Findings.of(vip.getMetadata().getName(), view));
+        words.putIfAbsent(ConditionType.HEALTHY, findings(vip.getMetadata().getName(), view));
         List<String> addresses =
                 told.map(VipStatus::addresses).orElse(vip.getSpec().addresses());
         long generation = vip.getMetadata().getGeneration();
@@ -160,7 +164,8 @@ final class Statuses {
     private static Word accepted(Acceptance acceptance) {
         return switch (acceptance) {
             case Acceptance.Accepted accepted -> Word.yes("Accepted", "");
-            case Acceptance.Told told -> Word.unknown("Pending", "the agents have accepted it");
+            case Acceptance.Told told ->
+                Word.unknown("Pending", "the agents have accepted the spec, but have not applied it yet");
             case Acceptance.Refused(String reason, String message) -> Word.no(reason, message);
             case Acceptance.Open(String message) -> Word.unknown("Pending", message == null ? "" : message);
         };
@@ -189,8 +194,9 @@ final class Statuses {
         if (programmed) {
             return Word.yes("Programmed", "");
         }
-        String message =
-                told.isPresent() ? "the agents still have another definition of it" : "the agents do not have it";
+        String message = told.isPresent()
+                ? "the agents still use a different definition of this VIP"
+                : "the agents have no definition of this VIP";
         return Word.no(acceptance instanceof Acceptance.Refused ? "NotAccepted" : "Pending", message);
     }
 
@@ -198,14 +204,14 @@ final class Statuses {
         if (told.isEmpty()) {
             return acceptance instanceof Acceptance.Refused(String reason, String message)
                     ? Word.no("NotAccepted", message)
-                    : Word.no("Pending", "the agents do not have it yet");
+                    : Word.no("Pending", "the agents have no definition of this VIP yet");
         }
         VipStatus status = told.get();
         return switch (status.state()) {
             case HELD -> Word.yes("Held", "");
-            case ASSIGNED -> Word.no("Binding", holder(status) + " is about to bind it");
-            case RELEASING -> Word.no("Moving", holder(status) + " is releasing it");
-            case UNKNOWN -> Word.unknown("QuorumLost", "nothing confirms where it is");
+            case ASSIGNED -> Word.no("Binding", holder(status) + " is about to bind the VIP");
+            case RELEASING -> Word.no("Moving", holder(status) + " is releasing the VIP");
+            case UNKNOWN -> Word.unknown("QuorumLost", "the holder cannot be confirmed without a quorum");
             case UNASSIGNED -> nowhere(status, nodes);
         };
     }
@@ -217,11 +223,11 @@ final class Statuses {
             return Word.no("AddressConflict", text(conflict));
         }
         if (Boolean.TRUE.equals(status.spec().paused())) {
-            return Word.no("Paused", "it is paused, so no node gets it");
+            return Word.no("Paused", "the VIP is paused, so it is not assigned to any node");
         }
         boolean eligible = nodes.stream().anyMatch(node -> Boolean.TRUE.equals(node.eligible()));
         if (eligible) {
-            return Word.no("Unassigned", "no node has it yet");
+            return Word.no("Unassigned", "no node holds the VIP yet");
         }
         Optional<String> common = commonReason(nodes);
         String why = nodes.stream()
@@ -229,7 +235,8 @@ final class Statuses {
                 .limit(8)
                 .collect(Collectors.joining("; "));
         return Word.no(
-                common.orElse("NoEligibleNode"), "no node can have it: " + (why.isEmpty() ? "there is none" : why));
+                common.orElse("NoEligibleNode"),
+                "no node is eligible to hold the VIP: " + (why.isEmpty() ? "the cluster has no nodes" : why));
     }
 
     /**
@@ -256,8 +263,30 @@ final class Statuses {
         return told.get().unable().stream()
                 .filter(unable -> unable.node().equals(holder.get()))
                 .findFirst()
-                .map(unable -> Word.no(Eligibility.camelCase(unable.reason()), holder.get() + " cannot serve it"))
+                .map(unable -> Word.no(Eligibility.camelCase(unable.reason()), holder.get() + " cannot serve the VIP"))
                 .orElse(Word.yes("Healthy", ""));
+    }
+
+    /** The condition {@code Healthy}: the agents' findings about a VIP, its nodes and the cluster. */
+    private static Word findings(String vip, QuorumView view) {
+        if (view.findings().isEmpty()) {
+            return Word.unknown("OlderAgents", "agents before 0.3.0 report no findings");
+        }
+        List<Finding> findings = view.findingsOf(vip);
+        if (findings.isEmpty()) {
+            return Word.yes("NoFindings", "");
+        }
+        String shown = findings.stream()
+                .limit(FINDINGS_SHOWN)
+                .map(finding -> finding.severity() + " [" + finding.subject() + "] " + finding.cause()
+                        + (finding.nextStep().isEmpty() ? "" : ". Next step: " + finding.nextStep()))
+                .collect(Collectors.joining("\n"));
+        return Word.no(
+                Eligibility.camelCase(findings.getFirst().code()),
+                shown
+                        + (findings.size() > FINDINGS_SHOWN
+                                ? "\nTo see all findings, run 'quorumvip status' in an agent Pod"
+                                : ""));
     }
 
     private static Word conflict(Optional<VipStatus> told) {
@@ -267,8 +296,9 @@ final class Statuses {
     }
 
     private static String text(AddressConflictStatus conflict) {
-        String remedy = conflict.remedy() == null ? "" : "; to remove it there: " + conflict.remedy();
-        return conflict.claimant() + " claims " + conflict.address() + ", noticed by " + conflict.node() + remedy;
+        String remedy =
+                conflict.remedy() == null ? "" : "; to remove the address from that machine: " + conflict.remedy();
+        return conflict.claimant() + " claims " + conflict.address() + ", detected by " + conflict.node() + remedy;
     }
 
     private static String holder(VipStatus status) {

@@ -88,10 +88,9 @@ final class SubnetWarnings {
                 .toList();
         if (!outside.isEmpty()) {
             String note = String.join(", ", outside) + " is bound to " + placement
-                    + ", which has no address in that subnet (it is in "
-                    + String.join(", ", own)
-                    + "). Correct the address, or set interfaceBySubnet: true in the VirtualIP or its"
-                    + " pool's template, so that only nodes in the subnet get it. If it is routed there, name the interface";
+                    + ", but that interface is only in " + String.join(", ", own)
+                    + ". Correct the address, or set interfaceBySubnet: true in the VirtualIP or in its pool's template."
+                    + " If the address is routed to this interface, set the field 'interface' instead";
             poster.tell(new Notice(
                     vip.getMetadata().getName(), key, true, "OutsideSubnet", "Reconcile", note, wall.instant()));
         }
@@ -112,7 +111,7 @@ final class SubnetWarnings {
             LOG.atDebug()
                     .addKeyValue("node", agent.node())
                     .addKeyValue("reason", e.getMessage())
-                    .log("subnets are not known");
+                    .log("cannot read the node's subnets");
             return Map.of();
         }
     }

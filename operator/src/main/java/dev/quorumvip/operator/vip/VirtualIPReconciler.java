@@ -105,16 +105,11 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
     /** The definitions that the agents accepted, by uid. They may return them in another form. */
     private final Map<String, VipSpec> accepted = new ConcurrentHashMap<>();
 
-    /** Definitions that were found to mean the same, by uid. A comparison is the slowest part of a reconciliation. */
-    private final Map<String, Equivalent> equivalent = new ConcurrentHashMap<>();
-
     /**
      * The status that each resource should have, by uid. After an outage, another replica may have written a different
      * one, and the watch reports that late. So any other status leads to a new reconciliation.
      */
     private final Map<String, VirtualIPStatus> due = new ConcurrentHashMap<>();
-
-    private record Equivalent(VipSpec wanted, VipSpec told) {}
 
     /**
      * @param watch has the agents' state
@@ -141,7 +136,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
                 .description("Reconciliations of VirtualIPs")
                 .register(metrics);
         this.written = Counter.builder("quorumvip.operator.status.writes")
-                .description("Statuses of VirtualIPs that were written")
+                .description("Number of VirtualIP status updates")
                 .register(metrics);
     }
 
@@ -283,7 +278,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
                     .orElse(new Acceptance.Open("the agents could not be reached yet"));
         }
         if (!isCompared(vip.getSpec().nodeExpressions(), view, told)) {
-            return new Acceptance.Open("nodes are being compared with spec.nodeExpressions");
+            return new Acceptance.Open("the operator is matching the nodes against spec.nodeExpressions");
         }
         Optional<Acceptance> refused = refusals.within(AFTER_REFUSAL, vip, nanos.getAsLong());
         if (refused.isPresent()) {
@@ -359,20 +354,8 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
     private boolean isProgrammed(VipStatus told, VirtualIP vip, VipSpec wanted) {
         return Statuses.belongs(told, vip)
                 && vip.getMetadata().getGeneration().equals(told.spec().ownerGeneration())
-                && (isSame(vip.getMetadata().getUid(), wanted, told.spec())
-                        || wanted.equals(accepted.get(vip.getMetadata().getUid())));
-    }
-
-    private boolean isSame(String uid, VipSpec wanted, VipSpec told) {
-        Equivalent both = new Equivalent(wanted, told);
-        if (both.equals(equivalent.get(uid))) {
-            return true;
-        }
-        boolean same = SpecComparison.isSame(wanted, told);
-        if (same) {
-            equivalent.put(uid, both);
-        }
-        return same;
+                && (wanted.equals(accepted.get(vip.getMetadata().getUid()))
+                        || SpecComparison.isSame(wanted, told.spec()));
     }
 
     private static Optional<Duration> again(Acceptance acceptance, QuorumView view) {
@@ -402,13 +385,14 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         String name = vip.getMetadata().getName();
         refusals.remove(vip);
         accepted.remove(vip.getMetadata().getUid());
-        equivalent.remove(vip.getMetadata().getUid());
+
         subnets.forget(vip);
         due.remove(vip.getMetadata().getUid());
         if (agentsGone(view)) {
             LOG.atWarn()
                     .addKeyValue("vip", name)
-                    .log("no agent has run for a minute: removing the VirtualIP without deleting it there");
+                    .log(
+                            "no agent has run for a minute; removing the VirtualIP's finalizer without deleting the VIP from the agents");
             return DeleteControl.defaultDelete();
         }
         Optional<AgentApi> agent = watch.source().map(agents::to);
@@ -425,7 +409,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
                 agent.get().deleteVip(name, Definitions.owner(vip));
                 LOG.atInfo()
                         .addKeyValue("vip", name)
-                        .log("VIP deleted; waiting until its addresses are off the network");
+                        .log("VIP deleted; waiting until its addresses are removed from the nodes");
                 if (agent.get().vip(name).isEmpty()) {
                     return DeleteControl.defaultDelete();
                 }
@@ -434,7 +418,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
             LOG.atDebug()
                     .addKeyValue("vip", name)
                     .addKeyValue("reason", e.getMessage())
-                    .log("not deleted yet");
+                    .log("the VIP could not be deleted yet");
         }
         return DeleteControl.noFinalizerRemoval().rescheduleAfter(DELETION_POLL.toMillis() / 10);
     }

@@ -37,12 +37,12 @@ class AddressRangeTest {
             value = {
                 "192.0.2.5|'192.0.2.5' is neither a CIDR nor a range",
                 "192.0.2.5/24|'192.0.2.5/24' is an address and not a network",
-                "192.0.2.0/33|'192.0.2.0/33' has a prefix of over 32",
+                "192.0.2.0/33|'192.0.2.0/33' has a prefix length greater than 32",
                 "192.0.2.9-192.0.2.5|'192.0.2.9-192.0.2.5' begins after its end",
                 "2001:db8::9-2001:db8::5|'2001:db8::9-2001:db8::5' begins after its end",
                 "192.0.2.9-2001:db8::5|'192.0.2.9-2001:db8::5' mixes address families",
-                "192.0.2.9-|'' is no IP address",
-                "192.0.02.9-192.0.2.10|'192.0.02.9' is no IP address",
+                "192.0.2.9-|'' is not an IP address",
+                "192.0.02.9-192.0.2.10|'192.0.02.9' is not an IP address",
                 "223.0.0.0-224.0.0.1|'223.0.0.0-224.0.0.1' contains invalid host addresses",
                 "0.0.0.0/0|'0.0.0.0/0' contains invalid host addresses"
             })
@@ -84,6 +84,6 @@ class AddressRangeTest {
                 "192.0.2.1 "
             })
     void takesNothingElseForAnAddress(String text) {
-        assertThatThrownBy(() -> Address.parse(text)).hasMessage("'" + text + "' is no IP address");
+        assertThatThrownBy(() -> Address.parse(text)).hasMessage("'" + text + "' is not an IP address");
     }
 }

@@ -152,7 +152,7 @@ class AllocationPlannerTest {
         assertRefused(
                 answer(pools, List.of(), web().wishing("192.0.2.1")),
                 Refusal.POOL_NOT_ALLOWED,
-                "192.0.2.1 is of the pool 'theirs', which is not for this Service");
+                "192.0.2.1 belongs to the pool 'theirs', which this Service is not allowed to use");
         assertGiven(answer(pools, List.of(claim("web", "192.0.2.1")), web()), "192.0.2.1");
         assertGiven(answer(pools, List.of(claim("web", "192.0.2.1")), web().wishing("192.0.2.1")), "192.0.2.1");
     }
@@ -209,7 +209,7 @@ class AllocationPlannerTest {
     void takesNothingFromAServiceForWhichThereIsNothingElse() {
         Allocation allocation = answer(List.of(), List.of(claim("web", "198.51.100.5")), web());
 
-        assertRefused(allocation, Refusal.NO_POOL, "no VirtualIPPool serves this Service automatically");
+        assertRefused(allocation, Refusal.NO_POOL, "no VirtualIPPool assigns addresses to this Service automatically");
         assertThat(allocation.addresses()).containsExactly(Address.parse("198.51.100.5"));
     }
 
@@ -298,31 +298,31 @@ class AllocationPlannerTest {
         assertRefused(
                 answer(pools, claims, web().wishing("203.0.113.1")),
                 Refusal.OUTSIDE_POOLS,
-                "203.0.113.1 is in no VirtualIPPool");
+                "203.0.113.1 is not in any VirtualIPPool");
         assertRefused(
                 answer(pools, claims, web().wishing("192.0.2.0")),
                 Refusal.OUTSIDE_POOLS,
-                "192.0.2.0 is in no VirtualIPPool");
+                "192.0.2.0 is not in any VirtualIPPool");
         assertRefused(
                 answer(pools, claims, web().wishing("198.51.100.1")),
                 Refusal.POOL_NOT_ALLOWED,
-                "198.51.100.1 is of the pool 'theirs', which is not for this Service");
+                "198.51.100.1 belongs to the pool 'theirs', which this Service is not allowed to use");
         assertRefused(
                 answer(pools, claims, web().wishing("192.0.2.3").from("theirs")),
                 Refusal.POOL_NOT_ALLOWED,
-                "the VirtualIPPool 'theirs' is not for this Service");
+                "this Service is not allowed to use the VirtualIPPool 'theirs'");
         assertRefused(
                 answer(pools, claims, web().wishing("192.0.2.3", "192.0.2.4")),
                 Refusal.INVALID_WISH,
-                "a Service has one IPv4 address at most");
+                "a Service can request only one IPv4 address");
         assertRefused(
                 answer(pools, claims, web().wishing("2001:db8::1")),
                 Refusal.INVALID_WISH,
-                "2001:db8::1 is asked for, but the Service has no IPv6");
+                "the Service requests 2001:db8::1, but its ipFamilies do not include IPv6");
         assertRefused(
                 answer(pools, claims, web().wishing("web.example")),
                 Refusal.INVALID_WISH,
-                "'web.example' is no IP address");
+                "'web.example' is not an IP address");
     }
 
     @Test
@@ -330,10 +330,14 @@ class AllocationPlannerTest {
         List<Pool> pools = List.of(onRequest(FOUR));
 
         assertRefused(
-                answer(pools, List.of(), web()), Refusal.NO_POOL, "no VirtualIPPool serves this Service automatically");
+                answer(pools, List.of(), web()),
+                Refusal.NO_POOL,
+                "no VirtualIPPool assigns addresses to this Service automatically");
         assertGiven(answer(pools, List.of(), web().from("four")), "192.0.2.1");
         assertRefused(
-                answer(pools, List.of(), web().from("five")), Refusal.NO_SUCH_POOL, "there is no VirtualIPPool 'five'");
+                answer(pools, List.of(), web().from("five")),
+                Refusal.NO_SUCH_POOL,
+                "the VirtualIPPool 'five' does not exist");
         assertGiven(
                 answer(
                         List.of(FOUR, pool("new", "198.51.100.0/24")),

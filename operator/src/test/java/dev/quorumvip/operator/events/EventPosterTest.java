@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.quorumvip.operator.PatientClient;
 import dev.quorumvip.operator.Samples;
-import io.fabric8.kubernetes.api.model.ObjectReferenceBuilder;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
@@ -128,11 +128,12 @@ class EventPosterTest {
         known.set(true);
 
         poster.tell(
-                new ObjectReferenceBuilder()
-                        .withKind("Service")
+                new ServiceBuilder()
+                        .withNewMetadata()
                         .withNamespace("broken")
                         .withName("web")
                         .withUid("1")
+                        .endMetadata()
                         .build(),
                 notice("web", "1", "AddressAssigned"));
         poster.tell(notice("web", "2", "FailedOver"));

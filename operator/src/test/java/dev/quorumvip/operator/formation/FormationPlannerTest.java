@@ -52,7 +52,8 @@ class FormationPlannerTest {
         assertThat(next(List.of(unformed(1), unformed(2), unformed(3), silent(4)), Optional.empty(), LONG))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        FormationStep.Wait.class, wait -> assertThat(wait.why()).startsWith("n4's agent runs"));
+                        FormationStep.Wait.class,
+                        wait -> assertThat(wait.why()).startsWith("the agent on n4 may already belong"));
     }
 
     @Test

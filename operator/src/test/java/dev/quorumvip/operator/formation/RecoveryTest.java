@@ -50,7 +50,8 @@ class RecoveryTest {
                 Optional.empty(),
                 List.of(),
                 3,
-                List.of(sights));
+                List.of(sights),
+                Optional.empty());
         return new Recovery(
                         store, agents, (about, notice) -> events.add(notice.note()), () -> 0, InstantSource.system())
                 .advance(view);
@@ -93,7 +94,7 @@ class RecoveryTest {
         store.annotate(Recovery.REQUEST, "true");
         assertThat(advance(Samples.member(1, CLUSTER))).isFalse();
         assertThat(agents.asked).isEmpty();
-        assertThat(events).singleElement().asString().contains("must be the id of the cluster, " + CLUSTER);
+        assertThat(events).singleElement().asString().contains("must be the cluster id " + CLUSTER);
     }
 
     @Test

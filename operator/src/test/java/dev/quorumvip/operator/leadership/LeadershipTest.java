@@ -182,7 +182,7 @@ class LeadershipTest {
         await().atMost(LIMIT).until(leadership::leads);
         assertThat(leadership.trouble()).isEmpty();
         acting.set(false);
-        assertThat(leadership.trouble()).contains("it leads, but has stopped working");
+        assertThat(leadership.trouble()).contains("this replica is the leader, but has stopped working");
     }
 
     @Test

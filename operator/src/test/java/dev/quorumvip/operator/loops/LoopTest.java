@@ -15,14 +15,15 @@ class LoopTest {
     private final AtomicLong nanos = new AtomicLong();
     private final AtomicInteger turns = new AtomicInteger();
     private final Semaphore more = new Semaphore(0);
-    private final Loop loop = new Loop("test", this::turn, nanos::get);
-
-    private void turn() throws InterruptedException {
-        more.acquire();
-        if (turns.incrementAndGet() == 3) {
-            throw new IllegalStateException("what a test expects");
+    private final Loop loop = new Loop("test", nanos::get) {
+        @Override
+        protected void turn() throws InterruptedException {
+            more.acquire();
+            if (turns.incrementAndGet() == 3) {
+                throw new IllegalStateException("what a test expects");
+            }
         }
-    }
+    };
 
     @AfterEach
     void close() {

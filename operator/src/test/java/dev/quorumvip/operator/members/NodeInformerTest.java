@@ -13,12 +13,12 @@ class NodeInformerTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', nullValues = "-", textBlock = """
             spec: {}                                                                   | -
-            status: {conditions: [{type: Ready, status: 'False', message: node is shutting down}]} | its machine shuts down
-            status: {conditions: [{type: Ready, status: 'False', message: '[container runtime is down, node is shutting down]'}]} | its machine shuts down
+            status: {conditions: [{type: Ready, status: 'False', message: node is shutting down}]} | the node is shutting down
+            status: {conditions: [{type: Ready, status: 'False', message: '[container runtime is down, node is shutting down]'}]} | the node is shutting down
             status: {conditions: [{type: Ready, status: 'False', message: container runtime is down}]} | -
             status: {conditions: [{type: Ready, status: 'False'}]}                 | -
             spec: {unschedulable: true}                                            | -
-            spec: {taints: [{key: ToBeDeletedByClusterAutoscaler, effect: NoSchedule}]} | its node has the taint ToBeDeletedByClusterAutoscaler
+            spec: {taints: [{key: ToBeDeletedByClusterAutoscaler, effect: NoSchedule}]} | the node has the taint ToBeDeletedByClusterAutoscaler
             """)
     void knowsWhyANodeLeaves(String node, String why) {
         Node read = YAML.unmarshal("metadata: {name: n1}\n" + node, Node.class);

@@ -28,7 +28,7 @@ class NodeMembershipPlannerTest {
     }
 
     private static NodeFacts leaving(int number) {
-        return new NodeFacts("n" + number, Map.of("zone", "a"), Optional.of("its node is being deleted"));
+        return new NodeFacts("n" + number, Map.of("zone", "a"), Optional.of("the node is being deleted"));
     }
 
     private static long at(Duration time) {
@@ -68,7 +68,7 @@ class NodeMembershipPlannerTest {
         assertThat(next(List.of(member(1, MARKED, false, true)), List.of(leaving(1)), BOTH, 0))
                 .containsExactly(
                         new MemberStep.Label("n1", DRAINED_BY_US, List.of()),
-                        new MemberStep.Drain("n1", "its node is being deleted"));
+                        new MemberStep.Drain("n1", "the node is being deleted"));
     }
 
     @Test
@@ -93,7 +93,7 @@ class NodeMembershipPlannerTest {
         assertThat(next(members, List.of(node(1)), one, at(NodeMembershipPlanner.NODE_GONE.minusNanos(1))))
                 .isEmpty();
         assertThat(next(members, List.of(node(1)), one, at(NodeMembershipPlanner.NODE_GONE)))
-                .containsExactly(new MemberStep.Remove("n2", "its node was deleted"));
+                .containsExactly(new MemberStep.Remove("n2", "the node was deleted"));
     }
 
     @Test
@@ -102,7 +102,7 @@ class NodeMembershipPlannerTest {
         assertThat(next(members, List.of(node(1)), BOTH, 0))
                 .containsExactly(
                         new MemberStep.Label("n2", DRAINED_BY_US, List.of()),
-                        new MemberStep.Drain("n2", "its node was deleted"));
+                        new MemberStep.Drain("n2", "the node was deleted"));
     }
 
     @Test
@@ -136,7 +136,7 @@ class NodeMembershipPlannerTest {
         assertThat(next(members, List.of(node(2)), List.of(), at(NodeMembershipPlanner.NODE_GONE)))
                 .isEmpty();
         assertThat(next(members, List.of(node(2)), List.of(), at(NodeMembershipPlanner.AGENT_GONE)))
-                .containsExactly(new MemberStep.Remove("n2", "its node has no agent any more"));
+                .containsExactly(new MemberStep.Remove("n2", "the node no longer runs an agent"));
     }
 
     @Test

@@ -220,7 +220,7 @@ class QuorumWatchTest {
         QuorumWatch watch = watch();
         QuorumView view = awaitView(
                 watch,
-                seen -> seen.detail().contains("n1 waits for an instruction")
+                seen -> seen.detail().contains("n1 is waiting for the operator")
                         && seen.detail().contains("n3: cannot reach"));
         assertThat(view.reach()).isEqualTo(Reach.UNFORMED);
     }
@@ -230,7 +230,7 @@ class QuorumWatchTest {
         agents.known = false;
         agents.vanish();
         QuorumWatch watch = watch();
-        QuorumView view = awaitView(watch, seen -> seen.detail().contains("could not be listed yet"));
+        QuorumView view = awaitView(watch, seen -> seen.detail().contains("have not been listed yet"));
         assertThat(view.reach()).isEqualTo(Reach.UNREACHABLE);
         agents.known = true;
         awaitView(watch, seen -> seen.reach() == Reach.NO_AGENTS);

@@ -93,7 +93,7 @@ class SecretKeeperTest {
         client.secrets().inNamespace("vips").withName("agent").delete();
         assertThatThrownBy(() -> keeper().keep())
                 .isInstanceOf(KubernetesClientException.class)
-                .hasMessageContaining("delete that one too");
+                .hasMessageContaining("Delete the operator's TLS Secret too");
     }
 
     @Test

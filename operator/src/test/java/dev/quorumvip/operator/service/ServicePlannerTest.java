@@ -122,7 +122,7 @@ class ServicePlannerTest {
                         new ServiceStep.Tell(
                                 false,
                                 "AddressAssigned",
-                                "192.0.2.1 of the VirtualIPPool 'main', by the VirtualIP '" + VIP + "'"));
+                                "assigned 192.0.2.1 from the VirtualIPPool 'main' (VirtualIP '" + VIP + "')"));
     }
 
     @Test
@@ -149,7 +149,7 @@ class ServicePlannerTest {
     }
 
     private static final ServiceStep.Tell IN_USE =
-            new ServiceStep.Tell(true, "AddressConflict", "02:00:00:00:00:09 has 192.0.2.1 already");
+            new ServiceStep.Tell(true, "AddressConflict", "02:00:00:00:00:09 already uses 192.0.2.1");
 
     @Test
     void warnsOfAnAddressThatAnotherMachineHasAndTakesTheNextOneWhenThatStaysSo() {
@@ -361,7 +361,7 @@ class ServicePlannerTest {
                 .containsExactly(new ServiceStep.Tell(
                         true,
                         "AddressOutsidePools",
-                        "203.0.113.5 is in no VirtualIPPool; the Service keeps 192.0.2.1 until then"));
+                        "203.0.113.5 is not in any VirtualIPPool; the Service keeps 192.0.2.1 for now"));
     }
 
     @Test
@@ -506,7 +506,7 @@ class ServicePlannerTest {
                 .containsExactly(new ServiceStep.Tell(
                         true,
                         "AddressNotShared",
-                        "the Service 'other' has port 53/UDP of the address that they share"));
+                        "the Service 'other' already uses port 53/UDP of the shared address"));
 
         String deleted = HELD + SHARED + ", deletionTimestamp: \"2026-01-01T12:00:00Z\"";
         assertThat(next(web(deleted, tcp, "192.0.2.1"), another(web, "other", udp)))
