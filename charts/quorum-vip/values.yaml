@@ -1,52 +1,54 @@
-# README.md explains every value. values.schema.json refuses impossible ones.
+# README.md describes the values. Helm validates them against values.schema.json.
 
 nameOverride: ""
 fullnameOverride: ""
 
 image:
   repository: ghcr.io/quorum-vip/quorum-vip
-  # The chart's appVersion if empty. A digest, sha256:…, wins over it.
+  # An empty tag means the chart's appVersion. A digest (sha256:…) takes precedence over the tag.
   tag: ""
   digest: ""
   pullPolicy: IfNotPresent
   pullSecrets: []
 
 agent:
-  # The interface for virtual IPs that name none. auto: on each node the one with the node's own address. With a name, the agent
-  # does not start on nodes that lack this interface.
+  # The default interface for virtual IPs. auto selects the interface that carries the node's own address. If you name
+  # an interface, the agent does not start on nodes that lack that interface.
   interface: auto
-  # Ports of the node: TCP and UDP between the agents, and HTTPS for the operator.
+  # Host ports. The agents talk to each other on clusterPort (TCP and UDP). The operator connects to restPort (HTTPS).
   clusterPort: 8800
   restPort: 9900
-  # The agent's data on the node. Never share this directory, and never restore it from a backup.
+  # The agent's data directory on the node. Never share this directory, and never restore it from a backup.
   dataDirectory: /var/lib/quorumvip
   # Whether the nodes' addresses (status.hostIP) are IPv6.
   ipv6: false
   failoverProfile: balanced
   kernelFence: auto
-  # How many agents vote at most; odd. All agents hold virtual IPs.
+  # The maximum number of voters. Must be odd. Agents that do not vote can still hold virtual IPs.
   maxVoters: 5
   zoneLabel: topology.kubernetes.io/zone
   allowExecChecks: false
-  # Whether the agent sees the node's processes. Health checks of the kind process need that.
+  # Whether the agent can see the node's processes. Required for process health checks.
   hostPID: false
   logFormat: json
   logLevel: info
-  # The nodes that run an agent: by default all of them, control planes too.
+  # The nodes that run an agent. By default, agents run on all Linux nodes, including control plane nodes.
   nodeSelector:
     kubernetes.io/os: linux
   tolerations:
     - operator: Exists
   affinity: {}
-  # An upgrade that takes the agent off half of the voters or more is refused, with the safe order. true skips that check.
+  # The chart refuses an upgrade that would remove the agent from at least half of the voters. Set to true to skip this
+  # check.
   allowRemovingVoters: false
-  # {type: spc_t} on nodes with SELinux in enforcing mode, where the agent may not use its directory otherwise.
+  # If SELinux is enforcing, set this to {type: spc_t}. Otherwise the agent cannot write to its data directory.
   seLinuxOptions: {}
   priorityClassName: system-node-critical
-  # How many agents an update stops at once. With 1, each hands its virtual IPs over first, and a majority of the voters stays.
+  # The number of agents that a rolling update stops at the same time. With 1, each agent hands over its virtual IPs
+  # first, and a majority of the voters keeps running.
   maxUnavailable: 1
-  # How long an agent must be ready before an update goes on to the next node. That node may hand its virtual IPs to this one,
-  # which is quick only once the agent has warmed up.
+  # How long an agent must be ready before a rolling update continues. The delay lets the new agent warm up, so that it
+  # can quickly take over the next node's virtual IPs.
   minReadySeconds: 10
   terminationGracePeriodSeconds: 20
   resources:
@@ -62,10 +64,11 @@ agent:
 
 operator:
   replicas: 2
-  # How many agents found the cluster; odd. The others join. With fewer nodes, the largest odd number of them founds it.
+  # The number of agents that found the cluster. Must be odd. The other agents join afterwards. If there are not enough
+  # nodes, the operator uses the largest possible odd number.
   founders: 3
-  # true: use the node's own network, for clusters whose Pod network needs a virtual IP to start. Two replicas then need two
-  # nodes, so set replicas to 1 in a cluster of one node.
+  # Set to true if the Pod network needs a virtual IP to start. Each replica then needs its own node, so set replicas to
+  # 1 in a single-node cluster.
   hostNetwork: false
   httpPort: 8080
   logFormat: json
@@ -84,7 +87,7 @@ operator:
       operator: Exists
       effect: NoExecute
       tolerationSeconds: 30
-  # Empty: spread the replicas over nodes if possible.
+  # If empty, the replicas are spread across nodes where possible.
   affinity: {}
   priorityClassName: system-cluster-critical
   resources:
@@ -96,15 +99,16 @@ operator:
   podAnnotations: {}
   podLabels: {}
   extraEnv: []
-  # Virtual IPs fail over without the operator. With a budget, the last node that can run it cannot be drained.
+  # A budget is optional, because virtual IPs fail over without the operator. With a budget, you cannot drain the last
+  # node that can run the operator.
   podDisruptionBudget:
     enabled: false
   serviceAccount:
-    # If empty, the chart makes one.
+    # If empty, the chart creates a service account.
     name: ""
     annotations: {}
 
-# VirtualIPPools, each name with its spec. For example: {lan: {addresses: [192.0.2.100-192.0.2.120]}}
+# The VirtualIPPools to create, as a map from name to spec. For example: {lan: {addresses: [192.0.2.100-192.0.2.120]}}
 pools: {}
 
 # Whether helm template prints the CRDs. Set it to false if your tool adds the directory crds/ itself and rejects duplicates.
@@ -112,27 +116,30 @@ renderCrds: true
 
 # Services of type LoadBalancer.
 services:
-  # Whether those without a loadBalancerClass get addresses too. No other load balancer may serve them then.
+  # Whether to assign addresses to Services that have no loadBalancerClass. If true, no other load balancer may serve
+  # those Services.
   withoutClass: false
-  # Whether addresses of new ones keep off nodes with the label node.kubernetes.io/exclude-from-external-load-balancers.
+  # If true, the addresses of new Services are not placed on nodes with the label
+  # node.kubernetes.io/exclude-from-external-load-balancers.
   honourExcludeLabel: true
-  # Whether other machines reach only the ports of a new Service at its address, and not what else listens on the node.
+  # If true, only the Service's own ports are reachable at the address of a new Service.
   portsOnly: true
-  # Networks to which Pods keep their own address though their Service has the label quorumvip.io/egress. Those of nodes and their
-  # Pods, as far as the nodes' podCIDRs name them, are always among them.
+  # Destination networks that are exempt from source NAT for Services with the label quorumvip.io/egress. The nodes'
+  # addresses and podCIDRs are always exempt.
   egressExcept: []
 
-# BIRD beside each agent announces the virtual IPs with advertise: Route. It runs if there are peers.
+# If you configure peers, BIRD runs in each agent's Pod. BIRD announces the virtual IPs that have advertise set to
+# Route.
 bgp:
   # The routers' addresses.
   peers: []
-  # The nodes' and the routers' AS numbers. Equal ones mean iBGP.
+  # The AS numbers of the nodes and of the routers. If the numbers are equal, the sessions use iBGP.
   localAs: 0
   peerAs: 0
-  # A Secret of yours with the key `password`, for TCP MD5.
+  # The name of an existing Secret with the TCP MD5 password under the key `password`.
   passwordSecret: ""
   bfd: false
-  # bin/image --bird builds it. image.pullPolicy and image.pullSecrets apply.
+  # Build this image with bin/image --bird. image.pullPolicy and image.pullSecrets also apply to this image.
   image:
     repository: ghcr.io/quorum-vip/quorum-vip-bird
     tag: ""
@@ -146,31 +153,34 @@ bgp:
 
 # The secret that encrypts the agents' UDP datagrams.
 clusterSecret:
-  # A Secret of yours with the key `secret`, at least 16 bytes. If empty, the operator makes a random one, once.
+  # The name of an existing Secret with at least 16 bytes under the key `secret`. If empty, the operator generates a
+  # random secret.
   existingSecret: ""
 
 tls:
-  # helm: the operator makes certificates of a CA of its own, once. cert-manager: cert-manager makes and renews them. existing: you do.
+  # The source of the certificates. With helm, the operator creates a CA and the certificates once. With cert-manager,
+  # cert-manager issues and renews the certificates. With existing, you provide the certificates.
   mode: helm
   helm:
     validityDays: 3650
   certManager:
-    # A CA issuer that signs for quorum-vip alone. If empty, the chart makes one.
+    # A CA issuer that is used only for quorum-vip. If empty, the chart creates an issuer.
     issuerRef: {}
     duration: 2160h
     renewBefore: 720h
   existing:
-    # Secrets of type kubernetes.io/tls with tls.crt, tls.key and ca.crt, for the DNS names agent.quorumvip and operator.quorumvip.
+    # The names of two kubernetes.io/tls Secrets, each with tls.crt, tls.key and ca.crt. The certificates must contain
+    # the DNS names agent.quorumvip and operator.quorumvip respectively.
     agentSecret: ""
     operatorSecret: ""
 
 metrics:
-  # Prometheus Operator's PodMonitor for agents and operator.
+  # A Prometheus Operator PodMonitor that scrapes the agents and the operator.
   podMonitor:
     enabled: false
     interval: 15s
     labels: {}
-  # Alerts.
+  # A PrometheusRule with alerts.
   prometheusRule:
     enabled: false
     labels: {}
@@ -180,6 +190,7 @@ metrics:
     labels:
       grafana_dashboard: "1"
 
-# For the operator. NetworkPolicies do not apply to agents, which use their nodes' network; README.md says what a firewall must allow.
+# A NetworkPolicy for the operator. NetworkPolicies do not apply to the agents, because the agents use the host network.
+# README.md lists the firewall rules for the agents.
 networkPolicy:
   enabled: false

@@ -22,8 +22,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: {{ `The agent {{ $labels.node }} does not answer` | quote }}
-            description: The node holds no virtual IP while its agent is down. If it votes, the quorum survives one loss fewer.
+            summary: {{ `The agent on {{ $labels.node }} is unreachable` | quote }}
+            description: The node cannot hold virtual IPs while its agent is down. If the node is a voter, the cluster can survive fewer failures.
         # The alerts on the agents' metrics end when the last agent stops answering.
         - alert: QuorumVipAllAgentsDown
           expr: absent(quorumvip_quorum)
@@ -31,8 +31,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: No agent answers
-            description: Either all agents are down and no virtual IP is served, or Prometheus cannot scrape them.
+            summary: No agent is reachable
+            description: Either all agents are down, or Prometheus cannot scrape the agents. If all agents are down, no virtual IP is served.
         - alert: QuorumVipNoQuorum
           expr: max(quorumvip_quorum) == 0
           for: 10s
@@ -40,7 +40,7 @@ spec:
             severity: critical
           annotations:
             summary: No agent reaches a majority of the voters
-            description: No virtual IP is served, except those with onQuorumLoss Keep. Bring the voters' nodes back, with their data directories.
+            description: Only virtual IPs with onQuorumLoss set to Keep are still served. Restart the failed voters with their existing data directories.
         # Agents that do not vote, or have no quorum, report NaN, which max ignores.
         - alert: QuorumVipSurvivesNoFailure
           expr: max(quorumvip_failure_tolerance) == 0
@@ -48,23 +48,23 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: The cluster survives no further failure
-            description: One more lost node can stop all virtual IPs. The condition FaultTolerant of any VirtualIP says what to do.
+            summary: The cluster cannot survive another failure
+            description: If one more node fails, all virtual IPs may go down. For advice, see the FaultTolerant condition of any VirtualIP.
         - alert: QuorumVipNodeWithoutQuorum
           expr: quorumvip_quorum == 0 and on() max(quorumvip_quorum) == 1
           for: 1m
           labels:
             severity: warning
           annotations:
-            summary: {{ `The agent {{ $labels.node }} reaches no majority, though others do` | quote }}
-            description: This node is cut off from the others on the cluster port.
+            summary: {{ `The agent on {{ $labels.node }} cannot reach a majority of the voters` | quote }}
+            description: The other agents still have a quorum. Check that this node can reach the other nodes on the cluster port.
         - alert: QuorumVipLeaseKeepsExpiring
           expr: increase(quorumvip_lease_expiries_total[15m]) > 2
           labels:
             severity: warning
           annotations:
-            summary: {{ `The lease of {{ $labels.node }} expires again and again` | quote }}
-            description: Its virtual IPs are interrupted each time. The node or the network stalls for longer than a lease. Choose a slower failover profile.
+            summary: {{ `The lease of {{ $labels.node }} expires repeatedly` | quote }}
+            description: Each expiry interrupts the node's virtual IPs. The node or the network stalls for longer than the lease duration. Choose a slower failover profile.
         - alert: QuorumVipWithoutHolder
           expr: max by (vip) (quorumvip_vip_holder) == 0
           for: 10s
@@ -72,29 +72,29 @@ spec:
             severity: critical
           annotations:
             summary: {{ `No node holds the virtual IP {{ $labels.vip }}` | quote }}
-            description: {{ `kubectl describe vip {{ $labels.vip }} says why.` | quote }}
+            description: {{ `To see the reason, run kubectl describe vip {{ $labels.vip }}.` | quote }}
         - alert: QuorumVipTwoHolders
           expr: sum by (vip) (quorumvip_vip_holder) > 1
           for: 1m
           labels:
             severity: critical
           annotations:
-            summary: {{ `{{ $value }} nodes say that they hold {{ $labels.vip }}` | quote }}
-            description: If it lasts only an instant, the nodes were scraped at different moments. With onQuorumLoss Keep it may last for as long as the quorum is lost.
+            summary: {{ `{{ $value }} nodes report that they hold {{ $labels.vip }}` | quote }}
+            description: If the alert is brief, the nodes were scraped at different times. If onQuorumLoss is Keep, two nodes may hold the virtual IP until the quorum returns.
         - alert: QuorumVipKeptWithoutQuorum
           expr: quorumvip_vip_kept_without_quorum == 1
           labels:
             severity: critical
           annotations:
             summary: {{ `{{ $labels.node }} keeps {{ $labels.vip }} without a quorum` | quote }}
-            description: Another node may have it as well.
+            description: Another node may be serving the same virtual IP.
         - alert: QuorumVipConflict
           expr: increase(quorumvip_conflicts_total[5m]) > 0
           labels:
             severity: critical
           annotations:
-            summary: {{ `{{ $labels.node }} noticed a conflict over an address: {{ $labels.kind }}` | quote }}
-            description: Another machine uses a virtual IP. The condition AddressConflict of the resource has its MAC.
+            summary: {{ `{{ $labels.node }} detected an address conflict: {{ $labels.kind }}` | quote }}
+            description: Another machine uses a virtual IP. The AddressConflict condition of the VirtualIP shows that machine's MAC address.
         - alert: QuorumVipFenceNotArmed
           expr: quorumvip_fence_layer_armed{layer="nftables"} == 0
           for: 5m
@@ -102,15 +102,15 @@ spec:
             severity: info
           annotations:
             summary: {{ `The kernel fence of {{ $labels.node }} does not work` | quote }}
-            description: Failover after a crash takes about 2.6 s instead of 0.6 s for virtual IPs of this node.
+            description: If this node crashes, its virtual IPs take about 2.6 s to fail over instead of 0.6 s.
         - alert: QuorumVipSecretsDiffer
           expr: increase(quorumvip_datagrams_dropped_total{reason="bad_seal"}[5m]) > 10
           for: 5m
           labels:
             severity: warning
           annotations:
-            summary: {{ `{{ $labels.node }} gets datagrams with another cluster secret` | quote }}
-            description: Agents with different secrets do not hear each other.
+            summary: {{ `{{ $labels.node }} receives datagrams that use a different cluster secret` | quote }}
+            description: Agents with different secrets cannot communicate with each other.
         - alert: QuorumVipCertificateExpires
           expr: quorumvip_tls_certificate_expiry_timestamp_seconds - time() < {{ $days }} * 86400
           for: 1h
@@ -118,7 +118,7 @@ spec:
             severity: warning
           annotations:
             summary: {{ `The certificate of {{ $labels.node }}'s agent expires in {{ $value | humanizeDuration }}` | quote }}
-            description: Agents without a valid certificate are refused. The chart's README says how to renew it.
+            description: Agents without a valid certificate are refused. The chart's README explains how to renew the certificate.
         - alert: QuorumVipOperatorCertificateExpires
           expr: quorumvip_operator_tls_expiry_seconds - time() < {{ $days }} * 86400
           for: 1h
@@ -126,7 +126,7 @@ spec:
             severity: warning
           annotations:
             summary: {{ `The operator's certificate expires in {{ $value | humanizeDuration }}` | quote }}
-            description: Agents refuse an operator without a valid certificate. The chart's README says how to renew it.
+            description: Agents refuse an operator without a valid certificate. The chart's README explains how to renew the certificate.
         - alert: QuorumVipPoolExhausted
           expr: quorumvip_operator_pool_free_addresses == 0
           for: 5m
@@ -134,13 +134,13 @@ spec:
             severity: info
           annotations:
             summary: {{ `The VirtualIPPool {{ $labels.pool }} has no {{ $labels.family }} address left` | quote }}
-            description: Further Services of type LoadBalancer wait for an address, unless another pool has some.
+            description: New Services of type LoadBalancer stay pending unless another pool has free addresses.
         - alert: QuorumVipOperatorDown
           expr: absent(quorumvip_operator_reconciles_total)
           for: 5m
           labels:
             severity: warning
           annotations:
-            summary: No operator answers
-            description: Virtual IPs are served and fail over all the same; changes to VirtualIP resources wait.
+            summary: No operator replica is reachable
+            description: Virtual IPs are still served and can still fail over. Changes to VirtualIP resources take effect when the operator returns.
 {{- end }}

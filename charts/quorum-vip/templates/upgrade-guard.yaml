@@ -33,7 +33,7 @@ of the others at the same time, so the quorum could be lost for good. Without a 
 {{- end }}
 {{- if and $leaving (or (ge (mul 2 $lost) (len $voters)) (get $roster "votersChanging")) }}
 {{- $nodes := join " " $leaving }}
-{{- $lines := list (printf "this upgrade would stop the agents on %s at once, and could lose the quorum (voters: %s). Nothing was changed. The safe order:" (join ", " $leaving) (join ", " $voters | default "unknown")) }}
+{{- $lines := list (printf "this upgrade would stop the agents on %s at once, and could lose the quorum (voters: %s). Nothing was changed. To upgrade safely, follow these steps:" (join ", " $leaving) (join ", " $voters | default "unknown")) }}
 {{- if not $voters }}
 {{- $lines = append $lines "- First upgrade without this change, and wait until the agents have a quorum." }}
 {{- end }}
@@ -41,7 +41,7 @@ of the others at the same time, so the quorum could be lost for good. Without a 
 {{- $lines = append $lines "- No agent would stay. First upgrade with values that select both the old and the new nodes." }}
 {{- end }}
 {{- $lines = append $lines (printf "- kubectl annotate --overwrite node %s quorumvip.io/drain=always" $nodes) }}
-{{- $lines = append $lines "- Repeat this upgrade. It is refused until the votes have moved, which takes a few seconds." }}
+{{- $lines = append $lines "- Repeat this upgrade. The upgrade is refused until other nodes have become voters, which takes a few seconds." }}
 {{- $lines = append $lines (printf "- kubectl annotate node %s quorumvip.io/drain-" $nodes) }}
 {{- $lines = append $lines "To skip this check: --set agent.allowRemovingVoters=true" }}
 {{- fail (join "\n" $lines) }}
