@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** VIPs whose address lifetimes are extended together.  */
+/** VIPs whose address lifetimes are extended together. */
 final class LifetimeBatch {
     private static final int CAPACITY = 100;
 

@@ -87,8 +87,8 @@ record ReturnPath(
 
     /** @param way the way by which replies leave instead */
     String insteadOf(String way) {
-        return "what virtual IP " + vip + " answers "
-                + gateway.map(ip -> "by its gateway " + IpText.of(ip)).orElse("to its subnet")
-                + " should leave by " + link.name() + ", and leaves by " + way;
+        return "replies from virtual IP " + vip + " "
+                + gateway.map(ip -> "via its gateway " + IpText.of(ip)).orElse("to its subnet")
+                + " should leave through " + link.name() + ", but leave through " + way;
     }
 }
