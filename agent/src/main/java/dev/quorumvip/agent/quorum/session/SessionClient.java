@@ -375,6 +375,9 @@ public final class SessionClient {
         if (current == null || !current.session().equals(ack.session())) {
             return RoundResult.IRRELEVANT;
         }
+        // As soon as the lease is valid, catchesUp() takes the newest index as its target. That must include this
+        // ack's.
+        newestIndexHeard = Math.max(newestIndexHeard, ack.known().appliedIndex());
         long marginBefore = current.remainingAt(now);
         RoundResult result = current.acknowledged(voter, ack.round(), ack.version());
         if (result == RoundResult.CONFIRMED || result == RoundResult.PROBE_ANSWERED) {

@@ -55,6 +55,9 @@ final class SessionBench implements SessionClient.Events, AutoCloseable {
     /** The calls of {@link SessionClient.Events}, in order. */
     final List<String> told = new ArrayList<>();
 
+    /** Runs inside {@link SessionClient.Events#confirmed}. */
+    Runnable whenConfirmed = () -> {};
+
     private final SessionClient client;
 
     SessionBench() {
@@ -172,6 +175,7 @@ final class SessionBench implements SessionClient.Events, AutoCloseable {
 
     @Override
     public void confirmed(Duration roundTrip, Duration marginLeft) {
+        whenConfirmed.run();
         told.add("confirmed");
     }
 

@@ -22,6 +22,7 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.RefusalCause;
 import dev.quorumvip.agent.testkit.Outgoing;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -465,6 +466,22 @@ class SessionClientTest {
         bench.log.append(new Command.AddMember(D, "d", address(D)));
         bench.learn(bench.known(before + 9, 1));
         assertThat(bench.client().catchesUp()).as("the log goes on").isFalse();
+    }
+
+    @Test
+    void catchesUpWithTheIndexInTheAckThatCompletesTheFirstMajority() {
+        // The holder asks this whenever a round is confirmed.
+        List<Boolean> catchingUp = new ArrayList<>();
+        bench.whenConfirmed = () -> catchingUp.add(bench.client().catchesUp());
+        bench.open();
+        bench.disk();
+
+        bench.ack(B, 1, bench.known(bench.log.applied().index() + 1, 1));
+
+        assertThat(catchingUp).containsExactly(true);
+        assertThat(bench.client().catchesUp()).isTrue();
+        bench.log.append(new Command.AddMember(D, "d", address(D)));
+        assertThat(bench.client().catchesUp()).isFalse();
     }
 
     @Test
