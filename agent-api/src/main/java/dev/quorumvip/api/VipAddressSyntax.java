@@ -114,7 +114,7 @@ public final class VipAddressSyntax {
             throw refuse(
                     ProblemReason.SCOPED_ADDRESS,
                     text,
-                    "an IPv6 zone is not allowed: remove it, and name the interface");
+                    "an IPv6 zone is not allowed. Remove the zone and set the interface instead");
         }
         Matcher matcher = COLONS.matcher(text);
         if (!matcher.matches() || FIVE_DIGITS.matcher(matcher.group(1)).find()) {
@@ -128,14 +128,14 @@ public final class VipAddressSyntax {
             throw refuse(
                     ProblemReason.NOT_CIDR,
                     text,
-                    literal + " is not an IPv6 address; expected one such as 2001:db8::5/64");
+                    literal + " is not an IPv6 address; expected an address such as 2001:db8::5/64");
         }
         // The JDK makes an IPv4 address of ::ffff:192.0.2.1 (RFC 4291 section 2.5.5.2).
         if (ip instanceof Inet4Address) {
             throw refuse(
                     ProblemReason.IPV4_MAPPED_ADDRESS,
                     text,
-                    "an IPv4 address in IPv6 form; write " + ip.getHostAddress());
+                    "this is an IPv4 address in IPv6 form; write " + ip.getHostAddress());
         }
         return ip;
     }
@@ -185,9 +185,9 @@ public final class VipAddressSyntax {
         } else if (ip.getHostAddress().equals("255.255.255.255")) {
             throw refuse(ProblemReason.BROADCAST_ADDRESS, text, "255.255.255.255 is the limited broadcast address");
         } else if (first == 0) {
-            throw refuse(ProblemReason.THIS_NETWORK, text, "0.0.0.0/8 is for hosts that do not know their address yet");
+            throw refuse(ProblemReason.THIS_NETWORK, text, "0.0.0.0/8 is reserved for hosts that have no address yet");
         } else if (ip.isLinkLocalAddress()) {
-            throw refuse(ProblemReason.LINK_LOCAL_ADDRESS, text, "169.254.0.0/16 is for link-local addresses");
+            throw refuse(ProblemReason.LINK_LOCAL_ADDRESS, text, "169.254.0.0/16 is reserved for link-local addresses");
         } else if (first >= 240) {
             throw refuse(ProblemReason.RESERVED_ADDRESS, text, "240.0.0.0/4 is reserved");
         }

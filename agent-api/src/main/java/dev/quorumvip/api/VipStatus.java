@@ -53,13 +53,13 @@ public record VipStatus(
         unable = List.copyOf(unable);
         seen = List.copyOf(seen);
         if (holder != null && !state.namesHolder()) {
-            throw new IllegalArgumentException("a virtual IP that is " + state + " names no holder");
+            throw new IllegalArgumentException("a virtual IP in the state " + state + " cannot have a holder");
         }
         if (keptWithoutQuorum && state != VipState.UNKNOWN) {
-            throw new IllegalArgumentException("nothing confirms where a virtual IP is that is kept without a quorum");
+            throw new IllegalArgumentException("a virtual IP that is kept without a quorum must be in the state UNKNOWN");
         }
         if (holder == null && state == VipState.HELD) {
-            throw new IllegalArgumentException("a virtual IP that is HELD names its holder");
+            throw new IllegalArgumentException("a virtual IP in the state HELD must have a holder");
         }
     }
 

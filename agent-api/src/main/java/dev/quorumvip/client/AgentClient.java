@@ -264,7 +264,7 @@ public final class AgentClient implements AutoCloseable {
     }
 
     private AgentCallException late() {
-        return unreachable("no answer within " + timeout.toMillis() + " ms; is that its address?");
+        return unreachable("no answer within " + timeout.toMillis() + " ms. Check the agent's address");
     }
 
     private AgentCallException refusal(HttpResponse<?> answer, byte[] body) throws AgentCallException {

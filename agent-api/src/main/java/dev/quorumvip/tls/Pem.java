@@ -52,7 +52,7 @@ final class Pem {
             throw new CertificateException("is damaged: " + e.getMessage(), e);
         }
         if (certificates.isEmpty()) {
-            throw new CertificateException("has no '-----BEGIN CERTIFICATE-----'");
+            throw new CertificateException("contains no '-----BEGIN CERTIFICATE-----' line");
         }
         return certificates;
     }

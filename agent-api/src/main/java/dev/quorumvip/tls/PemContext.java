@@ -149,7 +149,7 @@ public final class PemContext {
             }
             chains.checkServerTrusted(chain, type);
             if (name.isPresent() && !isFor(chain[0], name.get())) {
-                throw new CertificateException("the certificate is not for the name " + name.get());
+                throw new CertificateException("the certificate is not valid for the name " + name.get());
             }
         }
 

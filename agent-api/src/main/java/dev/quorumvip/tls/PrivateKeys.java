@@ -33,7 +33,7 @@ final class PrivateKeys {
         try {
             key = KeyFactory.getInstance(owner.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
         } catch (GeneralSecurityException e) {
-            throw new InvalidKeyException("is no " + owner.getAlgorithm() + " key, which the certificate needs", e);
+            throw new InvalidKeyException("does not contain the " + owner.getAlgorithm() + " key that the certificate requires", e);
         }
         requirePair(key, owner);
         return key;
@@ -58,7 +58,7 @@ final class PrivateKeys {
                         "is encrypted: use an unencrypted key, in a file that only the agent's user can read");
             }
         }
-        throw new InvalidKeyException("has no '-----BEGIN PRIVATE KEY-----'");
+        throw new InvalidKeyException("contains no '-----BEGIN PRIVATE KEY-----' line");
     }
 
     /**

@@ -59,7 +59,7 @@ class PemContextTest {
         handshake(server, context(CA, Optional.of("server.dc1.consul"), true), "localhost");
         assertThatThrownBy(() -> handshake(server, context(CA, Optional.of("server.dc2.consul"), true), "localhost"))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("not for the name server.dc2.consul");
+                .hasMessageContaining("not valid for the name server.dc2.consul");
     }
 
     @Test

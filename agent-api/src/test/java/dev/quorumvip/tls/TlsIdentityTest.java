@@ -104,14 +104,14 @@ class TlsIdentityTest {
         assertThat(refusal(files).part()).isEqualTo(Part.KEY);
         assertThat(refusal(files)).hasMessageContaining("belongs to another certificate");
         Files.writeString(files.key(), CA.issue("RSA", DAY).keyPem());
-        assertThat(refusal(files)).hasMessageContaining("is no EC key");
+        assertThat(refusal(files)).hasMessageContaining("does not contain the EC key");
         Files.writeString(
                 files.key(), "-----BEGIN ENCRYPTED PRIVATE KEY-----\nAAAA\n-----END ENCRYPTED PRIVATE KEY-----");
         assertThat(refusal(files)).hasMessageContaining("is encrypted");
 
         issued.writeTo(directory, OTHER);
         assertThat(refusal(files).part()).isEqualTo(Part.CERTIFICATE);
-        assertThat(refusal(files)).hasMessageContaining("does not come from an authority in " + files.authorities());
+        assertThat(refusal(files)).hasMessageContaining("is not signed by a CA in " + files.authorities());
     }
 
     @Test
@@ -217,7 +217,7 @@ class TlsIdentityTest {
 
         identity.look();
         identity.look();
-        assertThat(told).singleElement().asString().contains("not now, and the one in use is");
+        assertThat(told).singleElement().asString().contains("is still valid and stays in use");
 
         now = now.plus(Duration.ofHours(3));
         identity.look();

@@ -294,7 +294,7 @@ public final class LeaderController implements SessionExpiry.Listener {
             LOG.atWarn()
                     .addKeyValue("node", reply.session().node())
                     .addKeyValue("voter", voter)
-                    .log("this leader gets no renewals from a node: handing leadership to a voter that does");
+                    .log("this leader receives no lease renewals from a node: transferring leadership to a voter that receives them");
             // If leadership comes back soon, that voter was no better.
             successors.passOver(voter, loop.now());
             membership.transferLeadership(voter);
@@ -460,7 +460,7 @@ public final class LeaderController implements SessionExpiry.Listener {
                     } else {
                         LOG.atWarn()
                                 .addKeyValue("reason", failure.getMessage())
-                                .log("a leader's proposal did not commit in time");
+                                .log("a log entry that this leader proposed was not committed in time");
                     }
                 });
     }

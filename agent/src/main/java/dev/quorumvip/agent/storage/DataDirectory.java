@@ -340,6 +340,6 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static StorageException missing(DurableRecord<?> record) {
-        return DurableRecord.corrupt(record.path(), "it is missing, but other files of this node exist", null);
+        return DurableRecord.corrupt(record.path(), "the file is missing, but other files of this node exist", null);
     }
 }

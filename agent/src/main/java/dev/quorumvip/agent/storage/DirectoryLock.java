@@ -104,7 +104,7 @@ record DirectoryLock(Path directory, FileChannel channel) implements AutoCloseab
         return new StorageException(
                 directory,
                 What.LOCKED,
-                "is locked by another agent" + who + ": stop that one, or give this one a data directory of its own",
+                "is locked by another agent" + who + ". Stop the other agent, or use a different data directory",
                 null);
     }
 

@@ -92,8 +92,7 @@ public final class DurableRecord<T> {
                 throw new StorageException(
                         path,
                         What.TOO_NEW,
-                        "has version " + content.version() + ", but this release knows versions up to " + version
-                                + ": start the release that wrote it, or a later one",
+                        "has version " + content.version() + ", but this release supports versions up to " + version + ". Start the release that wrote the file, or a later release",
                         null);
             }
             return JSON.read(JSON.parse(content.body().getBytes(StandardCharsets.UTF_8)), type);
@@ -108,9 +107,8 @@ public final class DurableRecord<T> {
         return new StorageException(
                 path,
                 What.CORRUPT,
-                "is corrupt, " + found
-                        + ". Do not delete or restore only this file: a node that loses its promises can put an address on two machines. Remove this node from the cluster (quorumvip members remove), then"
-                        + " start it with an empty data directory, so that it comes back as a new member",
+                "is corrupt: " + found
+                        + ". Do not delete or restore only this file, because a VIP could then be on two machines." + " Remove this node from the cluster (quorumvip members remove)." + " Then start the node with an empty data directory, so that it joins as a new member",
                 cause);
     }
 }

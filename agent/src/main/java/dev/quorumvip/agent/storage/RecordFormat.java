@@ -53,16 +53,16 @@ final class RecordFormat {
         }
         Matcher header = HEADER.matcher(file.substring(0, newline));
         if (!header.matches()) {
-            throw new CorruptRecordException("its first line is not a record's");
+            throw new CorruptRecordException("the first line is not a valid header");
         }
         int version = Integer.parseInt(header.group(2));
         String body = file.substring(newline + 1);
         // Encodes it again and compares all bytes. This also finds changes in the header and invalid UTF-8.
         if (!Arrays.equals(encode(header.group(1), version, body), bytes)) {
-            throw new CorruptRecordException("its checksum or length does not fit its content");
+            throw new CorruptRecordException("the checksum or length does not match the content");
         }
         if (!header.group(1).equals(name)) {
-            throw new CorruptRecordException("it holds the record '" + header.group(1) + "'");
+            throw new CorruptRecordException("the file contains the wrong record, '" + header.group(1) + "'");
         }
         return new Content(version, body);
     }

@@ -14,13 +14,13 @@ final class StorageFailure {
     static StorageException of(Path path, IOException cause) {
         What what = classify(path, cause);
         String detail = switch (what) {
-            case READ_ONLY -> "is on a read-only file system: mount it writable";
-            case FULL -> "cannot be written, the file system is full: free some space, then start again";
+            case READ_ONLY -> "is on a read-only file system: remount the file system read-write";
+            case FULL -> "cannot be written, because the file system is full. Free some space, then start the agent again";
             case NO_PERMISSION ->
-                "may not be used by user " + System.getProperty("user.name")
-                        + ": make that user the owner of the data directory and all in it";
-            case NOT_A_DIRECTORY -> "cannot be a directory, a file of that name exists";
-            default -> "failed: " + cause;
+                "cannot be accessed by user " + System.getProperty("user.name")
+                        + ". Make that user the owner of the data directory and its contents";
+            case NOT_A_DIRECTORY -> "cannot be used, because a part of the path is not a directory";
+            default -> "cannot be read or written: " + cause;
         };
         return new StorageException(path, what, detail, cause);
     }

@@ -47,7 +47,7 @@ public final class WaitingWrite {
                     LOG.atWarn()
                             .addKeyValue("path", directory)
                             .addKeyValue("reason", String.valueOf(cause))
-                            .log("the disk is full or read-only: a write waits");
+                            .log("the disk is full or read-only: retrying the write until it succeeds");
                 }
                 if (!pause()) {
                     throw e;

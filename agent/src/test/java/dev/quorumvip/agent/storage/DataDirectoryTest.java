@@ -110,7 +110,7 @@ class DataDirectoryTest {
 
         assertThat(e.what()).isEqualTo(What.CORRUPT);
         assertThat(e.path()).isEqualTo(path.resolve(name));
-        assertThat(e).hasMessageContaining("is corrupt, it is missing, but other files of this node exist");
+        assertThat(e).hasMessageContaining("is corrupt: the file is missing, but other files of this node exist");
         assertThat(path.resolve(name)).doesNotExist();
     }
 
@@ -186,7 +186,7 @@ class DataDirectoryTest {
     void secondHolderInTheSameProcessIsRefusedAndTheFirstKeepsItsLock() throws Exception {
         try (DataDirectory directory = open()) {
             assertThat(refused())
-                    .hasMessageContaining("process " + ProcessHandle.current().pid() + ":");
+                    .hasMessageContaining("process " + ProcessHandle.current().pid() + ".");
             assertThat(DataDirectory.holder(path))
                     .hasValue(ProcessHandle.current().pid());
             assertThat(directory.path()).isEqualTo(path);
@@ -203,7 +203,7 @@ class DataDirectoryTest {
             assertThat(e.what()).isEqualTo(What.LOCKED);
             assertThat(e)
                     .hasMessage(path + ": is locked by another agent, process " + other.pid()
-                            + ": stop that one, or give this one a data directory of its own");
+                            + ". Stop the other agent, or use a different data directory");
             assertThat(DataDirectory.holder(path)).hasValue(other.pid());
         }
         assertThat(DataDirectory.holder(path)).isEmpty();

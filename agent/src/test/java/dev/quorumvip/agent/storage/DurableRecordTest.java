@@ -138,9 +138,9 @@ class DurableRecordTest {
         assertThat(e.path()).isEqualTo(directory.resolve("count"));
         assertThat(e)
                 .hasMessage(directory.resolve("count")
-                        + ": is corrupt, the file ends within its first line. Do not delete or restore only this file: a node that loses its promises can put an address on two machines."
-                        + " Remove this node from the cluster (quorumvip members remove), then start it with an empty data"
-                        + " directory, so that it comes back as a new member");
+                        + ": is corrupt: the file ends within its first line. Do not delete or restore only this file, because a VIP could then be on two machines."
+                        + " Remove this node from the cluster (quorumvip members remove). Then start the node with an empty data"
+                        + " directory, so that it joins as a new member");
     }
 
     @Test
@@ -150,7 +150,7 @@ class DurableRecordTest {
         StorageException e = refused();
 
         assertThat(e.what()).isEqualTo(What.TOO_NEW);
-        assertThat(e).hasMessageContaining("has version 2, but this release knows versions up to 1");
+        assertThat(e).hasMessageContaining("has version 2, but this release supports versions up to 1");
     }
 
     @ParameterizedTest
@@ -174,7 +174,8 @@ class DurableRecordTest {
 
             assertThat(e.what()).isEqualTo(What.FULL);
             assertThat(e)
-                    .hasMessageContaining(mounted.resolve("count") + ": cannot be written, the file system is full");
+                    .hasMessageContaining(
+                            mounted.resolve("count") + ": cannot be written, because the file system is full");
             assertThat(record.value()).contains(new StoredCounter(1));
             assertThat(DurableRecord.open(mounted, "count", 1, StoredCounter.class)
                             .value())

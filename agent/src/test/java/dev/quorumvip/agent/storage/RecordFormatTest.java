@@ -47,7 +47,7 @@ class RecordFormatTest {
     void refusesFileOfAnotherRecord() {
         assertThatExceptionOfType(CorruptRecordException.class)
                 .isThrownBy(() -> RecordFormat.decode("membership", file))
-                .withMessage("it holds the record 'identity'");
+                .withMessage("the file contains the wrong record, 'identity'");
     }
 
     private static void assertCorrupt(byte[] bytes) {

@@ -17,7 +17,7 @@ public record CheckPolicy(String node, AllowedCommands allowed) {
     public Optional<String> refusal(HealthCheck check) {
         return check instanceof ExecCheck exec && !allowed.allows(exec.command())
                 ? Optional.of("the command is not allowed on this node: add " + AllowedCommands.yaml(exec.command())
-                        + " to " + AllowedCommands.KEY + " in its agent's file, and reload the agent")
+                        + " to " + AllowedCommands.KEY + " in the agent's configuration file, and reload the agent")
                 : Optional.empty();
     }
 }

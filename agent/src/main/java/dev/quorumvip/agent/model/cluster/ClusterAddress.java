@@ -31,7 +31,7 @@ public record ClusterAddress(InetAddress ip, int port) implements Comparable<Clu
         boolean bracketed = host.startsWith("[") && host.endsWith("]");
         if (!bracketed && host.indexOf(':') >= 0) {
             throw new IllegalArgumentException(
-                    "'" + text + "': an IPv6 address is written in brackets, [ADDRESS]:PORT");
+                    "'" + text + "': write an IPv6 address in brackets, as [ADDRESS]:PORT");
         }
         try {
             InetAddress ip = InetAddress.ofLiteral(bracketed ? host.substring(1, host.length() - 1) : host);

@@ -25,8 +25,7 @@ public record Network(InetAddress ip, int prefixLength) implements Comparable<Ne
     public Network {
         VipAddress first = new VipAddress(ip, prefixLength);
         if (!first.subnet().equals(ip)) {
-            throw new IllegalArgumentException("'" + first + "' is an address within a network; write "
-                    + new VipAddress(first.subnet(), prefixLength) + ", or the address alone");
+            throw new IllegalArgumentException("'" + first + "' has host bits set. Write " + new VipAddress(first.subnet(), prefixLength) + " for the network, or omit the prefix for a single address");
         }
     }
 
@@ -47,7 +46,7 @@ public record Network(InetAddress ip, int prefixLength) implements Comparable<Ne
 
     private static IllegalArgumentException neither(String text) {
         return new IllegalArgumentException(
-                "'" + text + "' is neither an address nor a network; give one such as 10.244.1.7 or 10.244.0.0/16");
+                "'" + text + "' is neither an address nor a network; write for example 10.244.1.7 or 10.244.0.0/16");
     }
 
     /** The JDK takes 10.1 for 10.0.0.1, and makes an IPv4 address of ::ffff:192.0.2.1. */

@@ -44,7 +44,7 @@ public record Port(int number, Transport transport) implements Comparable<Port> 
     public static Port parse(String text) {
         Matcher parts = FORM.matcher(text.strip().toUpperCase(Locale.ROOT));
         if (!parts.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is not a port; give one such as 443/TCP or 53/UDP");
+            throw new IllegalArgumentException("'" + text + "' is not a port; write for example 443/TCP or 53/UDP");
         }
         return new Port(
                 Integer.parseInt(parts.group(1)),

@@ -15,7 +15,7 @@ final class Scopes {
         boolean scoped = ip instanceof Inet6Address v6 && (v6.getScopeId() != 0 || v6.getScopedInterface() != null);
         if (scoped) {
             throw new IllegalArgumentException(
-                    "address " + ip.getHostAddress() + " has a scope, which means nothing on other machines");
+                    "address " + ip.getHostAddress() + " has an IPv6 scope, which is not valid on other machines");
         }
     }
 }

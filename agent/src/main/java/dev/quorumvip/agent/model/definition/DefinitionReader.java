@@ -156,7 +156,7 @@ public final class DefinitionReader {
                     .toList();
         }
         if (fields.isEmptyList("addresses")) {
-            fields.problem("addresses", ProblemReason.MISSING_FIELD, "'addresses' is empty; give at least one");
+            fields.problem("addresses", ProblemReason.MISSING_FIELD, "'addresses' is empty; specify at least one address");
         }
         List<VipAddress> addresses = new ArrayList<>();
         fields.texts("addresses", MOST_ADDRESSES)
@@ -173,7 +173,7 @@ public final class DefinitionReader {
         fields.check(
                 PackedAddresses.pack(addresses).length <= PackedAddresses.MOST_BYTES,
                 "addresses",
-                "these IPv6 addresses differ too much to fit one datagram: sort them by subnet, or divide them among two virtual IPs");
+                "the IPv6 addresses differ too much to fit in one datagram. Sort the addresses by subnet, or split them between two virtual IPs");
         return addresses;
     }
 
@@ -193,7 +193,7 @@ public final class DefinitionReader {
             fields.problem(
                     "interfaceBySubnet",
                     ProblemReason.INVALID_VALUE,
-                    "give 'interface', or have it found by the subnet, not both");
+                    "set either 'interface' or 'interfaceBySubnet', not both");
         }
         return bySubnet ? new InterfaceChoice.BySubnet() : given.orElse(new InterfaceChoice.NodeDefault());
     }
@@ -205,8 +205,7 @@ public final class DefinitionReader {
         fields.problem(
                 "interface",
                 ProblemReason.INVALID_INTERFACE,
-                "the interface must be a Linux interface's name, 1 to 15 characters without '/', ':' or blanks,"
-                        + " or a pattern with '*' and '?' for such names");
+                "the interface must be a Linux interface name of 1 to 15 characters, without '/', ':' or spaces." + " The wildcards '*' and '?' are allowed");
         return Optional.empty();
     }
 
@@ -236,14 +235,14 @@ public final class DefinitionReader {
         Optional<PreemptionMode> mode = inner.word("mode", PreemptionMode.class);
         Optional<Duration> delay = inner.duration("delay", Duration.ofMillis(100), Duration.ofHours(24));
         if (!inner.has("mode")) {
-            inner.problem("mode", ProblemReason.MISSING_FIELD, "'mode' is missing; there is never, always, delayed");
+            inner.problem("mode", ProblemReason.MISSING_FIELD, "'mode' is missing; valid values are never, always, delayed");
         }
         boolean delayed = mode.filter(m -> m == PreemptionMode.DELAYED).isPresent();
         if (delayed && !inner.has("delay")) {
             inner.problem(
-                    "delay", ProblemReason.MISSING_FIELD, "'delay' is missing; delayed by how long, such as 30s?");
+                    "delay", ProblemReason.MISSING_FIELD, "'delay' is missing; the mode 'delayed' requires a delay such as 30s");
         } else if (mode.isPresent() && !delayed && inner.has("delay")) {
-            inner.problem("delay", ProblemReason.INVALID_VALUE, "'delay' goes with the mode 'delayed' only");
+            inner.problem("delay", ProblemReason.INVALID_VALUE, "'delay' is allowed only with the mode 'delayed'");
         }
         return switch (mode.orElse(PreemptionMode.NEVER)) {
             case NEVER -> new Preemption.Never();
@@ -266,8 +265,7 @@ public final class DefinitionReader {
                 .forEach(check -> fields.problem(
                         "healthChecks",
                         ProblemReason.INVALID_VALUE,
-                        "the check '" + check.name() + "' asks the virtual IP itself, which only the holder can: it"
-                                + " cannot have a weight"));
+                        "the check '" + check.name() + "' cannot have a weight, because it connects to the virtual IP itself" + " and runs only on the holder"));
         return checks;
     }
 
@@ -294,7 +292,7 @@ public final class DefinitionReader {
             fields.problem(
                     missing,
                     ProblemReason.MISSING_FIELD,
-                    "'" + missing + "' is missing: give 'owner' and 'ownerGeneration', or neither");
+                    "'" + missing + "' is missing: 'owner' and 'ownerGeneration' must be set together");
         }
         return id.flatMap(known -> generation.map(version -> new Owner(known, version)));
     }
@@ -302,7 +300,7 @@ public final class DefinitionReader {
     private Egress egress() {
         Optional<ObjectFields> given = fields.object("egress", ordered("from", "except"));
         given.ifPresent(inner -> inner.require("from")
-                .check(!inner.isEmptyList("from"), "from", "'from' is empty: name senders, or leave 'egress' out"));
+                .check(!inner.isEmptyList("from"), "from", "'from' is empty: list at least one source network, or omit 'egress'"));
         return given.map(inner -> new Egress(
                         list(inner, "from", MOST_NETWORKS, Network::parse),
                         list(inner, "except", MOST_NETWORKS, Network::parse)))

@@ -46,7 +46,7 @@ public record Gateways(List<InetAddress> ips) {
         } catch (VipAddressException e) {
             throw new IllegalArgumentException(
                     "'" + ObjectFields.shown(text)
-                            + "' is not a router address; give one such as 192.0.2.1, or an IPv4 and an IPv6 one: 192.0.2.1,fe80::1");
+                            + "' is not a router address. Write for example 192.0.2.1, or 192.0.2.1,fe80::1 for both address families");
         }
         return InetAddress.ofLiteral(text);
     }

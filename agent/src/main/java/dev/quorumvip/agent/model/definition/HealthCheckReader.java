@@ -135,7 +135,7 @@ final class HealthCheckReader {
             ObjectFields fields = ObjectFields.of(list.get(i), at + ".", CHECK, problems);
             readCheck(fields).ifPresent(check -> {
                 String earlier = named.putIfAbsent(check.name(), at);
-                fields.check(earlier == null, "name", "is the name of " + earlier + " too");
+                fields.check(earlier == null, "name", "the name is already used by " + earlier);
                 checks.add(check);
             });
         }
@@ -166,7 +166,7 @@ final class HealthCheckReader {
         address.ifPresent(text -> fields.check(
                 isAddressOfMachine(text),
                 "address",
-                "'" + ObjectFields.shown(text) + "' is not the IP address of one machine; leave it out to accept any"));
+                "'" + ObjectFields.shown(text) + "' is not a unicast IP address. To accept any address, omit the field"));
         return new ListeningCheck(
                 name,
                 port(fields),
@@ -181,7 +181,7 @@ final class HealthCheckReader {
                 ProcessCheck.isName(text),
                 "name",
                 "'" + ObjectFields.shown(text)
-                        + "' is not a process name: give it as 'ps -e' shows it, without a path"));
+                        + "' is not a process name. Use the name that 'ps -e' shows, without a path"));
         return new ProcessCheck(name, process.orElse(""), timing);
     }
 
@@ -237,12 +237,12 @@ final class HealthCheckReader {
                 PATH.matcher(path).matches(),
                 "path",
                 "'" + ObjectFields.shown(path)
-                        + "' is not a path: it begins with '/' and has up to 1024 visible ASCII characters other than '#'");
+                        + "' is not a valid path. A path must begin with '/' and consist of at most 1024 visible ASCII characters other than '#'");
         Optional<String> hostHeader = http.token("hostHeader");
         hostHeader.ifPresent(value -> http.check(
                 HOST_HEADER.matcher(value).matches(),
                 "hostHeader",
-                "'" + ObjectFields.shown(value) + "' is not a host, with or without a port"));
+                "'" + ObjectFields.shown(value) + "' is not a host with an optional port"));
         Optional<String> body = http.scalar("body");
         body.ifPresent(text -> http.check(
                         !text.isEmpty() && text.length() <= LONGEST_BODY,
@@ -254,7 +254,7 @@ final class HealthCheckReader {
         http.check(
                 scheme == HttpScheme.HTTPS || tls.equals(TlsSettings.SYSTEM),
                 "tls",
-                "has no effect with scheme http: give scheme https");
+                "has no effect with scheme http: set the scheme to https");
         return new HttpCheck(
                 name,
                 scheme,
@@ -282,7 +282,7 @@ final class HealthCheckReader {
         fields.check(
                 right,
                 "host",
-                "'" + ObjectFields.shown(host) + "' is neither a host name nor the IP address of one machine");
+                "'" + ObjectFields.shown(host) + "' is neither a host name nor a unicast IP address");
         return host;
     }
 
@@ -313,11 +313,11 @@ final class HealthCheckReader {
         headers.forEach((name, value) -> {
             String field = "headers." + ObjectFields.shown(name);
             String lower = name.toLowerCase(Locale.ROOT);
-            http.check(HEADER_NAME.matcher(name).matches(), field, "is not a header's name")
-                    .check(HEADER_VALUE.matcher(value).matches(), field, "has characters that a header cannot have")
-                    .check(!lower.equals("host"), field, "is given as hostHeader")
-                    .check(!OUR_HEADERS.contains(lower), field, "cannot be set: it belongs to the connection")
-                    .check(seen.add(lower), field, "is given twice, in upper and lower case");
+            http.check(HEADER_NAME.matcher(name).matches(), field, "is not a valid header name")
+                    .check(HEADER_VALUE.matcher(value).matches(), field, "contains characters that are not allowed in a header")
+                    .check(!lower.equals("host"), field, "cannot be set here: use hostHeader instead")
+                    .check(!OUR_HEADERS.contains(lower), field, "cannot be set, because the agent manages the connection headers")
+                    .check(seen.add(lower), field, "is given twice: header names are not case-sensitive");
         });
         return headers;
     }
@@ -348,8 +348,7 @@ final class HealthCheckReader {
         ca.ifPresent(pem -> tls.check(
                 pem.length() <= LONGEST_CA && isPem(pem),
                 "ca",
-                "is not a certificate in PEM, which begins with -----BEGIN CERTIFICATE-----, of at most " + LONGEST_CA
-                        + " characters"));
+                "is not a PEM certificate of at most " + LONGEST_CA + " characters. A PEM certificate begins with -----BEGIN CERTIFICATE-----"));
         Optional<String> serverName = tls.token("serverName");
         serverName.ifPresent(name -> tls.check(
                 HOST_NAME.matcher(name).matches() && !HealthCheck.isAddress(name),

@@ -26,7 +26,7 @@ public sealed interface InterfaceChoice {
     record Named(String name) implements InterfaceChoice {
         public Named {
             if (!InterfaceName.isOne(name)) {
-                throw new IllegalArgumentException("'" + name + "' is not an interface's name");
+                throw new IllegalArgumentException("'" + name + "' is not an interface name");
             }
         }
     }
@@ -39,7 +39,7 @@ public sealed interface InterfaceChoice {
     record Matching(String glob) implements InterfaceChoice {
         public Matching {
             if (!InterfaceName.isPattern(glob)) {
-                throw new IllegalArgumentException("'" + glob + "' is not a pattern for interfaces' names");
+                throw new IllegalArgumentException("'" + glob + "' is not a pattern for interface names");
             }
         }
 

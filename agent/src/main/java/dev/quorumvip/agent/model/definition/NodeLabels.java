@@ -18,12 +18,12 @@ public final class NodeLabels {
         if (!NAME.matcher(name).matches() || (slash >= 0 && !PREFIX.matcher(key).matches())) {
             return Optional.of(
                     "'" + ObjectFields.shown(key)
-                            + "' is not a label key: 1 to 63 letters, digits, '-', '_' and '.', beginning and ending with a letter or digit, with or without a DNS name and '/' before it");
+                            + "' is not a label key. Use 1 to 63 letters, digits, '-', '_' or '.', and begin and end with a letter or digit. A DNS prefix such as example.com/ is optional");
         }
         if (!value.isEmpty() && !NAME.matcher(value).matches()) {
             return Optional.of(
                     "'" + ObjectFields.shown(value)
-                            + "' is not a label value: up to 63 letters, digits, '-', '_' and '.', beginning and ending with a letter or digit");
+                            + "' is not a label value. Use at most 63 letters, digits, '-', '_' or '.', and begin and end with a letter or digit");
         }
         return Optional.empty();
     }

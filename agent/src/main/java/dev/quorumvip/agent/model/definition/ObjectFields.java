@@ -253,7 +253,7 @@ public final class ObjectFields {
             if (isText.test(entry)) {
                 texts.put(i, entry.asText());
             } else {
-                problem(name + "[" + i + "]", ProblemReason.NOT_A_STRING, "each of '" + name + "' must be a string");
+                problem(name + "[" + i + "]", ProblemReason.NOT_A_STRING, "each entry of '" + name + "' must be a string");
             }
         }
         return texts;
@@ -261,7 +261,7 @@ public final class ObjectFields {
 
     /** Names of nodes, sorted. An empty list is refused: it could mean all nodes, or none. */
     List<String> nodeNames(String name) {
-        check(!isEmptyList(name), name, "'" + name + "' is empty: name a node, or leave it out for all nodes");
+        check(!isEmptyList(name), name, "'" + name + "' is empty: list at least one node, or omit the field to select all nodes");
         SortedMap<Integer, String> names = scalars(name, MOST_NODES);
         names.replaceAll((i, text) -> ScalarText.trim(text));
         names.forEach((i, text) -> {
@@ -280,7 +280,7 @@ public final class ObjectFields {
         SortedMap<Integer, String> command = scalars(name, MOST_ARGUMENTS);
         String program = command.getOrDefault(0, "/");
         int length = command.values().stream().mapToInt(String::length).sum();
-        check(!isEmptyList(name), name, "is empty: name the program")
+        check(!isEmptyList(name), name, "is empty: specify the program to run")
                 .check(
                         length <= LONGEST_COMMAND,
                         name,
@@ -293,7 +293,7 @@ public final class ObjectFields {
                 .check(
                         command.values().stream().noneMatch(part -> part.indexOf('\0') >= 0),
                         name,
-                        "has a zero character");
+                        "contains a NUL character");
         return List.copyOf(command.values());
     }
 

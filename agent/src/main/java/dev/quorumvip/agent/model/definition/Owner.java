@@ -25,6 +25,6 @@ public record Owner(String id, long generation) {
     public static Optional<String> problemOf(String id) {
         return ID.matcher(id).matches()
                 ? Optional.empty()
-                : Optional.of("an owner is 1 to 128 printable characters of ASCII without blanks");
+                : Optional.of("the owner must be 1 to 128 printable ASCII characters without spaces");
     }
 }

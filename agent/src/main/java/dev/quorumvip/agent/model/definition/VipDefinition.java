@@ -266,13 +266,12 @@ public record VipDefinition(
         List<String> warnings = new ArrayList<>();
         if (onQuorumLoss == QuorumLossPolicy.KEEP) {
             warnings.add(
-                    "with onQuorumLoss: keep, a holder that reaches no majority keeps the addresses while the"
-                            + " others give them to another node: two machines may answer for them, and both may be written to");
+                    "with onQuorumLoss: keep, a holder that loses its quorum keeps the addresses. The other nodes may choose" + " a new holder, so two machines may answer for the addresses and accept writes");
         }
         if (isLayer2() && gateways.looksForeignTo(addresses)) {
             warnings.add(
                     "gateway " + gateways
-                            + " is not in the subnet of the addresses: clients outside that subnet get answers only if the gateway is on the same segment");
+                            + " is not in the subnet of the addresses. Replies reach clients outside that subnet only if the gateway is on the same segment");
         }
         return warnings;
     }

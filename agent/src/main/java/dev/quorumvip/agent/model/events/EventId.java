@@ -35,7 +35,7 @@ public record EventId(long index, int number) implements Comparable<EventId> {
     public static EventId parse(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("an event's id is INDEX-NUMBER, such as 57-1");
+            throw new IllegalArgumentException("an event ID must have the form INDEX-NUMBER, such as 57-1");
         }
         return new EventId(Long.parseLong(matcher.group(1)), Integer.parseInt(matcher.group(2)));
     }

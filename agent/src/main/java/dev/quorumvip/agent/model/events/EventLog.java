@@ -74,7 +74,7 @@ public final class EventLog {
                 if (through < 0) {
                     floor = gap;
                 } else {
-                    add(gap, gap(gap, "this node got the state from a snapshot, without the events before it"));
+                    add(gap, gap(gap, "earlier events are missing, because this node loaded a snapshot"));
                 }
                 through = index;
             }
@@ -109,7 +109,7 @@ public final class EventLog {
         EventId next = after;
         boolean overrun = after.compareTo(floor) < 0;
         if (overrun) {
-            events.add(gap(floor, "this node no longer keeps the events before"));
+            events.add(gap(floor, "this node no longer keeps earlier events"));
             next = floor;
         }
         for (Map.Entry<EventId, ClusterEvent> event : kept.tailMap(next, false).entrySet()) {

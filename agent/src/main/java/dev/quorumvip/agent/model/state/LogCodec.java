@@ -62,18 +62,18 @@ public final class LogCodec {
             JsonNode tree = StoredJson.JSON.parse(bytes);
             JsonNode version = tree.path("v");
             if (!version.isInt()) {
-                throw new UnknownEntryException("these bytes are not a " + what + " of quorum-vip: no version in them");
+                throw new UnknownEntryException("the data is not a quorum-vip " + what + ": the version field is missing");
             }
             if (version.intValue() != VERSION) {
                 throw new UnknownEntryException("a " + what + " has version " + version.intValue()
-                        + " and this program knows only version " + VERSION + ": " + NEWER);
+                        + ", but this agent supports only version " + VERSION + ". " + NEWER);
             }
             return StoredJson.JSON.read(tree, type);
         } catch (WrongJsonException e) {
-            throw new UnknownEntryException("a " + what + " is not known: " + e.getMessage() + ": " + NEWER, e);
+            throw new UnknownEntryException("a " + what + " cannot be read: " + e.getMessage() + ". " + NEWER, e);
         }
     }
 
     private static final String NEWER =
-            "this log was written by a newer version of quorum-vip (or is damaged): upgrade this node";
+            "Unless the log is damaged, it was written by a newer version of quorum-vip: upgrade this node";
 }

@@ -25,12 +25,12 @@ public record Stay(TransitionReason despite, Reason reason) {
     public String problem() {
         return switch (despite) {
             case UNHEALTHY -> "a health check fails there";
-            case ADVERTISE_FAILED -> "that node cannot advertise it";
+            case ADVERTISE_FAILED -> "that node cannot advertise the VIP";
             case DRAINED -> "that node is drained";
             case INTERFACE_LOST -> "no other machine on the segment answers that node";
-            case NOT_SELECTED -> "its definition excludes that node";
+            case NOT_SELECTED -> "the VIP's definition excludes that node";
             case MOVED -> "a move was requested";
-            default -> "that node cannot serve it";
+            default -> "that node cannot serve the VIP";
         };
     }
 
@@ -39,9 +39,9 @@ public record Stay(TransitionReason despite, Reason reason) {
         return switch (reason) {
             case PAUSED -> "it is paused";
             case NO_SUCCESSOR ->
-                despite == TransitionReason.MOVED ? "the requested node cannot have it" : "no other node can have it";
+                despite == TransitionReason.MOVED ? "the requested node cannot hold the VIP" : "no other node can have it";
             case NO_HIGHER_PRIORITY -> "no other node has a higher priority";
-            case NO_PREEMPTION -> "its preemption policy is 'never'";
+            case NO_PREEMPTION -> "the VIP's preemption policy is 'never'";
             case PREEMPTION_DELAYED -> "the node with a higher priority has not been stable for long enough";
         };
     }

@@ -58,7 +58,7 @@ final class StoredJson {
     private static FeatureLevel level(long value) {
         if (value > FeatureLevel.NEWEST.value()) {
             throw new IllegalArgumentException(
-                    "the cluster has feature level " + value + ", and this agent reads " + FeatureLevel.NEWEST);
+                    "the cluster has feature level " + value + ", but this agent supports only level " + FeatureLevel.NEWEST);
         }
         return new FeatureLevel((int) value);
     }

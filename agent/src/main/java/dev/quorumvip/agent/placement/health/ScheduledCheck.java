@@ -51,7 +51,7 @@ final class ScheduledCheck {
         this.refusal = refusal;
         this.begun = now;
         this.failingSinceNanos = now.nanos();
-        this.verdict = refusal.orElse("no verdict yet");
+        this.verdict = refusal.orElse("no result yet");
     }
 
     /** Whether this node may run it. */

@@ -37,7 +37,7 @@ final class WatchedVip {
                 .filter(watch -> watch.state() == state)
                 .findFirst()
                 .map(WatchedVip::verdict)
-                .orElse("no verdict yet");
+                .orElse("no result yet");
     }
 
     private String passing() {

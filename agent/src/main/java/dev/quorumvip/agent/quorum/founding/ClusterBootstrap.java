@@ -105,21 +105,21 @@ public final class ClusterBootstrap {
     /** Why this node is not in a cluster yet, as a text for users. */
     public String waitingFor() {
         if (state == MembershipState.UNFORMED) {
-            return "waits for an instruction, by POST /v1/cluster, to found a cluster or to join one";
+            return "waits for an instruction to found or join a cluster (POST /v1/cluster)";
         }
         if (state == MembershipState.FORMING) {
             return "waits for a majority of the initial peers";
         }
         return contacts.isEmpty()
                 ? "checks whether a cluster already knows this address"
-                : "asks " + contacts + " to accept it" + (lastAnswer.isEmpty() ? "" : "; last answer: " + lastAnswer);
+                : "asks " + contacts + " for admission" + (lastAnswer.isEmpty() ? "" : "; last answer: " + lastAnswer);
     }
 
     /** Takes part in founding a cluster together with others. */
     public void foundWithPeers(FoundingMachine machine) {
         founding = machine;
         state = MembershipState.FORMING;
-        LOG.info("waiting for a majority of the initial peers, to found a cluster with them");
+        LOG.info("waiting for a majority of the initial peers before founding the cluster");
         tickFounding();
     }
 
@@ -166,13 +166,13 @@ public final class ClusterBootstrap {
             case Message.Join join ->
                 outbox.send(
                         join.address(),
-                        JoinHandler.no(join, JoinVerdict.NOT_YET, "this node belongs to no cluster itself yet"));
+                        JoinHandler.no(join, JoinVerdict.NOT_YET, "the contacted node is not in a cluster yet"));
         }
     }
 
     private void heardCluster(List<ClusterAddress> members) {
         if (!contacts.containsAll(members)) {
-            LOG.atInfo().addKeyValue("members", members).log("a cluster exists already: asking to join it");
+            LOG.atInfo().addKeyValue("members", members).log("a cluster already exists: asking to join it");
         }
         founding = null;
         join(members);
@@ -247,7 +247,7 @@ public final class ClusterBootstrap {
                     LOG.atError()
                             .addKeyValue("founder", lost.founder().node())
                             .log(
-                                    "the chosen founder lost its data directory before it founded the cluster: stop the initial peers, empty their data directories, and start them again");
+                                    "the chosen founder lost its data directory before it founded the cluster. Stop the initial peers, empty their data directories, and start them again");
             }
         }
     }

@@ -87,7 +87,7 @@ public final class FirstEntries {
                 LOG.atWarn()
                         .addKeyValue("vip", names.get(i))
                         .addKeyValue("reason", cause)
-                        .log("a VIP of the founding configuration was refused");
+                        .log("the cluster refused a VIP from the initial configuration");
             }
         }
     }

@@ -41,7 +41,7 @@ final class FoundingPeers {
                     "the initial peers " + listed + " do not contain this node's own address " + selfAddress);
         }
         if (this.listed.stream().distinct().count() != this.listed.size()) {
-            throw new IllegalArgumentException("the initial peers " + listed + " contain one twice");
+            throw new IllegalArgumentException("the initial peers " + listed + " contain the same address twice");
         }
         owners.put(selfAddress, self);
     }

@@ -47,14 +47,14 @@ public sealed interface Instruction {
                 .findFirst();
         if (otherFamily.isPresent()) {
             return Optional.of(otherFamily.get() + " and this node's own address " + own
-                    + " are of different families: all agents of a cluster must use the same address family");
+                    + " are of different families. All agents of a cluster must use the same address family");
         }
         return switch (this) {
             case Found(List<ClusterAddress> peers)
-            when !peers.contains(own) -> Optional.of("this node's own address " + own + " is not among them");
+            when !peers.contains(own) -> Optional.of("this node's own address " + own + " is not among the initial peers");
             case Join(List<ClusterAddress> members)
             when members.equals(List.of(own)) ->
-                Optional.of("they name only this node itself: name a member of the cluster");
+                Optional.of("the list contains only this node: specify a member of the cluster");
             default -> Optional.empty();
         };
     }

@@ -65,7 +65,7 @@ public final class InstructionHandler {
     /** Continues with the instruction from before a restart. */
     public void resume() {
         told.ifPresentOrElse(
-                this::follow, () -> LOG.info("in no cluster: waiting for an instruction to found or join one"));
+                this::follow, () -> LOG.info("this node is not in a cluster: waiting for an instruction to found or join a cluster"));
     }
 
     /** Completes once the instruction is on disk and is being followed, or with the reason for a refusal. */
@@ -106,14 +106,14 @@ public final class InstructionHandler {
         return switch (standing) {
             case Standing.Member(UUID clusterId) ->
                 Optional.of(new Refusal(
-                        ProblemReason.ALREADY_MEMBER, "this node belongs to cluster " + clusterId + " already"));
+                        ProblemReason.ALREADY_MEMBER, "this node already belongs to cluster " + clusterId));
             case Standing.Removed() ->
                 Optional.of(new Refusal(
                         ProblemReason.CONFLICT,
-                        "this node was removed from its cluster: "
+                        "this node was removed from its cluster. "
                                 + (awaits
-                                        ? "restart it: it will be a new node that takes instructions"
-                                        : "empty its data directory to let it join as a new member")));
+                                        ? "Restart the agent, which then accepts instructions as a new node"
+                                        : "To join as a new member, empty the node's data directory")));
             case Standing.InNoCluster() -> outside(now);
         };
     }
@@ -123,7 +123,7 @@ public final class InstructionHandler {
             return Optional.of(
                     new Refusal(
                             ProblemReason.CONFLICT,
-                            "this node's configuration says how it gets into a cluster: it was not started with --await-founding"));
+                            "this node accepts no instructions, because it was not started with --await-founding"));
         }
         Optional<String> problem = now.problemFor(address);
         if (problem.isPresent()) {
@@ -132,13 +132,13 @@ public final class InstructionHandler {
         return told.filter(before -> now.after(before).isEmpty())
                 .map(before -> new Refusal(
                         ProblemReason.CONFLICT,
-                        "this node already follows another instruction: to " + verb(before)
+                        "this node was already instructed to " + verb(before)
                                 + " " + before.addresses()
-                                + ". Empty its data directory to cancel that"));
+                                + ". To cancel that instruction, empty the node's data directory"));
     }
 
     private void follow(Instruction instruction) {
-        LOG.atInfo().addKeyValue("addresses", instruction.addresses()).log("told to {}", verb(instruction));
+        LOG.atInfo().addKeyValue("addresses", instruction.addresses()).log("instructed to {}", verb(instruction));
         switch (instruction) {
             case Instruction.Found(List<ClusterAddress> peers) -> way.found(peers);
             case Instruction.Join(List<ClusterAddress> members) -> way.join(members);

@@ -152,8 +152,7 @@ public final class JoinHandler {
                 .filter(node ->
                         node.lastAt - node.firstAt >= DEAF_AFTER.toNanos() && now - node.lastAt <= DEAF_AFTER.toNanos())
                 .map(node -> node.join.name() + " at " + node.join.address()
-                        + " asks to join and does not react to the answers: open UDP port "
-                        + node.join.address().port() + " in its firewall, or upgrade it if it runs 0.1.0")
+                        + " asks to join but does not react to the replies. Open UDP port " + node.join.address().port() + " in its firewall. If that node runs 0.1.0, upgrade it")
                 .toList();
     }
 
@@ -173,8 +172,7 @@ public final class JoinHandler {
     }
 
     private static String tooOld(FeatureLevel level, FeatureLevel readable) {
-        return "the cluster has feature level " + level + ", and this agent reads only " + readable
-                + ": install the release of quorum-vip that the other members run";
+        return "the cluster has feature level " + level + ", but this agent supports only level " + readable + ". Install the release of quorum-vip that the other members run";
     }
 
     /** Accepts the node. If it had an earlier identity that has ended, it replaces that member. */
@@ -195,8 +193,8 @@ public final class JoinHandler {
                         no(
                                 join,
                                 JoinVerdict.NOT_YET,
-                                "its earlier identity, node " + join.former().orElseThrow()
-                                        + ", was heard a moment ago: waiting to see whether that still runs"));
+                                "this node's earlier identity, node " + join.former().orElseThrow()
+                                        + ", was active a moment ago: waiting to see whether it has stopped"));
             case UNKNOWN -> outbox.send(join.address(), new Message.Beacon(clusterId, voters.get()));
         }
     }
@@ -241,7 +239,7 @@ public final class JoinHandler {
         }
         if (now.size() >= MOST_MEMBERS) {
             String why = "the cluster has " + now.size() + " members, and the limit is " + MOST_MEMBERS
-                    + ": remove members that are gone, or run agents on fewer machines (in Kubernetes, by agent.nodeSelector)";
+                    + ". Remove members that no longer exist, or run agents on fewer machines. In Kubernetes, set agent.nodeSelector";
             outbox.send(join.address(), no(join, JoinVerdict.REFUSED, why));
             return false;
         }
@@ -283,13 +281,12 @@ public final class JoinHandler {
         return switch (cause) {
             case MEMBER_REMOVED ->
                 "node " + join.node()
-                        + " was removed from the cluster: empty its data directory, and it joins as a new member";
+                        + " was removed from the cluster. To join as a new member, empty its data directory";
             case NAME_TAKEN ->
                 "another member is named '" + join.name()
                         + "': give this node another --node-name, or remove that member";
             case ADDRESS_CHANGED ->
-                "node " + join.node() + " is known under another address than " + join.address()
-                        + ". Its data directory was copied, or its address changed: 'quorumvip reset' makes it a new node that can join";
+                "node " + join.node() + " is registered with an address other than " + join.address() + ". Its data directory was copied, or its address changed. Run 'quorumvip reset' to join as a new node";
             default -> "the cluster refused: " + cause;
         };
     }

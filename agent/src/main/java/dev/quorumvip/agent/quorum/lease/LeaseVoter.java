@@ -68,7 +68,7 @@ public final class LeaseVoter {
                         .filter(open -> !open.equals(opening) && isRenewed(open))
                         .isPresent())
                 .findFirst()
-                .map(opening -> "node " + opening.node() + " runs elsewhere, and renews its session");
+                .map(opening -> "node " + opening.node() + " already runs elsewhere and is still renewing its session");
     }
 
     private boolean isRenewed(SessionId session) {

@@ -157,15 +157,15 @@ public final class Departure {
         if (!state.founded() || !isNeeded(state, staying)) {
             end();
         } else if (now - begunAt >= LIMIT.toNanos()) {
-            giveUp("the votes were not moved in time");
+            giveUp("this node's vote was not transferred in time");
         } else if (membership.changing(state, now) && hasQuorum()) {
             movingAt = now;
             if (!waiting) {
                 waiting = true;
-                LOG.info("the cluster needs this node's vote: waiting until it has moved to another member");
+                LOG.info("the cluster needs this node's vote: waiting until the vote is transferred to another member");
             }
         } else if (allHaveAnswered(now) && (staying.isEmpty() || now - movingAt >= PATIENCE.toNanos())) {
-            giveUp("no other member can take its vote");
+            giveUp("no other member can take over this node's vote");
         }
     }
 

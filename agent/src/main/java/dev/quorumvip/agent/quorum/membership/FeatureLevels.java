@@ -76,7 +76,7 @@ public final class FeatureLevels {
                 LOG.atInfo()
                         .addKeyValue("level", level)
                         .log(
-                                "the cluster's feature level has risen: agents of older releases can no longer be members");
+                                "the cluster's feature level was raised: agents of older releases can no longer be members");
             }
         });
     }

@@ -130,7 +130,7 @@ public final class MembershipController {
                 voterRules));
         if (suspectsOwnLink && step.orElse(null) instanceof Step.TransferLeadership) {
             successors.handsOverLossyLinks(now);
-            LOG.warn("this leader's links to all nodes lose many datagrams: handing leadership over");
+            LOG.warn("high packet loss between this leader and all other nodes: transferring leadership");
         }
         step.ifPresent(this::take);
     }
@@ -177,7 +177,7 @@ public final class MembershipController {
                 LOG.atWarn()
                         .addKeyValue("step", step)
                         .addKeyValue("reason", failure.getMessage())
-                        .log("a membership step failed and will be planned again");
+                        .log("a membership change failed and will be retried");
             }
         });
     }
@@ -206,7 +206,7 @@ public final class MembershipController {
     private CompletableFuture<Void> propose(Command command) {
         return consensus.propose(List.of(command)).thenAccept(outcomes -> {
             if (outcomes.getFirst() instanceof Outcome.Refused(RefusalCause cause)) {
-                throw new CompletionException("the log refuses it: " + cause, null);
+                throw new CompletionException("the cluster refused the change: " + cause, null);
             }
         });
     }
@@ -344,7 +344,7 @@ public final class MembershipController {
                 && voters.members().size() > voters.majority()
                 && voters.members().keySet().equals(consensus.raftMembers().keySet())) {
             consensus.stepDown();
-            LOG.warn("stepping down as Raft leader: no majority of voters answers by UDP");
+            LOG.warn("stepping down as Raft leader: a majority of the voters does not answer over UDP");
         }
     }
 }

@@ -44,7 +44,7 @@ record QuorumHealth(
                         0,
                         changing,
                         (holders.isEmpty() ? "no member" : "only " + holders.getFirst())
-                                + " can hold virtual IPs; undrain a member, repair its interface, or add a machine");
+                                + " can hold virtual IPs. Undrain a member, repair a member's interface, or add a machine");
     }
 
     private int beyondMajority(Set<NodeId> group) {
@@ -67,19 +67,19 @@ record QuorumHealth(
                 .toList();
         String only = voters.members().size() == 1 ? names(voters.members().keySet()) + " is the only voter; " : "";
         if (changing) {
-            return "the voters are being changed; wait until that has finished";
+            return "the voters are being changed; wait until the change is complete";
         } else if (most == 1) {
             return only + "raise --max-voters to 3 or more on all agents";
         } else if (staying.size() < 3) {
             return only + "add " + (staying.size() == 2 ? "a third machine" : "two more machines")
-                    + " with 'quorumvip members add'; one of three may be a witness";
+                    + " with 'quorumvip members add'. One of the three machines may be a witness";
         } else if (!missing.isEmpty()) {
             return names(missing)
-                    + " cannot be reached; start the agent there and open its cluster port, or add a machine";
+                    + " cannot be reached. Start the agent there and open its cluster port. Alternatively, add a machine";
         } else if (!drained.isEmpty()) {
             return only + "undrain " + names(drained) + ", or add machines";
         }
-        return only + "see the leader's log for why no other member becomes a voter";
+        return only + "check the leader's log to find out why no other member becomes a voter";
     }
 
     private String names(Collection<NodeId> nodes) {

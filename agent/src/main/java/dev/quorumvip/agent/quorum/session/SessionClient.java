@@ -296,9 +296,9 @@ public final class SessionClient {
             return;
         }
         if (lease.doomed() && !lease.validAt(loop.now())) {
-            end("a majority of voters closed this session: opening a new one");
+            end("a majority of voters closed this session: opening a new session");
         } else if (lease.stuckAt(loop.now())) {
-            end("a voter closed this session, and no majority of the others answers: opening a new one");
+            end("a voter closed this session, and too few other voters answer: opening a new session");
         } else {
             renew(liveLeader);
         }
@@ -437,7 +437,7 @@ public final class SessionClient {
                 events.bringInLine();
             }
         } else if (openSeenAtIndex > 0 && known.appliedIndex() > openSeenAtIndex) {
-            end("the cluster has expired this node's session: opening a new one");
+            end("the cluster has expired this node's session: opening a new session");
         }
     }
 

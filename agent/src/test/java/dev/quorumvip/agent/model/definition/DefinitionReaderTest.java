@@ -305,7 +305,7 @@ class DefinitionReaderTest {
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"eth0:1\"} | interface | INVALID_INTERFACE | without '/'",
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"..\"} | interface | INVALID_INTERFACE | without '/'",
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"sixteen_letters_\"} | interface | INVALID_INTERFACE | 1 to 15",
-                "{\"address\":\"10.0.0.5/24\",\"interface\":\"e *\"} | interface | INVALID_INTERFACE | or blanks",
+                "{\"address\":\"10.0.0.5/24\",\"interface\":\"e *\"} | interface | INVALID_INTERFACE | or spaces",
                 "{\"address\":\"10.0.0.5/24\",\"interfaceBySubnet\":2} | interfaceBySubnet | WRONG_TYPE | true or false",
                 "{\"address\":\"10.0.0.5/24\",\"interface\":\"eth0\",\"interfaceBySubnet\":true} | interfaceBySubnet"
                         + " | INVALID_VALUE | not both",
@@ -329,9 +329,9 @@ class DefinitionReaderTest {
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":{\"mode\":\"often\"}} | preemption.mode | INVALID_VALUE"
                         + " | there is never, always, delayed",
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":{\"mode\":\"delayed\"}} | preemption.delay | MISSING_FIELD"
-                        + " | delayed by how long",
+                        + " | requires a delay",
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":{\"mode\":\"always\",\"delay\":\"1s\"}} | preemption.delay"
-                        + " | INVALID_VALUE | the mode 'delayed' only",
+                        + " | INVALID_VALUE | only with the mode 'delayed'",
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":{\"mode\":\"delayed\",\"delay\":\"0s\"}} | preemption.delay"
                         + " | OUT_OF_RANGE | 100ms to 24h",
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":{\"mode\":\"never\",\"after\":1}} | preemption.after"
@@ -358,22 +358,22 @@ class DefinitionReaderTest {
                 "{\"address\":\"10.0.0.5/24\",\"onQuorumLoss\":true} | onQuorumLoss | NOT_A_STRING | must be a string",
                 "{\"address\":\"10.0.0.5/24\",\"paused\":\"maybe\"} | paused | WRONG_TYPE | true or false",
                 "{\"address\":\"10.0.0.5/24\",\"ports\":\"443\"} | ports | WRONG_TYPE | must be a list of strings",
-                "{\"address\":\"10.0.0.5/24\",\"ports\":[\"https\"]} | ports[0] | INVALID_VALUE | 'https' is not a port; give one such as 443/TCP",
+                "{\"address\":\"10.0.0.5/24\",\"ports\":[\"https\"]} | ports[0] | INVALID_VALUE | 'https' is not a port; write for example 443/TCP",
                 "{\"address\":\"10.0.0.5/24\",\"ports\":[\"70000/TCP\"]} | ports[0] | INVALID_VALUE | 70000 is not between 1 and 65535",
                 "{\"address\":\"10.0.0.5/24\",\"egress\":{\"except\":[]}} | egress.from | MISSING_FIELD | 'from' is missing",
                 "{\"address\":\"10.0.0.5/24\",\"egress\":{\"from\":[]}} | egress.from | INVALID_VALUE | 'from' is empty",
                 "{\"address\":\"10.0.0.5/24\",\"egress\":{\"from\":[\"web\"]}} | egress.from[0] | INVALID_VALUE | 'web' is neither an address nor a network",
-                "{\"address\":\"10.0.0.5/24\",\"egress\":{\"from\":[\"10.1.2.3/8\"]}} | egress.from[0] | INVALID_VALUE | write 10.0.0.0/8",
+                "{\"address\":\"10.0.0.5/24\",\"egress\":{\"from\":[\"10.1.2.3/8\"]}} | egress.from[0] | INVALID_VALUE | Write 10.0.0.0/8",
                 "{\"address\":\"10.0.0.5/24\",\"gateway\":\"router\"} | gateway | INVALID_VALUE | is not a router address",
                 "{\"address\":\"10.0.0.5/24\",\"gateway\":\"10.0.0.1,\"} | gateway | INVALID_VALUE | is not a router address",
                 "{\"address\":\"10.0.0.5/24\",\"gateway\":\"10.0.0.1,10.0.0.2\"} | gateway | INVALID_VALUE | one gateway per",
                 "{\"address\":\"10.0.0.5/24\",\"lockDelay\":\"10\"} | lockDelay | INVALID_VALUE | has no unit",
                 "{\"address\":\"10.0.0.5/24\",\"lockDelay\":\"soon\"} | lockDelay | INVALID_VALUE | is not a duration",
                 "{\"address\":\"10.0.0.5/24\",\"lockDelay\":\"61m\"} | lockDelay | OUT_OF_RANGE | 0s to 1h",
-                "{\"address\":\"10.0.0.5/24\",\"owner\":\"x\"} | ownerGeneration | MISSING_FIELD | or neither",
-                "{\"address\":\"10.0.0.5/24\",\"ownerGeneration\":1} | owner | MISSING_FIELD | or neither",
+                "{\"address\":\"10.0.0.5/24\",\"owner\":\"x\"} | ownerGeneration | MISSING_FIELD | must be set together",
+                "{\"address\":\"10.0.0.5/24\",\"ownerGeneration\":1} | owner | MISSING_FIELD | must be set together",
                 "{\"address\":\"10.0.0.5/24\",\"owner\":\"\",\"ownerGeneration\":1} | owner | INVALID_VALUE | 1 to 128",
-                "{\"address\":\"10.0.0.5/24\",\"owner\":\"a b\",\"ownerGeneration\":1} | owner | INVALID_VALUE | blanks",
+                "{\"address\":\"10.0.0.5/24\",\"owner\":\"a b\",\"ownerGeneration\":1} | owner | INVALID_VALUE | without spaces",
                 "{\"address\":\"10.0.0.5/24\",\"owner\":7,\"ownerGeneration\":1} | owner | NOT_A_STRING | string",
                 "{\"address\":\"10.0.0.5/24\",\"owner\":\"x\",\"ownerGeneration\":-1} | ownerGeneration | OUT_OF_RANGE"
                         + " | 0 to",

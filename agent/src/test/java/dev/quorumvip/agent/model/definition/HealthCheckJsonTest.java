@@ -183,11 +183,11 @@ class HealthCheckJsonTest {
                         ".listening.protocol: 'sctp' is unknown; there is tcp, udp"),
                 arguments(
                         "{'name':'x','listening':{'port':1,'address':'0.0.0.0'}}",
-                        ".listening.address: '0.0.0.0' is not the IP address of one machine; leave it out to accept any"),
+                        ".listening.address: '0.0.0.0' is not a unicast IP address. To accept any address, omit the field"),
                 arguments("{'name':'x','process':{}}", ".process.name: 'name' is missing"),
                 arguments(
                         "{'name':'x','process':{'name':'/usr/sbin/nginx'}}",
-                        ".process.name: '/usr/sbin/nginx' is not a process name: give it as 'ps -e' shows it, without a path"),
+                        ".process.name: '/usr/sbin/nginx' is not a process name. Use the name that 'ps -e' shows, without a path"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'retryInterval':'2s'}",
                         ".retryInterval: is 2s, but must be at most the interval of 1s"),
@@ -210,48 +210,48 @@ class HealthCheckJsonTest {
                         ".http.method: 'fetch' is unknown; there is GET, HEAD, POST, OPTIONS"),
                 arguments(
                         "{'name':'x','http':{'port':1,'host':'127.0.0.256'}}",
-                        ".http.host: '127.0.0.256' is neither a host name nor the IP address of one machine"),
+                        ".http.host: '127.0.0.256' is neither a host name nor a unicast IP address"),
                 arguments(
                         "{'name':'x','http':{'port':1,'host':'127.0.0.01'}}",
-                        ".http.host: '127.0.0.01' is neither a host name nor the IP address of one machine"),
+                        ".http.host: '127.0.0.01' is neither a host name nor a unicast IP address"),
                 arguments(
                         "{'name':'x','http':{'port':1,'host':'my_host'}}",
-                        ".http.host: 'my_host' is neither a host name nor the IP address of one machine"),
+                        ".http.host: 'my_host' is neither a host name nor a unicast IP address"),
                 arguments(
                         "{'name':'x','http':{'port':1,'host':'fe80::1%eth0'}}",
-                        ".http.host: 'fe80::1%eth0' is neither a host name nor the IP address of one machine"),
+                        ".http.host: 'fe80::1%eth0' is neither a host name nor a unicast IP address"),
                 arguments(
                         "{'name':'x','tcp':{'port':1,'host':'0.0.0.0'}}",
-                        ".tcp.host: '0.0.0.0' is neither a host name nor the IP address of one machine"),
+                        ".tcp.host: '0.0.0.0' is neither a host name nor a unicast IP address"),
                 arguments(
                         "{'name':'x','tcp':{'port':1,'host':'[::1'}}",
-                        ".tcp.host: '[::1' is neither a host name nor the IP address of one machine"),
+                        ".tcp.host: '[::1' is neither a host name nor a unicast IP address"),
                 arguments(
                         "{'name':'x','http':{'port':1,'path':'primary'}}",
-                        ".http.path: 'primary' is not a path: it begins with '/' and has up to 1024 visible ASCII characters other than '#'"),
+                        ".http.path: 'primary' is not a valid path. A path must begin with '/' and consist of at most 1024 visible ASCII characters other than '#'"),
                 arguments(
                         "{'name':'x','http':{'port':1,'path':'/a b'}}",
-                        ".http.path: '/a b' is not a path: it begins with '/' and has up to 1024 visible ASCII characters other than '#'"),
+                        ".http.path: '/a b' is not a valid path. A path must begin with '/' and consist of at most 1024 visible ASCII characters other than '#'"),
                 arguments("{'name':'x','http':{'port':1,'headers':[]}}", ".http.headers: 'headers' must be an object"),
                 arguments("{'name':'x','http':{'port':1,'headers':{'A':[]}}}", ".http.headers.A: 'A' must be a string"),
                 arguments(
                         "{'name':'x','http':{'port':1,'headers':{'A B':'c'}}}",
-                        ".http.headers.A B: is not a header's name"),
+                        ".http.headers.A B: is not a valid header name"),
                 arguments(
                         "{'name':'x','http':{'port':1,'headers':{'A':'b\\r\\nC: d'}}}",
-                        ".http.headers.A: has characters that a header cannot have"),
+                        ".http.headers.A: contains characters that are not allowed in a header"),
                 arguments(
                         "{'name':'x','http':{'port':1,'headers':{'host':'a'}}}",
-                        ".http.headers.host: is given as hostHeader"),
+                        ".http.headers.host: cannot be set here: use hostHeader instead"),
                 arguments(
                         "{'name':'x','http':{'port':1,'headers':{'Connection':'keep-alive'}}}",
-                        ".http.headers.Connection: cannot be set: it belongs to the connection"),
+                        ".http.headers.Connection: cannot be set, because the agent manages the connection headers"),
                 arguments(
                         "{'name':'x','http':{'port':1,'headers':{'X-A':'1','x-a':'2'}}}",
-                        ".http.headers.x-a: is given twice, in upper and lower case"),
+                        ".http.headers.x-a: is given twice: header names are not case-sensitive"),
                 arguments(
                         "{'name':'x','http':{'port':1,'hostHeader':'a b'}}",
-                        ".http.hostHeader: 'a b' is not a host, with or without a port"),
+                        ".http.hostHeader: 'a b' is not a host with an optional port"),
                 arguments(
                         "{'name':'x','http':{'port':1,'statuses':200}}",
                         ".http.statuses: must be a list of 1 to 16 statuses"),
@@ -260,16 +260,16 @@ class HealthCheckJsonTest {
                         ".http.statuses: must be a list of 1 to 16 statuses"),
                 arguments(
                         "{'name':'x','http':{'port':1,'statuses':[199]}}",
-                        ".http.statuses[0]: '199' is neither a status from 200 to 599, nor a range from low to high: 204 or \"200-299\""),
+                        ".http.statuses[0]: '199' is not a status from 200 to 599 or an ascending range of statuses. Write for example 204 or \"200-299\""),
                 arguments(
                         "{'name':'x','http':{'port':1,'statuses':[200,'2xx']}}",
-                        ".http.statuses[1]: '2xx' is neither a status from 200 to 599, nor a range from low to high: 204 or \"200-299\""),
+                        ".http.statuses[1]: '2xx' is not a status from 200 to 599 or an ascending range of statuses. Write for example 204 or \"200-299\""),
                 arguments(
                         "{'name':'x','http':{'port':1,'statuses':['299-200']}}",
-                        ".http.statuses[0]: '299-200' is neither a status from 200 to 599, nor a range from low to high: 204 or \"200-299\""),
+                        ".http.statuses[0]: '299-200' is not a status from 200 to 599 or an ascending range of statuses. Write for example 204 or \"200-299\""),
                 arguments(
                         "{'name':'x','http':{'port':1,'statuses':[true]}}",
-                        ".http.statuses[0]: 'true' is neither a status from 200 to 599, nor a range from low to high: 204 or \"200-299\""),
+                        ".http.statuses[0]: 'true' is not a status from 200 to 599 or an ascending range of statuses. Write for example 204 or \"200-299\""),
                 arguments(
                         "{'name':'x','http':{'port':1,'body':''}}",
                         ".http.body: is 0 characters long, but must be 1 to 1024"),
@@ -278,13 +278,13 @@ class HealthCheckJsonTest {
                         ".http.body: cannot be used with HEAD, whose response has no body"),
                 arguments(
                         "{'name':'x','http':{'port':1,'tls':{'skipVerify':true}}}",
-                        ".http.tls: has no effect with scheme http: give scheme https"),
+                        ".http.tls: has no effect with scheme http: set the scheme to https"),
                 arguments(
                         "{'name':'x','http':{'port':1,'scheme':'https','tls':{'skipVerify':'maybe'}}}",
                         ".http.tls.skipVerify: 'skipVerify' must be true or false"),
                 arguments(
                         "{'name':'x','http':{'port':1,'scheme':'https','tls':{'ca':'/etc/ca.pem'}}}",
-                        ".http.tls.ca: is not a certificate in PEM, which begins with -----BEGIN CERTIFICATE-----, of at most 65536 characters"),
+                        ".http.tls.ca: is not a PEM certificate of at most 65536 characters. A PEM certificate begins with -----BEGIN CERTIFICATE-----"),
                 arguments(
                         "{'name':'x','http':{'port':1,'scheme':'https','tls':{'skipVerify':true,'ca':'"
                                 + PEM.replace("\n", "\\n") + "'}}}",
@@ -299,15 +299,16 @@ class HealthCheckJsonTest {
                 arguments(
                         "{'name':'x','exec':{'command':'/bin/true'}}",
                         ".exec.command: 'command' must be a list of strings"),
-                arguments("{'name':'x','exec':{'command':[]}}", ".exec.command: is empty: name the program"),
+                arguments("{'name':'x','exec':{'command':[]}}", ".exec.command: is empty: specify the program to run"),
                 arguments(
                         "{'name':'x','exec':{'command':['check.sh']}}",
                         ".exec.command[0]: 'check.sh' is not the absolute path of a program"),
                 arguments(
                         "{'name':'x','exec':{'command':['/bin/a',[]]}}",
-                        ".exec.command[1]: each of 'command' must be a string"),
+                        ".exec.command[1]: each entry of 'command' must be a string"),
                 arguments(
-                        "{'name':'x','exec':{'command':['/bin/a','b\\u0000']}}", ".exec.command: has a zero character"),
+                        "{'name':'x','exec':{'command':['/bin/a','b\\u0000']}}",
+                        ".exec.command: contains a NUL character"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'interval':1}",
                         ".interval: 'interval' must be a string with a unit: write 1ms or 1s"),
@@ -360,8 +361,8 @@ class HealthCheckJsonTest {
                         "healthChecks[1].name: 'name' is missing",
                         "healthChecks[1].timeout: 'x' is not a duration: write for example 200ms or 2s",
                         "healthChecks[1].http.port: 'port' must be a whole number",
-                        "healthChecks[2].name: is the name of healthChecks[0] too",
-                        "healthChecks[3].name: is the name of healthChecks[0] too");
+                        "healthChecks[2].name: the name is already used by healthChecks[0]",
+                        "healthChecks[3].name: the name is already used by healthChecks[0]");
     }
 
     @Test

@@ -76,7 +76,7 @@ class ManyAddressesTest {
     void addressesThatCannotFitAreRefused() {
         assertThat(read("2001:db8:%1$x:%1$x:%1$x:%1$x:%1$x:%1$x/64", 64))
                 .asString()
-                .contains("fit one datagram");
+                .contains("fit in one datagram");
     }
 
     @Test

@@ -123,7 +123,7 @@ class CheckSchedulerTest {
         bench.update(Map.of("db", List.of(check, other)));
         bench.advance(millis(400));
         assertThat(bench.vipChanges).isEmpty();
-        assertThat(bench.report("db").reason()).isEqualTo("disk: no verdict yet");
+        assertThat(bench.report("db").reason()).isEqualTo("disk: no result yet");
         bench.answer(other, GOOD);
         bench.advance(SECOND);
         assertThat(bench.vipChanges).containsExactly("600 db UNKNOWN PASSING (all 2 checks pass)");
@@ -292,7 +292,7 @@ class CheckSchedulerTest {
         passing();
         HealthCheck changed = TestChecks.tcp("primary", new CheckTiming(SECOND, SECOND, 3, 2, Duration.ZERO));
         bench.update(Map.of("db", List.of(changed)));
-        assertThat(bench.vipChanges).containsExactly("200 db PASSING UNKNOWN (primary: no verdict yet)");
+        assertThat(bench.vipChanges).containsExactly("200 db PASSING UNKNOWN (primary: no result yet)");
         bench.answer(changed, GOOD);
         bench.advance(SECOND);
         assertThat(bench.vipChanges).hasSize(2).last().asString().contains("UNKNOWN PASSING");

@@ -83,7 +83,7 @@ class InstructionHandlerTest {
         Refusal refusal =
                 handler.instruct(new Found(List.of(A, B)), OUTSIDE).join().orElseThrow();
         assertThat(refusal.reason()).isEqualTo(ProblemReason.CONFLICT);
-        assertThat(refusal.message()).contains("already follows another instruction", "192.0.2.3:8800");
+        assertThat(refusal.message()).contains("was already instructed to", "192.0.2.3:8800");
         assertThat(refusal(handler.instruct(JOIN, OUTSIDE))).isEqualTo(ProblemReason.CONFLICT);
         disk.confirm();
         assertThat(disk.instructions()).containsExactly(FOUND);

@@ -87,7 +87,7 @@ class JoinHandlerTest {
         assertThat(bench.ask(handler::warnings))
                 .singleElement()
                 .asString()
-                .contains("d at " + address(D), "open UDP port " + address(D).port());
+                .contains("d at " + address(D), "Open UDP port " + address(D).port());
 
         bench.advance(Duration.ofSeconds(3));
         assertThat(bench.ask(handler::warnings)).isEmpty();
@@ -238,7 +238,7 @@ class JoinHandlerTest {
         assertThat(log.takeProposed()).isEmpty();
         Message.JoinReply reply = onlyReply();
         assertThat(reply.verdict()).isEqualTo(JoinVerdict.REFUSED);
-        assertThat(reply.detail()).contains("feature level 3", "reads only 1", "install");
+        assertThat(reply.detail()).contains("feature level 3", "supports only level 1", "Install");
     }
 
     @Test
