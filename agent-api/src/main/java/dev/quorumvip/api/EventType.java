@@ -24,16 +24,16 @@ public enum EventType {
     /** The voters ended a node's session: it was silent for as long as its lease. */
     @JsonProperty("session-expired")
     SESSION_EXPIRED,
-    /** A machine has an address of a virtual IP, and should not. */
+    /** A machine other than the holder uses an address of a virtual IP. */
     @JsonProperty("address-conflict")
     ADDRESS_CONFLICT,
-    /** Nobody is known any more who has an address of a virtual IP and should not. */
+    /** An {@link #ADDRESS_CONFLICT} has ended. */
     @JsonProperty("address-conflict-over")
     ADDRESS_CONFLICT_OVER,
-    /** A virtual IP stays on a holder that it should leave. */
+    /** A virtual IP should move, but stays on its holder, for example because no other node is healthy. */
     @JsonProperty("vip-stays")
     VIP_STAYS,
-    /** The holder of a virtual IP that had to stay has no reason to give it up any more. */
+    /** Ends a {@link #VIP_STAYS}: the virtual IP no longer has a reason to leave its holder. */
     @JsonProperty("vip-stay-over")
     VIP_STAY_OVER,
     /** A node became a member. */
@@ -42,7 +42,7 @@ public enum EventType {
     /** A member began to leave. */
     @JsonProperty("member-leaving")
     MEMBER_LEAVING,
-    /** A member hands over what it holds and is given nothing, until somebody says otherwise. */
+    /** A member was drained. Its virtual IPs move to other members, and no new ones are assigned to it. */
     @JsonProperty("member-drained")
     MEMBER_DRAINED,
     /** A member may be given VIPs again. */
@@ -51,13 +51,13 @@ public enum EventType {
     /** A member is gone for good. */
     @JsonProperty("member-removed")
     MEMBER_REMOVED,
-    /** Other nodes vote than before. */
+    /** The set of voters has changed. */
     @JsonProperty("voters-changed")
     VOTERS_CHANGED,
     /** Events before this one are missing here: the node kept them no longer, or never had them. */
     @JsonProperty("gap")
     GAP,
-    /** A word of a newer agent than this client. An agent never sends it. */
+    /** Stands for an event type of a newer agent that this client does not know. Agents never send this value. */
     @JsonEnumDefaultValue
     UNRECOGNISED;
 

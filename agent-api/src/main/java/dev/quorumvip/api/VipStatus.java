@@ -56,7 +56,8 @@ public record VipStatus(
             throw new IllegalArgumentException("a virtual IP in the state " + state + " cannot have a holder");
         }
         if (keptWithoutQuorum && state != VipState.UNKNOWN) {
-            throw new IllegalArgumentException("a virtual IP that is kept without a quorum must be in the state UNKNOWN");
+            throw new IllegalArgumentException(
+                    "a virtual IP that is kept without a quorum must be in the state UNKNOWN");
         }
         if (holder == null && state == VipState.HELD) {
             throw new IllegalArgumentException("a virtual IP in the state HELD must have a holder");

@@ -253,7 +253,7 @@ public final class AgentClient implements AutoCloseable {
             return call.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             call.cancel(true);
-            throw late();
+            throw unreachable("no answer within " + timeout.toMillis() + " ms. Check the agent's address");
         } catch (ExecutionException e) {
             throw unreachable(why(endpoint, e.getCause()));
         } catch (InterruptedException e) {
@@ -261,10 +261,6 @@ public final class AgentClient implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new AgentCallException(Kind.INTERRUPTED, "interrupted");
         }
-    }
-
-    private AgentCallException late() {
-        return unreachable("no answer within " + timeout.toMillis() + " ms. Check the agent's address");
     }
 
     private AgentCallException refusal(HttpResponse<?> answer, byte[] body) throws AgentCallException {

@@ -63,20 +63,15 @@ public final class EventFeed implements AutoCloseable {
 
     private void read() {
         try (BufferedReader in = new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8))) {
-            String text = in.readLine();
-            while (text != null) {
+            for (String text = in.readLine(); text != null; text = in.readLine()) {
                 lines.put(new Line(text));
-                text = in.readLine();
             }
         } catch (IOException e) {
             // A stream that breaks is over, as one that ends is.
         } catch (InterruptedException e) {
             return;
         }
-        end();
-    }
 
-    private void end() {
         try {
             lines.put(new Line(null));
         } catch (InterruptedException e) {

@@ -139,8 +139,7 @@ record Credentials(
         } catch (CertPathValidatorException e) {
             throw new TlsFilesException(
                     Part.CERTIFICATE,
-                    files.certificate() + " is not signed by a CA in " + files.authorities() + ": "
-                            + e.getMessage());
+                    files.certificate() + " is not signed by a CA in " + files.authorities() + ": " + e.getMessage());
         } catch (GeneralSecurityException e) {
             throw new TlsFilesException(Part.AUTHORITIES, files.authorities() + " cannot be used: " + e.getMessage());
         }

@@ -1,6 +1,6 @@
 package dev.quorumvip.tls;
 
-import java.io.ByteArrayOutputStream;
+import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.KeyFactory;
@@ -15,9 +15,6 @@ import java.util.Set;
 /** Reads the private key of a certificate. */
 final class PrivateKeys {
     private static final Set<String> TRADITIONAL = Set.of("RSA PRIVATE KEY", "EC PRIVATE KEY");
-    private static final byte[] VERSION_0 = {0x02, 0x01, 0x00};
-    private static final int SEQUENCE = 0x30;
-    private static final int OCTET_STRING = 0x04;
 
     private PrivateKeys() {}
 
@@ -33,7 +30,8 @@ final class PrivateKeys {
         try {
             key = KeyFactory.getInstance(owner.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(pkcs8));
         } catch (GeneralSecurityException e) {
-            throw new InvalidKeyException("does not contain the " + owner.getAlgorithm() + " key that the certificate requires", e);
+            throw new InvalidKeyException(
+                    "does not contain the " + owner.getAlgorithm() + " key that the certificate requires", e);
         }
         requirePair(key, owner);
         return key;
@@ -66,12 +64,7 @@ final class PrivateKeys {
      * Which algorithm, and which curve, the certificate's public key says in the same words (RFC 5280 §4.1.2.7).
      */
     private static byte[] wrapped(byte[] traditional, PublicKey owner) {
-        byte[] algorithm = firstElement(owner.getEncoded());
-        ByteArrayOutputStream inner = new ByteArrayOutputStream();
-        inner.writeBytes(VERSION_0);
-        inner.writeBytes(algorithm);
-        inner.writeBytes(element(OCTET_STRING, traditional));
-        return element(SEQUENCE, inner.toByteArray());
+        return Der.sequence(Der.integer(BigInteger.ZERO), firstElement(owner.getEncoded()), Der.octets(traditional));
     }
 
     /** The first element within a sequence, with its tag and length. */
@@ -96,20 +89,6 @@ final class PrivateKeys {
             length = length << 8 | (der[at + 2 + i] & 0xFF);
         }
         return length;
-    }
-
-    private static byte[] element(int tag, byte[] content) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream(content.length + 4);
-        out.write(tag);
-        if (content.length < 0x80) {
-            out.write(content.length);
-        } else {
-            out.write(0x82);
-            out.write(content.length >> 8);
-            out.write(content.length);
-        }
-        out.writeBytes(content);
-        return out.toByteArray();
     }
 
     private static void requirePair(PrivateKey key, PublicKey owner) throws InvalidKeyException {

@@ -4,14 +4,15 @@ import dev.quorumvip.agent.model.cluster.DefinitionNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.ClusterState;
-import dev.quorumvip.agent.model.state.Transition;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.model.state.VipChanges;
 import dev.quorumvip.agent.model.state.VipChanges.Changed;
 import dev.quorumvip.agent.placement.Eligibility.Trust;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -151,7 +152,7 @@ public final class FailureMemory {
     }
 
     private static Duration lockDelay(Vip vip) {
-        return longer(vip.definition().lockDelay(), SHORTEST);
+        return Collections.max(List.of(vip.definition().lockDelay(), SHORTEST));
     }
 
     private static Duration backOff(Failure failure, Vip vip) {
@@ -167,10 +168,6 @@ public final class FailureMemory {
         return longer.compareTo(LONGEST) > 0 ? LONGEST : longer;
     }
 
-    private static Duration longer(Duration a, Duration b) {
-        return a.compareTo(b) > 0 ? a : b;
-    }
-
     /** The end of the newest assignment that has ended. */
     private record Ending(NodeId node, TransitionReason because) {}
 
@@ -182,11 +179,7 @@ public final class FailureMemory {
         if (vip.assignment().isEmpty()) {
             return vip.lastHolder().flatMap(node -> vip.unassignedBecause().map(why -> new Ending(node, why)));
         }
-        return vip.lastTransition().flatMap(last -> from(last));
-    }
-
-    private static Optional<Ending> from(Transition transition) {
-        return transition.from().map(node -> new Ending(node, transition.reason()));
+        return vip.lastTransition().flatMap(last -> last.from().map(node -> new Ending(node, last.reason())));
     }
 
     private static boolean isFailure(Ending ending) {

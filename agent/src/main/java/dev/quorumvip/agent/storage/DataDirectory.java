@@ -78,13 +78,8 @@ public final class DataDirectory implements AutoCloseable {
                 records.identity().write(NodeIdentity.create(random, clock.instant()));
             }
             completeOrRefuse(directory, records, succeeds);
-            records.bootCounter()
-                    .write(new StoredCounter(Math.addExact(
-                            records.bootCounter()
-                                    .value()
-                                    .map(StoredCounter::count)
-                                    .orElse(0L),
-                            1)));
+            long boots = records.bootCounter().value().map(StoredCounter::count).orElse(0L);
+            records.bootCounter().write(new StoredCounter(Math.addExact(boots, 1)));
             return new DataDirectory(directory, lock, records, succession, recovery);
         } catch (RuntimeException e) {
             lock.close();
@@ -97,7 +92,7 @@ public final class DataDirectory implements AutoCloseable {
         try {
             return Files.isDirectory(path) ? DirectoryLock.holder(path.toRealPath()) : OptionalLong.empty();
         } catch (IOException e) {
-            throw StorageFailure.of(path, e);
+            throw StorageException.of(path, e);
         }
     }
 
@@ -226,8 +221,7 @@ public final class DataDirectory implements AutoCloseable {
     /** Records that the agent now runs on this machine and at this address. */
     public void runsOn(MachineMarks machine, ClusterAddress address) {
         MachineMarks all = machine.at(address).after(records.machine().value().orElse(MachineMarks.NONE));
-        // The maps, and not the records around them: see ClusterAddress.equals.
-        if (!records.machine().value().map(MachineMarks::marks).equals(Optional.of(all.marks()))) {
+        if (!records.machine().value().equals(Optional.of(all))) {
             records.machine().write(all);
         }
     }
@@ -276,9 +270,9 @@ public final class DataDirectory implements AutoCloseable {
             DurableRecord<Succession> succession = RecordSet.succession(path);
             succession.write(Succession.of(RecordSet.open(path)));
             Files.setOwner(succession.path(), Files.getOwner(path));
-            new DurableFile(path, RecordSet.RECOVERY).remove();
+            DurableRecord.delete(path.resolve(RecordSet.RECOVERY));
         } catch (IOException e) {
-            throw StorageFailure.of(path, e);
+            throw StorageException.of(path, e);
         }
     }
 
@@ -307,7 +301,7 @@ public final class DataDirectory implements AutoCloseable {
         } catch (FileAlreadyExistsException e) {
             throw new StorageException(path, What.NOT_A_DIRECTORY, "is not a directory", e);
         } catch (IOException e) {
-            throw StorageFailure.of(path, e);
+            throw StorageException.of(path, e);
         }
     }
 
@@ -319,7 +313,7 @@ public final class DataDirectory implements AutoCloseable {
         try (Stream<Path> entries = Files.list(raft)) {
             return entries.findAny().isPresent();
         } catch (IOException e) {
-            throw StorageFailure.of(raft, e);
+            throw StorageException.of(raft, e);
         }
     }
 

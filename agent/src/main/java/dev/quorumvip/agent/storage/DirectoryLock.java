@@ -43,7 +43,7 @@ record DirectoryLock(Path directory, FileChannel channel) implements AutoCloseab
             return new DirectoryLock(directory, lock(directory, file));
         } catch (IOException e) {
             LOCKED_HERE.remove(directory);
-            throw StorageFailure.of(file, e);
+            throw StorageException.of(file, e);
         } catch (StorageException e) {
             LOCKED_HERE.remove(directory);
             throw e;
@@ -73,7 +73,7 @@ record DirectoryLock(Path directory, FileChannel channel) implements AutoCloseab
         try {
             channel.close();
         } catch (IOException e) {
-            throw StorageFailure.of(directory.resolve(FILE_NAME), e);
+            throw StorageException.of(directory.resolve(FILE_NAME), e);
         } finally {
             LOCKED_HERE.remove(directory);
         }

@@ -7,8 +7,11 @@ import dev.quorumvip.agent.model.json.WrongJsonException;
 import dev.quorumvip.agent.storage.RecordFormat.Content;
 import dev.quorumvip.agent.storage.RecordFormat.CorruptRecordException;
 import dev.quorumvip.agent.storage.StorageException.What;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -30,14 +33,14 @@ public final class DurableRecord<T> {
             ValueForm.text(Instant.class, Instant::toString, Instant::parse),
             ValueForm.text(InetAddress.class, InetAddress::getHostAddress, InetAddress::ofLiteral));
 
-    private final DurableFile file;
+    private final Path path;
     private final String name;
     private final int version;
     private final Object writing = new Object();
     private volatile Optional<T> value;
 
-    private DurableRecord(DurableFile file, String name, int version, Optional<T> value) {
-        this.file = file;
+    private DurableRecord(Path path, String name, int version, Optional<T> value) {
+        this.path = path;
         this.name = name;
         this.version = version;
         this.value = value;
@@ -50,10 +53,14 @@ public final class DurableRecord<T> {
      * @param version the version of the JSON form of {@code type}, from 1
      */
     static <T> DurableRecord<T> open(Path directory, String name, int version, Class<T> type) {
-        DurableFile file = new DurableFile(directory, name);
-        Optional<T> value = file.read().map(bytes -> parse(file.path(), bytes, name, version, type));
-        file.removeLeftover();
-        return new DurableRecord<>(file, name, version, value);
+        Path path = directory.resolve(name);
+        Optional<T> value = read(path).map(bytes -> parse(path, bytes, name, version, type));
+        try {
+            Files.deleteIfExists(WholeFile.temporary(path));
+        } catch (IOException e) {
+            throw StorageException.of(WholeFile.temporary(path), e);
+        }
+        return new DurableRecord<>(path, name, version, value);
     }
 
     /** The value that was last written; empty if there is none. */
@@ -68,7 +75,12 @@ public final class DurableRecord<T> {
     public void write(T newValue) {
         synchronized (writing) {
             String body = new String(JSON.write(newValue), StandardCharsets.UTF_8) + "\n";
-            file.write(RecordFormat.encode(name, version, body));
+            try {
+                WholeFile.replace(path, RecordFormat.encode(name, version, body));
+                WholeFile.sync(path.resolveSibling("."));
+            } catch (IOException e) {
+                throw StorageException.of(path, e);
+            }
             value = Optional.of(newValue);
         }
     }
@@ -76,13 +88,33 @@ public final class DurableRecord<T> {
     /** Removes the value. When this returns, it cannot return after a crash. */
     void remove() {
         synchronized (writing) {
-            file.remove();
+            delete(path);
             value = Optional.empty();
         }
     }
 
     public Path path() {
-        return file.path();
+        return path;
+    }
+
+    /** Removes a record's file durably, without reading it. */
+    static void delete(Path path) {
+        try {
+            Files.deleteIfExists(path);
+            WholeFile.sync(path.resolveSibling("."));
+        } catch (IOException e) {
+            throw StorageException.of(path, e);
+        }
+    }
+
+    private static Optional<byte[]> read(Path path) {
+        try {
+            return Optional.of(Files.readAllBytes(path));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        } catch (IOException e) {
+            throw StorageException.of(path, e);
+        }
     }
 
     private static <T> T parse(Path path, byte[] bytes, String name, int version, Class<T> type) {
@@ -92,7 +124,8 @@ public final class DurableRecord<T> {
                 throw new StorageException(
                         path,
                         What.TOO_NEW,
-                        "has version " + content.version() + ", but this release supports versions up to " + version + ". Start the release that wrote the file, or a later release",
+                        "has version " + content.version() + ", but this release supports versions up to " + version
+                                + ". Start the release that wrote the file, or a later release",
                         null);
             }
             return JSON.read(JSON.parse(content.body().getBytes(StandardCharsets.UTF_8)), type);
@@ -108,7 +141,9 @@ public final class DurableRecord<T> {
                 path,
                 What.CORRUPT,
                 "is corrupt: " + found
-                        + ". Do not delete or restore only this file, because a VIP could then be on two machines." + " Remove this node from the cluster (quorumvip members remove)." + " Then start the node with an empty data directory, so that it joins as a new member",
+                        + ". Do not delete or restore only this file, because a VIP could then be on two machines."
+                        + " Remove this node from the cluster (quorumvip members remove)."
+                        + " Then start the node with an empty data directory, so that it joins as a new member",
                 cause);
     }
 }

@@ -30,7 +30,7 @@ final class FormerNode {
                 WholeFile.sync(directory);
             }
         } catch (IOException e) {
-            throw StorageFailure.of(former, e);
+            throw StorageException.of(former, e);
         }
     }
 
@@ -56,7 +56,7 @@ final class FormerNode {
             WholeFile.sync(former);
             WholeFile.sync(directory);
         } catch (IOException e) {
-            throw StorageFailure.of(former, e);
+            throw StorageException.of(former, e);
         }
     }
 

@@ -58,7 +58,7 @@ record RecordSet(
             if (e.what() != StorageException.What.CORRUPT) {
                 throw e;
             }
-            new DurableFile(directory, DEFINITIONS).remove();
+            DurableRecord.delete(directory.resolve(DEFINITIONS));
             return DurableRecord.open(directory, DEFINITIONS, 1, SavedDefinitions.class);
         }
     }

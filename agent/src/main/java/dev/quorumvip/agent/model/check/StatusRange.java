@@ -30,7 +30,8 @@ public record StatusRange(int from, int to) {
             }
         }
         throw new IllegalArgumentException(
-                "'" + text + "' is not a status from 200 to 599 or an ascending range of statuses. Write for example 204 or \"200-299\"");
+                "'" + text
+                        + "' is not a status from 200 to 599 or an ascending range of statuses. Write for example 204 or \"200-299\"");
     }
 
     public boolean contains(int status) {

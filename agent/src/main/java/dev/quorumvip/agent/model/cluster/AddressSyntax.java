@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.model.cluster;
 
 import java.net.Inet4Address;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.regex.Pattern;
 
@@ -108,5 +109,17 @@ public final class AddressSyntax {
             throw new IllegalArgumentException("port " + port + " is not from 1 to 65535");
         }
         return port;
+    }
+
+    /**
+     * A scope means something on one machine only, and an address with one cannot even be read on a machine without
+     * that interface: in the log it would stop every other node.
+     */
+    static void refuseScope(InetAddress ip) {
+        boolean scoped = ip instanceof Inet6Address v6 && (v6.getScopeId() != 0 || v6.getScopedInterface() != null);
+        if (scoped) {
+            throw new IllegalArgumentException(
+                    "address " + ip.getHostAddress() + " has an IPv6 scope, which is not valid on other machines");
+        }
     }
 }

@@ -11,7 +11,7 @@ import java.net.InetSocketAddress;
  */
 public record ClusterAddress(InetAddress ip, int port) implements Comparable<ClusterAddress> {
     public ClusterAddress {
-        Scopes.refuse(ip);
+        AddressSyntax.refuseScope(ip);
         if (port < 1 || port > 65_535) {
             throw new IllegalArgumentException("port " + port + " is not within 1..65535");
         }
@@ -30,8 +30,7 @@ public record ClusterAddress(InetAddress ip, int port) implements Comparable<Clu
         String host = text.substring(0, colon);
         boolean bracketed = host.startsWith("[") && host.endsWith("]");
         if (!bracketed && host.indexOf(':') >= 0) {
-            throw new IllegalArgumentException(
-                    "'" + text + "': write an IPv6 address in brackets, as [ADDRESS]:PORT");
+            throw new IllegalArgumentException("'" + text + "': write an IPv6 address in brackets, as [ADDRESS]:PORT");
         }
         try {
             InetAddress ip = InetAddress.ofLiteral(bracketed ? host.substring(1, host.length() - 1) : host);

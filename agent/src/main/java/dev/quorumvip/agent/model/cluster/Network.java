@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.model.cluster;
 
 import dev.quorumvip.api.IpText;
-import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -25,7 +24,9 @@ public record Network(InetAddress ip, int prefixLength) implements Comparable<Ne
     public Network {
         VipAddress first = new VipAddress(ip, prefixLength);
         if (!first.subnet().equals(ip)) {
-            throw new IllegalArgumentException("'" + first + "' has host bits set. Write " + new VipAddress(first.subnet(), prefixLength) + " for the network, or omit the prefix for a single address");
+            throw new IllegalArgumentException(
+                    "'" + first + "' has host bits set. Write " + new VipAddress(first.subnet(), prefixLength)
+                            + " for the network, or omit the prefix for a single address");
         }
     }
 
@@ -39,7 +40,12 @@ public record Network(InetAddress ip, int prefixLength) implements Comparable<Ne
         if (!parts.matches()) {
             throw neither(text);
         }
-        InetAddress ip = ip(parts.group(1)).orElseThrow(() -> neither(text));
+        InetAddress ip;
+        try {
+            ip = AddressSyntax.address(parts.group(1));
+        } catch (IllegalArgumentException e) {
+            throw neither(text);
+        }
         int bits = ip.getAddress().length * Byte.SIZE;
         return new Network(ip, parts.group(2) == null ? bits : Integer.parseInt(parts.group(2)));
     }
@@ -47,17 +53,6 @@ public record Network(InetAddress ip, int prefixLength) implements Comparable<Ne
     private static IllegalArgumentException neither(String text) {
         return new IllegalArgumentException(
                 "'" + text + "' is neither an address nor a network; write for example 10.244.1.7 or 10.244.0.0/16");
-    }
-
-    /** The JDK takes 10.1 for 10.0.0.1, and makes an IPv4 address of ::ffff:192.0.2.1. */
-    private static Optional<InetAddress> ip(String literal) {
-        try {
-            InetAddress ip = InetAddress.ofLiteral(literal);
-            boolean meant = literal.indexOf(':') < 0 ? IpText.of(ip).equals(literal) : !(ip instanceof Inet4Address);
-            return Optional.of(ip).filter(read -> meant);
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
     }
 
     /** Whether all addresses of the other one are its own too. */

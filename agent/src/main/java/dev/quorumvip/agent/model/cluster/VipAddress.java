@@ -12,7 +12,7 @@ import java.net.UnknownHostException;
  */
 public record VipAddress(InetAddress ip, int prefixLength) {
     public VipAddress {
-        Scopes.refuse(ip);
+        AddressSyntax.refuseScope(ip);
         int bits = ip.getAddress().length * Byte.SIZE;
         if (prefixLength < 0 || prefixLength > bits) {
             throw new IllegalArgumentException("prefix length " + prefixLength + " is not within 0.." + bits);

@@ -156,7 +156,8 @@ public final class DefinitionReader {
                     .toList();
         }
         if (fields.isEmptyList("addresses")) {
-            fields.problem("addresses", ProblemReason.MISSING_FIELD, "'addresses' is empty; specify at least one address");
+            fields.problem(
+                    "addresses", ProblemReason.MISSING_FIELD, "'addresses' is empty; specify at least one address");
         }
         List<VipAddress> addresses = new ArrayList<>();
         fields.texts("addresses", MOST_ADDRESSES)
@@ -205,7 +206,8 @@ public final class DefinitionReader {
         fields.problem(
                 "interface",
                 ProblemReason.INVALID_INTERFACE,
-                "the interface must be a Linux interface name of 1 to 15 characters, without '/', ':' or spaces." + " The wildcards '*' and '?' are allowed");
+                "the interface must be a Linux interface name of 1 to 15 characters, without '/', ':' or spaces."
+                        + " The wildcards '*' and '?' are allowed");
         return Optional.empty();
     }
 
@@ -235,12 +237,15 @@ public final class DefinitionReader {
         Optional<PreemptionMode> mode = inner.word("mode", PreemptionMode.class);
         Optional<Duration> delay = inner.duration("delay", Duration.ofMillis(100), Duration.ofHours(24));
         if (!inner.has("mode")) {
-            inner.problem("mode", ProblemReason.MISSING_FIELD, "'mode' is missing; valid values are never, always, delayed");
+            inner.problem(
+                    "mode", ProblemReason.MISSING_FIELD, "'mode' is missing; valid values are never, always, delayed");
         }
         boolean delayed = mode.filter(m -> m == PreemptionMode.DELAYED).isPresent();
         if (delayed && !inner.has("delay")) {
             inner.problem(
-                    "delay", ProblemReason.MISSING_FIELD, "'delay' is missing; the mode 'delayed' requires a delay such as 30s");
+                    "delay",
+                    ProblemReason.MISSING_FIELD,
+                    "'delay' is missing; the mode 'delayed' requires a delay such as 30s");
         } else if (mode.isPresent() && !delayed && inner.has("delay")) {
             inner.problem("delay", ProblemReason.INVALID_VALUE, "'delay' is allowed only with the mode 'delayed'");
         }
@@ -265,7 +270,9 @@ public final class DefinitionReader {
                 .forEach(check -> fields.problem(
                         "healthChecks",
                         ProblemReason.INVALID_VALUE,
-                        "the check '" + check.name() + "' cannot have a weight, because it connects to the virtual IP itself" + " and runs only on the holder"));
+                        "the check '" + check.name()
+                                + "' cannot have a weight, because it connects to the virtual IP itself"
+                                + " and runs only on the holder"));
         return checks;
     }
 
@@ -300,7 +307,10 @@ public final class DefinitionReader {
     private Egress egress() {
         Optional<ObjectFields> given = fields.object("egress", ordered("from", "except"));
         given.ifPresent(inner -> inner.require("from")
-                .check(!inner.isEmptyList("from"), "from", "'from' is empty: list at least one source network, or omit 'egress'"));
+                .check(
+                        !inner.isEmptyList("from"),
+                        "from",
+                        "'from' is empty: list at least one source network, or omit 'egress'"));
         return given.map(inner -> new Egress(
                         list(inner, "from", MOST_NETWORKS, Network::parse),
                         list(inner, "except", MOST_NETWORKS, Network::parse)))

@@ -42,13 +42,12 @@ public record Gateways(List<InetAddress> ips) {
 
     private static InetAddress address(String text) {
         try {
-            VipAddressSyntax.check(text + (text.indexOf(':') < 0 ? "/32" : "/128"));
+            return VipAddress.parse(VipAddressSyntax.single(text)).ip();
         } catch (VipAddressException e) {
             throw new IllegalArgumentException(
                     "'" + ObjectFields.shown(text)
                             + "' is not a router address. Write for example 192.0.2.1, or 192.0.2.1,fe80::1 for both address families");
         }
-        return InetAddress.ofLiteral(text);
     }
 
     /** Whether one of them should be on the same segment as these addresses, and does not look like it. */

@@ -69,13 +69,6 @@ final class HealthCheckReader {
     private static final Set<String> LISTENING = DefinitionReader.ordered("port", "protocol", "address");
     private static final Set<String> PROCESS = DefinitionReader.ordered("name");
 
-    /** RFC 1123 §2.1: labels of letters, digits and inner hyphens, separated by dots. */
-    private static final Pattern HOST_NAME =
-            Pattern.compile("(?=.{1,253}$)(?!-)[A-Za-z0-9-]{1,63}(?<!-)(\\.(?!-)[A-Za-z0-9-]{1,63}(?<!-))*");
-
-    /** Four decimal numbers without leading zeros, which some programs read as octal. */
-    private static final Pattern IPV4 = Pattern.compile("(0|[1-9][0-9]{0,2})(\\.(0|[1-9][0-9]{0,2})){3}");
-
     /** Visible ASCII; a fragment is nothing that is sent (RFC 9110 §7.1). */
     private static final Pattern PATH = Pattern.compile("/[!-~&&[^#]]{0,1023}");
 
@@ -166,7 +159,8 @@ final class HealthCheckReader {
         address.ifPresent(text -> fields.check(
                 isAddressOfMachine(text),
                 "address",
-                "'" + ObjectFields.shown(text) + "' is not a unicast IP address. To accept any address, omit the field"));
+                "'" + ObjectFields.shown(text)
+                        + "' is not a unicast IP address. To accept any address, omit the field"));
         return new ListeningCheck(
                 name,
                 port(fields),
@@ -276,24 +270,21 @@ final class HealthCheckReader {
 
     private static String host(ObjectFields fields) {
         String host = fields.token("host").map(AddressSyntax::withoutBrackets).orElse(HttpCheck.DEFAULT_HOST);
-        boolean right = HealthCheck.isAddress(host)
-                ? isAddressOfMachine(host)
-                : HOST_NAME.matcher(host).matches();
+        boolean right = HealthCheck.isAddress(host) ? isAddressOfMachine(host) : isHostName(host);
         fields.check(
-                right,
-                "host",
-                "'" + ObjectFields.shown(host) + "' is neither a host name nor a unicast IP address");
+                right, "host", "'" + ObjectFields.shown(host) + "' is neither a host name nor a unicast IP address");
         return host;
     }
 
+    private static boolean isHostName(String text) {
+        return AddressSyntax.isHostName(text) && !text.endsWith(".");
+    }
+
     private static boolean isAddressOfMachine(String text) {
-        if (text.contains("%")
-                || text.contains("[")
-                || !(text.contains(":") || IPV4.matcher(text).matches())) {
-            return false;
-        }
         try {
-            InetAddress address = InetAddress.ofLiteral(text);
+            // Logs may hold IPv4 addresses in IPv6 form, which AddressSyntax refuses.
+            InetAddress address =
+                    text.matches("[^%\\[]*:[^%\\[]*") ? InetAddress.ofLiteral(text) : AddressSyntax.address(text);
             return !address.isAnyLocalAddress() && !address.isMulticastAddress();
         } catch (IllegalArgumentException e) {
             return false;
@@ -314,9 +305,15 @@ final class HealthCheckReader {
             String field = "headers." + ObjectFields.shown(name);
             String lower = name.toLowerCase(Locale.ROOT);
             http.check(HEADER_NAME.matcher(name).matches(), field, "is not a valid header name")
-                    .check(HEADER_VALUE.matcher(value).matches(), field, "contains characters that are not allowed in a header")
+                    .check(
+                            HEADER_VALUE.matcher(value).matches(),
+                            field,
+                            "contains characters that are not allowed in a header")
                     .check(!lower.equals("host"), field, "cannot be set here: use hostHeader instead")
-                    .check(!OUR_HEADERS.contains(lower), field, "cannot be set, because the agent manages the connection headers")
+                    .check(
+                            !OUR_HEADERS.contains(lower),
+                            field,
+                            "cannot be set, because the agent manages the connection headers")
                     .check(seen.add(lower), field, "is given twice: header names are not case-sensitive");
         });
         return headers;
@@ -348,12 +345,11 @@ final class HealthCheckReader {
         ca.ifPresent(pem -> tls.check(
                 pem.length() <= LONGEST_CA && isPem(pem),
                 "ca",
-                "is not a PEM certificate of at most " + LONGEST_CA + " characters. A PEM certificate begins with -----BEGIN CERTIFICATE-----"));
+                "is not a PEM certificate of at most " + LONGEST_CA
+                        + " characters. A PEM certificate begins with -----BEGIN CERTIFICATE-----"));
         Optional<String> serverName = tls.token("serverName");
-        serverName.ifPresent(name -> tls.check(
-                HOST_NAME.matcher(name).matches() && !HealthCheck.isAddress(name),
-                "serverName",
-                "'" + ObjectFields.shown(name) + "' is not a host name"));
+        serverName.ifPresent(name ->
+                tls.check(isHostName(name), "serverName", "'" + ObjectFields.shown(name) + "' is not a host name"));
         return new TlsSettings(!skip, ca, serverName);
     }
 

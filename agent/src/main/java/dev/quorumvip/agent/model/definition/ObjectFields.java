@@ -253,7 +253,10 @@ public final class ObjectFields {
             if (isText.test(entry)) {
                 texts.put(i, entry.asText());
             } else {
-                problem(name + "[" + i + "]", ProblemReason.NOT_A_STRING, "each entry of '" + name + "' must be a string");
+                problem(
+                        name + "[" + i + "]",
+                        ProblemReason.NOT_A_STRING,
+                        "each entry of '" + name + "' must be a string");
             }
         }
         return texts;
@@ -261,7 +264,10 @@ public final class ObjectFields {
 
     /** Names of nodes, sorted. An empty list is refused: it could mean all nodes, or none. */
     List<String> nodeNames(String name) {
-        check(!isEmptyList(name), name, "'" + name + "' is empty: list at least one node, or omit the field to select all nodes");
+        check(
+                !isEmptyList(name),
+                name,
+                "'" + name + "' is empty: list at least one node, or omit the field to select all nodes");
         SortedMap<Integer, String> names = scalars(name, MOST_NODES);
         names.replaceAll((i, text) -> ScalarText.trim(text));
         names.forEach((i, text) -> {

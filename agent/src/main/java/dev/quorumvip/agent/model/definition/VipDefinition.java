@@ -205,11 +205,6 @@ public record VipDefinition(
         return with(draft -> draft.advertise = way);
     }
 
-    /** The same, with this treatment of open connections. */
-    public VipDefinition withConnections(Connections treatment) {
-        return with(draft -> draft.connections = treatment);
-    }
-
     /** How much a node of that name is preferred. */
     public int priorityOf(String nodeName) {
         return priorities.getOrDefault(nodeName, DEFAULT_PRIORITY);
@@ -266,7 +261,8 @@ public record VipDefinition(
         List<String> warnings = new ArrayList<>();
         if (onQuorumLoss == QuorumLossPolicy.KEEP) {
             warnings.add(
-                    "with onQuorumLoss: keep, a holder that loses its quorum keeps the addresses. The other nodes may choose" + " a new holder, so two machines may answer for the addresses and accept writes");
+                    "with onQuorumLoss: keep, a holder that loses its quorum keeps the addresses. The other nodes may choose"
+                            + " a new holder, so two machines may answer for the addresses and accept writes");
         }
         if (isLayer2() && gateways.looksForeignTo(addresses)) {
             warnings.add(

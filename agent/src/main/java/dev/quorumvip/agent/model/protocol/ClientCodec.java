@@ -29,9 +29,7 @@ final class ClientCodec {
         switch (message) {
             case ListPage m -> {
                 out.u8(LIST_PAGE, "kind").i64(m.list()).i64(m.version());
-                u16(out, m.page());
-                u16(out, m.pages());
-                page(out, m.content());
+                page(out.u16(m.page()).u16(m.pages()), m.content());
             }
             case ListStored m -> out.u8(LIST_STORED, "kind").i64(m.list()).i64(m.version());
             case AskClients m -> out.u8(ASK_CLIENTS, "kind").i64(m.ownList()).list(m.addresses(), out::ip, "addresses");
@@ -48,7 +46,7 @@ final class ClientCodec {
         int kind = in.u8("kind");
         return switch (kind) {
             case LIST_PAGE ->
-                new ListPage(in.i64("list"), in.i64("version"), u16(in, "page"), u16(in, "pages"), page(in));
+                new ListPage(in.i64("list"), in.i64("version"), in.u16("page"), in.u16("pages"), page(in));
             case LIST_STORED -> new ListStored(in.i64("list"), in.i64("version"));
             case ASK_CLIENTS -> new AskClients(in.i64("list"), in.list("addresses", () -> in.ip("address")));
             case FORMER_CLIENTS -> new FormerClients(page(in));
@@ -58,31 +56,16 @@ final class ClientCodec {
         };
     }
 
-    private static void u16(FieldWriter out, int value) {
-        out.u8(value >> Byte.SIZE, "number").u8(value & 0xff, "number");
-    }
-
-    private static int u16(FieldReader in, String what) throws PacketFormatException {
-        return in.u8(what) << Byte.SIZE | in.u8(what);
-    }
-
     private static void page(FieldWriter out, ClientPage page) {
-        u16(out, page.bytes().length);
-        for (byte each : page.bytes()) {
-            out.u8(each & 0xff, "page");
-        }
+        out.u16(page.bytes().length).put(page.bytes());
     }
 
     private static ClientPage page(FieldReader in) throws PacketFormatException {
-        int length = u16(in, "length of page");
+        int length = in.u16("length of page");
         if (length > ClientPage.MAX_BYTES) {
             throw new PacketFormatException("a page has " + length + " bytes", in.lastField());
         }
-        byte[] bytes = new byte[length];
-        for (int i = 0; i < length; i++) {
-            bytes[i] = (byte) in.u8("page");
-        }
-        return new ClientPage(bytes);
+        return new ClientPage(in.bytes(length, "page"));
     }
 
     private static FieldWriter released(FieldWriter out, Released released) {

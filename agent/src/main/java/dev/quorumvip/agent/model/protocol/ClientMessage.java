@@ -79,11 +79,11 @@ public sealed interface ClientMessage {
 
     /** What has become of a released address. */
     enum Fate {
-        /** It is assigned to the same node again, and was on no other. */
+        /** The address is assigned to the same node again, and no other node has held it in between. */
         RETURNED,
-        /** It has been assigned to another node. */
+        /** The address has been assigned to another node. */
         MOVED,
-        /** It belongs to no VIP any more. */
+        /** The address was removed from its VIP, or the VIP was deleted. */
         DELETED
     }
 }

@@ -4,6 +4,7 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.DefinitionNumber;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.PackedAddresses;
 import dev.quorumvip.agent.model.cluster.SessionId;
@@ -81,23 +82,14 @@ final class FieldReader {
     }
 
     private void need(int bytes, String what) throws PacketFormatException {
-        need(bytes, "", what);
-    }
-
-    /** The field's name comes in two parts, because to join them for each datagram costs more than the reading. */
-    private void need(int bytes, String prefix, String what) throws PacketFormatException {
         if (in.remaining() < bytes) {
-            throw new PacketFormatException(prefix + what + " is cut off", offset());
+            throw new PacketFormatException(what + " is cut off", offset());
         }
         lastField = offset();
     }
 
     int u8(String what) throws PacketFormatException {
-        return u8("", what);
-    }
-
-    private int u8(String prefix, String what) throws PacketFormatException {
-        need(Byte.BYTES, prefix, what);
+        need(Byte.BYTES, what);
         return in.get() & 0xff;
     }
 
@@ -109,9 +101,16 @@ final class FieldReader {
         return value;
     }
 
-    private int u16(String prefix, String what) throws PacketFormatException {
-        need(Short.BYTES, prefix, what);
+    int u16(String what) throws PacketFormatException {
+        need(Short.BYTES, what);
         return in.getShort() & 0xffff;
+    }
+
+    byte[] bytes(int length, String what) throws PacketFormatException {
+        need(length, what);
+        byte[] bytes = new byte[length];
+        in.get(bytes);
+        return bytes;
     }
 
     long i64(String what) throws PacketFormatException {
@@ -161,7 +160,7 @@ final class FieldReader {
     }
 
     String name(String what) throws PacketFormatException {
-        return utf8(u8("length of ", what), what);
+        return utf8(u8("length of " + what), what);
     }
 
     Finding finding() throws PacketFormatException {
@@ -175,7 +174,7 @@ final class FieldReader {
     }
 
     String text(int maxBytes, String what) throws PacketFormatException {
-        int length = u16("length of ", what);
+        int length = u16("length of " + what);
         if (length > maxBytes) {
             throw new PacketFormatException(what + " has " + length + " bytes, more than " + maxBytes, lastField);
         }
@@ -183,9 +182,7 @@ final class FieldReader {
     }
 
     private String utf8(int length, String what) throws PacketFormatException {
-        need(length, what);
-        byte[] encoded = new byte[length];
-        in.get(encoded);
+        byte[] encoded = bytes(length, what);
         String text = new String(encoded, StandardCharsets.UTF_8);
         // Invalid bytes have become U+FFFD.
         if (!Arrays.equals(text.getBytes(StandardCharsets.UTF_8), encoded)) {
@@ -196,14 +193,11 @@ final class FieldReader {
 
     InetAddress ip(String what) throws PacketFormatException {
         int offset = offset();
-        int length = u8("length of ", what);
+        int length = u8("length of " + what);
         if (length != 4 && length != 16) {
             throw new PacketFormatException(what + " has " + length + " bytes", offset);
         }
-        need(length, what);
-        byte[] bytes = new byte[length];
-        in.get(bytes);
-        InetAddress ip = address(bytes, what, offset);
+        InetAddress ip = address(bytes(length, what), what, offset);
         if (ip.getAddress().length != length) {
             // Java turns ::ffff:192.0.2.1 into 192.0.2.1 (RFC 4291 §2.5.5.2); the writer never sends that form.
             throw new PacketFormatException(what + " is an IPv4 address in IPv6 form", offset);
@@ -220,7 +214,7 @@ final class FieldReader {
     }
 
     ClusterAddress address(String what) throws PacketFormatException {
-        return new ClusterAddress(ip(what), u16("port of ", what));
+        return new ClusterAddress(ip(what), u16("port of " + what));
     }
 
     VipAddress vipAddress() throws PacketFormatException {
@@ -238,7 +232,7 @@ final class FieldReader {
 
     /** The items are read one by one, so that a wrong count cannot allocate much memory. */
     <T> List<T> list(String what, Field<T> field) throws PacketFormatException {
-        int count = u8("number of ", what);
+        int count = u8("number of " + what);
         List<T> items = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             items.add(field.read());
@@ -269,8 +263,7 @@ final class FieldReader {
     }
 
     private long mac() throws PacketFormatException {
-        need(6, "MAC");
-        return (in.getShort() & 0xffffL) << Integer.SIZE | (in.getInt() & 0xffff_ffffL);
+        return MacAddress.of(bytes(MacAddress.LENGTH, "MAC")).bits();
     }
 
     Holding holding() throws PacketFormatException {
@@ -342,7 +335,7 @@ final class FieldReader {
     private Inability inability() throws PacketFormatException {
         DefinitionNumber definition = new DefinitionNumber(i64("definition number"));
         InabilityReason reason = code(WireCodes.INABILITY_REASON);
-        return new Inability(definition, reason, reason == InabilityReason.LOWERED ? u16("", "lowered by") : 0);
+        return new Inability(definition, reason, reason == InabilityReason.LOWERED ? u16("lowered by") : 0);
     }
 
     Abilities abilities() throws PacketFormatException {

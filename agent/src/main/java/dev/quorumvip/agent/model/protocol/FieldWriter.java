@@ -2,6 +2,7 @@ package dev.quorumvip.agent.model.protocol;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.PackedAddresses;
 import dev.quorumvip.agent.model.cluster.SessionId;
@@ -45,8 +46,6 @@ final class FieldWriter {
 
     static final int AMENDED = 2;
 
-    private static final long MAC_MASK = 0xffff_ffff_ffffL;
-
     private final ByteBuffer out;
 
     FieldWriter(int capacity) {
@@ -72,13 +71,8 @@ final class FieldWriter {
     }
 
     FieldWriter u8(int value, String what) {
-        return u8(value, "", what);
-    }
-
-    /** The field's name comes in two parts, because to join them for each datagram costs more than the writing. */
-    private FieldWriter u8(int value, String prefix, String what) {
         if (value < 0 || value > 0xff) {
-            throw new IllegalArgumentException(prefix + what + " " + value + " is not within 0..255");
+            throw new IllegalArgumentException(what + " " + value + " is not within 0..255");
         }
         out.put((byte) value);
         return this;
@@ -86,6 +80,16 @@ final class FieldWriter {
 
     <E extends Enum<E>> FieldWriter code(WireCodes<E> codes, E value) {
         return u8(codes.codeOf(value), codes.what());
+    }
+
+    FieldWriter u16(int value) {
+        out.putShort((short) value);
+        return this;
+    }
+
+    FieldWriter put(byte[] bytes) {
+        out.put(bytes);
+        return this;
     }
 
     FieldWriter i64(long value) {
@@ -125,9 +129,7 @@ final class FieldWriter {
     /** One byte of length, then UTF-8. */
     FieldWriter name(String value, String what) {
         byte[] utf8 = utf8(value, what);
-        u8(utf8.length, "length of ", what);
-        out.put(utf8);
-        return this;
+        return u8(utf8.length, "length of " + what).put(utf8);
     }
 
     FieldWriter finding(Finding finding) {
@@ -164,15 +166,11 @@ final class FieldWriter {
     /** One byte of length, 4 or 16, then the address. */
     FieldWriter ip(InetAddress ip) {
         byte[] bytes = ip.getAddress();
-        u8(bytes.length, "length of address");
-        out.put(bytes);
-        return this;
+        return u8(bytes.length, "length of address").put(bytes);
     }
 
     FieldWriter address(ClusterAddress address) {
-        ip(address.ip());
-        out.putShort((short) address.port());
-        return this;
+        return ip(address.ip()).u16(address.port());
     }
 
     FieldWriter vipAddress(VipAddress address) {
@@ -183,9 +181,7 @@ final class FieldWriter {
         if (addresses.size() <= PackedAddresses.MOST_UNPACKED) {
             return list(addresses, this::vipAddress, "addresses");
         }
-        u8(addresses.size(), "number of addresses");
-        out.put(PackedAddresses.pack(addresses));
-        return this;
+        return u8(addresses.size(), "number of addresses").put(PackedAddresses.pack(addresses));
     }
 
     <T> FieldWriter optional(Optional<T> value, Consumer<T> field) {
@@ -196,7 +192,7 @@ final class FieldWriter {
 
     /** One byte of count, then the items. */
     <T> FieldWriter list(Collection<T> items, Consumer<T> field, String what) {
-        u8(items.size(), "number of ", what);
+        u8(items.size(), "number of " + what);
         items.forEach(field);
         return this;
     }
@@ -210,11 +206,7 @@ final class FieldWriter {
     }
 
     private FieldWriter mac(long mac) {
-        if ((mac & ~MAC_MASK) != 0) {
-            throw new IllegalArgumentException("MAC 0x" + Long.toHexString(mac) + " is wider than 48 bits");
-        }
-        out.putShort((short) (mac >>> Integer.SIZE)).putInt((int) mac);
-        return this;
+        return put(new MacAddress(mac).toBytes());
     }
 
     FieldWriter holding(Holding holding) {
@@ -280,7 +272,7 @@ final class FieldWriter {
     FieldWriter inability(Inability inability) {
         i64(inability.definition().value()).code(WireCodes.INABILITY_REASON, inability.reason());
         if (inability.reason() == InabilityReason.LOWERED) {
-            out.putShort((short) inability.loweredBy());
+            u16(inability.loweredBy());
         }
         return this;
     }

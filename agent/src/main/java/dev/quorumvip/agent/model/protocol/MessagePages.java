@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.stream.Gatherers;
 
 /**
  * Divides lists that may not fit one datagram into pages. Each message contains the next page, so that all entries are
@@ -210,10 +211,6 @@ public final class MessagePages {
 
     /** {@code all} in as many messages as needed; none for an empty list. */
     public static List<List<Timing>> timings(List<Timing> all) {
-        List<List<Timing>> pages = new ArrayList<>();
-        for (int from = 0; from < all.size(); from += MAX_TIMINGS) {
-            pages.add(List.copyOf(all.subList(from, Math.min(from + MAX_TIMINGS, all.size()))));
-        }
-        return pages;
+        return all.stream().gather(Gatherers.windowFixed(MAX_TIMINGS)).toList();
     }
 }

@@ -47,18 +47,6 @@ public record Assignment(
         addresses = List.copyOf(addresses);
     }
 
-    /** An assignment whose holder has no reason to give the VIP up. */
-    public Assignment(
-            SessionId session,
-            GrantNumber grant,
-            List<VipAddress> addresses,
-            InterfaceChoice interfaceChoice,
-            boolean probeFirst,
-            Optional<TransitionReason> revokedBecause,
-            Optional<Amendment> amendment) {
-        this(session, grant, addresses, interfaceChoice, probeFirst, revokedBecause, amendment, Optional.empty());
-    }
-
     /** All addresses that the holder may have on an interface. */
     public Stream<VipAddress> occupied() {
         return Stream.concat(addresses.stream(), amendment.stream().flatMap(change -> change.removed().stream()));

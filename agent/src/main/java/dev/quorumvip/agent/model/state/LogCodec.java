@@ -62,7 +62,8 @@ public final class LogCodec {
             JsonNode tree = StoredJson.JSON.parse(bytes);
             JsonNode version = tree.path("v");
             if (!version.isInt()) {
-                throw new UnknownEntryException("the data is not a quorum-vip " + what + ": the version field is missing");
+                throw new UnknownEntryException(
+                        "the data is not a quorum-vip " + what + ": the version field is missing");
             }
             if (version.intValue() != VERSION) {
                 throw new UnknownEntryException("a " + what + " has version " + version.intValue()

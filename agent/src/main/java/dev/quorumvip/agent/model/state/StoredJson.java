@@ -57,8 +57,8 @@ final class StoredJson {
 
     private static FeatureLevel level(long value) {
         if (value > FeatureLevel.NEWEST.value()) {
-            throw new IllegalArgumentException(
-                    "the cluster has feature level " + value + ", but this agent supports only level " + FeatureLevel.NEWEST);
+            throw new IllegalArgumentException("the cluster has feature level " + value
+                    + ", but this agent supports only level " + FeatureLevel.NEWEST);
         }
         return new FeatureLevel((int) value);
     }

@@ -150,7 +150,8 @@ final class VipRules {
                 vip.definition().interfaceChoice(),
                 !vip.claimed(),
                 Optional.empty(),
-                vip.added().map(ips -> new Assignment.Amendment(vip.number(), List.of())));
+                vip.added().map(ips -> new Assignment.Amendment(vip.number(), List.of())),
+                Optional.empty());
         Transition transition =
                 new Transition(vip.lastHolder(), c.session().node(), c.reason(), c.atEpochMillis(), Optional.empty());
         return ClusterState.accept(state.withAssigned(vip.withAssignment(assignment, transition), grant));

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.model.protocol.Message.Inability;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +42,7 @@ public final class PeerEligibility {
     private static final class Statement {
         private final long sequence;
         private final long upTo;
-        private final Map<Integer, Boolean> pages = new HashMap<>();
+        private final Set<Integer> pages = new HashSet<>();
         private final Map<DefinitionNumber, Inability> inabilities = new HashMap<>();
         private final Map<DefinitionNumber, Long> ableSince = new HashMap<>();
 
@@ -85,7 +86,7 @@ public final class PeerEligibility {
         if (sequence > of.partial.sequence) {
             of.partial = new Statement(sequence, abilities.upTo());
         }
-        of.partial.pages.put(abilities.page(), true);
+        of.partial.pages.add(abilities.page());
         for (Inability inability : abilities.inabilities()) {
             of.partial.inabilities.put(inability.definition(), inability);
         }

@@ -51,7 +51,8 @@ public sealed interface Instruction {
         }
         return switch (this) {
             case Found(List<ClusterAddress> peers)
-            when !peers.contains(own) -> Optional.of("this node's own address " + own + " is not among the initial peers");
+            when !peers.contains(own) ->
+                Optional.of("this node's own address " + own + " is not among the initial peers");
             case Join(List<ClusterAddress> members)
             when members.equals(List.of(own)) ->
                 Optional.of("the list contains only this node: specify a member of the cluster");

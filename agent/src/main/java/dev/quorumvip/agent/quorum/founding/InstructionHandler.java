@@ -65,7 +65,8 @@ public final class InstructionHandler {
     /** Continues with the instruction from before a restart. */
     public void resume() {
         told.ifPresentOrElse(
-                this::follow, () -> LOG.info("this node is not in a cluster: waiting for an instruction to found or join a cluster"));
+                this::follow,
+                () -> LOG.info("this node is not in a cluster: waiting for an instruction to found or join a cluster"));
     }
 
     /** Completes once the instruction is on disk and is being followed, or with the reason for a refusal. */
@@ -105,8 +106,8 @@ public final class InstructionHandler {
     private Optional<Refusal> refusal(Instruction now, Standing standing) {
         return switch (standing) {
             case Standing.Member(UUID clusterId) ->
-                Optional.of(new Refusal(
-                        ProblemReason.ALREADY_MEMBER, "this node already belongs to cluster " + clusterId));
+                Optional.of(
+                        new Refusal(ProblemReason.ALREADY_MEMBER, "this node already belongs to cluster " + clusterId));
             case Standing.Removed() ->
                 Optional.of(new Refusal(
                         ProblemReason.CONFLICT,
@@ -120,10 +121,9 @@ public final class InstructionHandler {
 
     private Optional<Refusal> outside(Instruction now) {
         if (!awaits) {
-            return Optional.of(
-                    new Refusal(
-                            ProblemReason.CONFLICT,
-                            "this node accepts no instructions, because it was not started with --await-founding"));
+            return Optional.of(new Refusal(
+                    ProblemReason.CONFLICT,
+                    "this node accepts no instructions, because it was not started with --await-founding"));
         }
         Optional<String> problem = now.problemFor(address);
         if (problem.isPresent()) {

@@ -152,7 +152,8 @@ public final class JoinHandler {
                 .filter(node ->
                         node.lastAt - node.firstAt >= DEAF_AFTER.toNanos() && now - node.lastAt <= DEAF_AFTER.toNanos())
                 .map(node -> node.join.name() + " at " + node.join.address()
-                        + " asks to join but does not react to the replies. Open UDP port " + node.join.address().port() + " in its firewall. If that node runs 0.1.0, upgrade it")
+                        + " asks to join but does not react to the replies. Open UDP port "
+                        + node.join.address().port() + " in its firewall. If that node runs 0.1.0, upgrade it")
                 .toList();
     }
 
@@ -172,7 +173,8 @@ public final class JoinHandler {
     }
 
     private static String tooOld(FeatureLevel level, FeatureLevel readable) {
-        return "the cluster has feature level " + level + ", but this agent supports only level " + readable + ". Install the release of quorum-vip that the other members run";
+        return "the cluster has feature level " + level + ", but this agent supports only level " + readable
+                + ". Install the release of quorum-vip that the other members run";
     }
 
     /** Accepts the node. If it had an earlier identity that has ended, it replaces that member. */
@@ -193,7 +195,8 @@ public final class JoinHandler {
                         no(
                                 join,
                                 JoinVerdict.NOT_YET,
-                                "this node's earlier identity, node " + join.former().orElseThrow()
+                                "this node's earlier identity, node "
+                                        + join.former().orElseThrow()
                                         + ", was active a moment ago: waiting to see whether it has stopped"));
             case UNKNOWN -> outbox.send(join.address(), new Message.Beacon(clusterId, voters.get()));
         }
@@ -286,7 +289,8 @@ public final class JoinHandler {
                 "another member is named '" + join.name()
                         + "': give this node another --node-name, or remove that member";
             case ADDRESS_CHANGED ->
-                "node " + join.node() + " is registered with an address other than " + join.address() + ". Its data directory was copied, or its address changed. Run 'quorumvip reset' to join as a new node";
+                "node " + join.node() + " is registered with an address other than " + join.address()
+                        + ". Its data directory was copied, or its address changed. Run 'quorumvip reset' to join as a new node";
             default -> "the cluster refused: " + cause;
         };
     }

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.quorum.lease;
 
+import dev.quorumvip.api.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,27 +64,22 @@ public record LeaseTiming(Duration leaseDuration, Duration renewInterval) {
         if (leaseDuration.compareTo(SHORTEST_LEASE) < 0 || leaseDuration.compareTo(LONGEST_LEASE) > 0) {
             problems.add(new Problem(
                     Part.LEASE_DURATION,
-                    "is " + text(leaseDuration) + ", but must be from " + text(SHORTEST_LEASE) + " to "
-                            + text(LONGEST_LEASE)));
+                    "is " + DurationText.of(leaseDuration) + ", but must be from " + DurationText.of(SHORTEST_LEASE)
+                            + " to " + DurationText.of(LONGEST_LEASE)));
         }
         if (renewInterval.compareTo(SHORTEST_RENEW_INTERVAL) < 0) {
             problems.add(new Problem(
                     Part.RENEW_INTERVAL,
-                    "is " + text(renewInterval) + ", but must be at least " + text(SHORTEST_RENEW_INTERVAL)));
+                    "is " + DurationText.of(renewInterval) + ", but must be at least "
+                            + DurationText.of(SHORTEST_RENEW_INTERVAL)));
         }
         Duration longestRenewInterval = leaseDuration.dividedBy(RENEWALS_PER_LEASE);
         if (renewInterval.compareTo(longestRenewInterval) > 0) {
             problems.add(new Problem(
                     Part.RENEW_INTERVAL,
-                    "is " + text(renewInterval) + ", but must be at most a fifth of the lease duration of "
-                            + text(leaseDuration) + ", that is " + text(longestRenewInterval)));
+                    "is " + DurationText.of(renewInterval) + ", but must be at most a fifth of the lease duration of "
+                            + DurationText.of(leaseDuration) + ", that is " + DurationText.of(longestRenewInterval)));
         }
         return List.copyOf(problems);
-    }
-
-    /** For example {@code 2s}, {@code 500ms}: the form that the configuration takes. */
-    private static String text(Duration duration) {
-        long millis = duration.toMillis();
-        return millis > 0 && millis % 1000 == 0 ? millis / 1000 + "s" : millis + "ms";
     }
 }

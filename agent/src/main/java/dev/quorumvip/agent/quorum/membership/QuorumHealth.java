@@ -8,6 +8,7 @@ import dev.quorumvip.api.FailureTolerance;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Calculates how many failures the cluster survives. After them it must still have a majority of the voters, a majority of
@@ -83,11 +84,9 @@ record QuorumHealth(
     }
 
     private String names(Collection<NodeId> nodes) {
-        return String.join(
-                ", ",
-                nodes.stream()
-                        .map(n -> state.member(n).map(Member::name).orElse("node " + n))
-                        .sorted()
-                        .toList());
+        return nodes.stream()
+                .map(n -> state.member(n).map(Member::name).orElse("node " + n))
+                .sorted()
+                .collect(Collectors.joining(", "));
     }
 }

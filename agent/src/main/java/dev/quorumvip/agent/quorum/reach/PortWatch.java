@@ -286,7 +286,8 @@ public final class PortWatch {
             LOG.atWarn()
                     .addKeyValue("address", target.address)
                     .addKeyValue("protocols", blocked)
-                    .log("a member's cluster port cannot be reached: open the port in every firewall between the nodes");
+                    .log(
+                            "a member's cluster port cannot be reached: open the port in every firewall between the nodes");
         } else if (runs && blocked.isEmpty() && !before.isEmpty()) {
             LOG.atInfo().addKeyValue("address", target.address).log("a member's cluster port can be reached again");
         }

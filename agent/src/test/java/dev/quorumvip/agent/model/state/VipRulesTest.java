@@ -51,6 +51,7 @@ class VipRulesTest {
                         new InterfaceChoice.NodeDefault(),
                         true,
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()));
         assertThat(script.state.isHolder(node(1))).isTrue();
         assertThat(script.state.isHolder(node(2))).isFalse();

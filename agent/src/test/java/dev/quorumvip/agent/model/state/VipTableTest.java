@@ -68,6 +68,7 @@ class VipTableTest {
                 held.definition().interfaceChoice(),
                 false,
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty());
         held = held.withAssignment(
                 assignment,
