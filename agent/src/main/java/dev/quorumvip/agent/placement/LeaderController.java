@@ -295,7 +295,7 @@ public final class LeaderController implements SessionExpiry.Listener {
                     .addKeyValue("node", reply.session().node())
                     .addKeyValue("voter", voter)
                     .log(
-                            "this leader receives no lease renewals from a node: transferring leadership to a voter that receives them");
+                            "this leader gets no renewals from a node: transferring leadership to a voter that receives them");
             // If leadership comes back soon, that voter was no better.
             successors.passOver(voter, loop.now());
             membership.transferLeadership(voter);

@@ -47,7 +47,7 @@ public final class WaitingWrite {
                     LOG.atWarn()
                             .addKeyValue("path", directory)
                             .addKeyValue("reason", String.valueOf(cause))
-                            .log("the disk is full or read-only: retrying the write until it succeeds");
+                            .log("the disk is full or read-only: a write waits until the disk is writable again");
                 }
                 if (!pause()) {
                     throw e;

@@ -286,7 +286,7 @@ public final class ObjectFields {
         SortedMap<Integer, String> command = scalars(name, MOST_ARGUMENTS);
         String program = command.getOrDefault(0, "/");
         int length = command.values().stream().mapToInt(String::length).sum();
-        check(!isEmptyList(name), name, "is empty: specify the program to run")
+        check(!isEmptyList(name), name, "is empty: name the program to run")
                 .check(
                         length <= LONGEST_COMMAND,
                         name,

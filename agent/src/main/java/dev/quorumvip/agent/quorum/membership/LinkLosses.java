@@ -71,12 +71,12 @@ public final class LinkLosses {
     private void judge(NodeId node, Link link) {
         if (link.blamed && link.gaps() <= CLEAN) {
             link.blamed = false;
-            LOG.atInfo().addKeyValue("node", node).log("packet loss on a node's link has ended");
+            LOG.atInfo().addKeyValue("node", node).log("a node's link has stopped losing datagrams");
         } else if (!link.blamed && link.gaps() >= LOSSY && live().stream().anyMatch(link::isWorseThan)) {
             link.blamed = true;
             LOG.atWarn()
                     .addKeyValue("node", node)
-                    .log("high packet loss on a node's link: moving the node's VIPs to other eligible nodes");
+                    .log("a node's link loses many datagrams: moving the node's VIPs to other eligible nodes");
         }
     }
 

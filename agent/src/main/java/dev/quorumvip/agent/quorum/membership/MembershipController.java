@@ -130,7 +130,7 @@ public final class MembershipController {
                 voterRules));
         if (suspectsOwnLink && step.orElse(null) instanceof Step.TransferLeadership) {
             successors.handsOverLossyLinks(now);
-            LOG.warn("high packet loss between this leader and all other nodes: transferring leadership");
+            LOG.warn("this leader's links to all nodes lose many datagrams: transferring leadership");
         }
         step.ifPresent(this::take);
     }
@@ -344,7 +344,7 @@ public final class MembershipController {
                 && voters.members().size() > voters.majority()
                 && voters.members().keySet().equals(consensus.raftMembers().keySet())) {
             consensus.stepDown();
-            LOG.warn("stepping down as Raft leader: a majority of the voters does not answer over UDP");
+            LOG.warn("stepping down as Raft leader: no majority of voters answers by UDP");
         }
     }
 }

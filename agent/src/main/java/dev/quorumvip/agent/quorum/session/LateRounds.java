@@ -29,7 +29,7 @@ public final class LateRounds {
     public void confirmed(Duration roundTrip, long now) {
         if (roundTrip.compareTo(limit) < 0) {
             if (lasting) {
-                LOG.info("the voters answer in time again: this node can hold VIPs");
+                LOG.info("the voters answer in time again: this node can take VIPs");
             }
             late = false;
             lasting = false;
@@ -41,7 +41,7 @@ public final class LateRounds {
             LOG.atWarn()
                     .addKeyValue("round_trip_ms", roundTrip.toMillis())
                     .addKeyValue("limit_ms", limit.toMillis())
-                    .log("the voters answer too late: this node cannot hold VIPs");
+                    .log("the voters answer too late: this node can take no VIPs");
         }
     }
 

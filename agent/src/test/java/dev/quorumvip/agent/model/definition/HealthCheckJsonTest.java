@@ -299,7 +299,7 @@ class HealthCheckJsonTest {
                 arguments(
                         "{'name':'x','exec':{'command':'/bin/true'}}",
                         ".exec.command: 'command' must be a list of strings"),
-                arguments("{'name':'x','exec':{'command':[]}}", ".exec.command: is empty: specify the program to run"),
+                arguments("{'name':'x','exec':{'command':[]}}", ".exec.command: is empty: name the program to run"),
                 arguments(
                         "{'name':'x','exec':{'command':['check.sh']}}",
                         ".exec.command[0]: 'check.sh' is not the absolute path of a program"),
