@@ -121,12 +121,12 @@ class BadDefinitionIT extends SharedClusterFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --priority n1=1001                 | priorities.n1: 'priorities.n1' is 1001, and must be 0 to 1000
+            --priority n1=1001                 | priorities.n1: 'priorities.n1' is 1001, but must be 0 to 1000
             --preempt often                    | preemption.delay: 'often' is not a duration
             --interface a/b                    | interface: the interface must be a Linux interface name
             --check db=tcp://127.0.0.1:70000   | 65535
-            --announcements 21                 | announcement.count: 'count' is 21, and must be 1 to 20
-            --on-conflict fight                | conflictPolicy: 'fight' is unknown; there is refuse, report
+            --announcements 21                 | announcement.count: 'count' is 21, but must be 1 to 20
+            --on-conflict fight                | conflictPolicy: 'fight' is unknown; valid values are refuse, report
             """)
     void commandLineSaysWhatIsWrongWithAnOption(String options, String message) {
         String before = kept();

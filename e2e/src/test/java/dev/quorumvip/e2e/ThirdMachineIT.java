@@ -59,8 +59,8 @@ class ThirdMachineIT extends ClusterFixture {
         awaitBlocked(Set.of("n1 -> " + joiner + " TCP", "n1 -> " + joiner + " UDP"));
 
         List<String> warnings = List.of(
-                "n1 cannot reach n3 at " + joiner + " by TCP: open TCP port 8800",
-                "n1 cannot reach n3 at " + joiner + " by UDP: open UDP port 8800");
+                "n1 cannot reach n3 at " + joiner + " over TCP: open TCP port 8800",
+                "n1 cannot reach n3 at " + joiner + " over UDP: open UDP port 8800");
         assertThat(cluster.cli(node(2), "status").output().replaceAll("\n +→ ", ": "))
                 .contains(warnings)
                 .contains("survives 0 failures");

@@ -37,7 +37,7 @@ class VerdictIT extends ClusterFixture {
             "n3", "hooks: {ghost: {master: [/bin/true]}}");
 
     private static final List<String> TROUBLES = List.of(
-            "web stays on n1 although a health check fails there: no other node can have it",
+            "web stays on n1 although a health check fails there: no other node can hold the VIP",
             "health check 'port-8081' of db fails: connection refused",
             "a hook of mail has failed",
             "net.ipv6.conf.eth0.disable_ipv6 is 1: this node cannot bind the IPv6 addresses of six",
@@ -106,7 +106,7 @@ class VerdictIT extends ClusterFixture {
 
             Outcome move = cluster.cli(asked, "vip", "move", "db", "--to", "n3");
             assertThat(move.exitCode()).isEqualTo(1);
-            assertThat(move.output()).contains("n3 cannot have db now: a health check fails");
+            assertThat(move.output()).contains("n3 cannot hold db now: a health check fails");
 
             node(3).namespace().sysctl(SYSCTL + "=0");
             awaitTrue(

@@ -7,23 +7,23 @@ final class Reasons {
     /** Why a virtual IP moved; the word itself, if a newer agent has it. */
     static String ofMove(String reason) {
         return switch (reason) {
-            case "FIRST_ASSIGNMENT" -> "nobody had it";
-            case "SESSION_EXPIRED" -> "its machine was dead, cut off or paused";
-            case "NODE_RESTARTED" -> "its agent was restarted";
-            case "NODE_STOPPING" -> "its agent was stopped";
-            case "INTERFACE_LOST" -> "its link was down, cut off or lost many packets";
-            case "BIND_FAILED" -> "it could not be added to the interface";
-            case "VIP_CHANGED" -> "its definition was changed";
+            case "FIRST_ASSIGNMENT" -> "first assignment";
+            case "SESSION_EXPIRED" -> "the holder was down, cut off or suspended";
+            case "NODE_RESTARTED" -> "the agent was restarted";
+            case "NODE_STOPPING" -> "the agent was stopped";
+            case "INTERFACE_LOST" -> "the link was down, cut off or losing packets";
+            case "BIND_FAILED" -> "the address could not be added to the interface";
+            case "VIP_CHANGED" -> "the definition was changed";
             case "VIP_DELETED" -> "it was deleted";
-            case "MEMBER_LEAVING" -> "its machine was removed from the cluster";
-            case "MOVED" -> "a user requested it";
-            case "DRAINED" -> "its machine was drained";
-            case "NOT_SELECTED" -> "its nodes or nodeSelector exclude its machine";
-            case "PREEMPTED" -> "a machine with a higher priority could have it";
-            case "REBALANCED" -> "its machine had more than others";
-            case "UNHEALTHY" -> "its health checks failed there";
-            case "ADDRESS_CONFLICT" -> "a non-member had the address";
-            case "ADVERTISE_FAILED" -> "its machine could not advertise it";
+            case "MEMBER_LEAVING" -> "the holder was removed from the cluster";
+            case "MOVED" -> "a user requested the move";
+            case "DRAINED" -> "the holder was drained";
+            case "NOT_SELECTED" -> "nodes or nodeSelector now excludes the holder";
+            case "PREEMPTED" -> "a node with a higher priority became available";
+            case "REBALANCED" -> "the virtual IPs were rebalanced";
+            case "UNHEALTHY" -> "a health check failed on the holder";
+            case "ADDRESS_CONFLICT" -> "a host outside the cluster used the address";
+            case "ADVERTISE_FAILED" -> "the holder could not advertise the address";
             default -> reason;
         };
     }

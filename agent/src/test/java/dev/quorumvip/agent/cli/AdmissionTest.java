@@ -36,14 +36,14 @@ class AdmissionTest {
         assertThatThrownBy(this::join)
                 .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining(
-                        "node-2, node-3 cannot reach node-1 at 192.0.2.11:8800 by TCP: open TCP port 8800");
+                        "node-2, node-3 cannot reach node-1 at 192.0.2.11:8800 over TCP: open TCP port 8800");
     }
 
     @Test
     void joinFailsIfThisMachineCannotReachAVoter() {
         tell(new BlockedPort("node-1", "node-2", "192.0.2.12:8801", "UDP"));
 
-        assertThatThrownBy(this::join).hasMessageContaining("node-2 at 192.0.2.12:8801 by UDP: open UDP port 8801");
+        assertThatThrownBy(this::join).hasMessageContaining("node-2 at 192.0.2.12:8801 over UDP: open UDP port 8801");
     }
 
     @Test

@@ -163,7 +163,7 @@ class AgentCommandsTest {
                         address ->
                                 assertThat(address).startsWith("  address: '10.0.0.0/24': it is the network address"),
                         delay -> assertThat(delay).startsWith("  preemption.delay: 'soon' is not a duration"),
-                        lock -> assertThat(lock).isEqualTo("  lockDelay: 'lockDelay' is 2h, and must be 0s to 1h"));
+                        lock -> assertThat(lock).isEqualTo("  lockDelay: 'lockDelay' is 2h, but must be 0s to 1h"));
         assertThat(server.plane.specs).isEmpty();
     }
 
@@ -190,7 +190,7 @@ class AgentCommandsTest {
         failed(on("vip", "move", "db", "--to", "node-2"), "error: there is no virtual IP named 'db'");
         failed(on("vip", "move", "web", "--to", "node-9"), "error: there is no member named 'node-9'");
         failed(on("node", "drain", "node-9"), "error: there is no member named 'node-9'");
-        failed(on("rebalance", "--together", "101"), "error: together: 'together' is 101, and must be 1 to 100");
+        failed(on("rebalance", "--together", "101"), "error: together: 'together' is 101, but must be 1 to 100");
     }
 
     @Test
@@ -313,7 +313,7 @@ class AgentCommandsTest {
                 "error: 1 of 3 voters answers; a majority is 2; nothing can be changed until a majority");
 
         server.plane.mood = Mood.FAULTY;
-        failed(on("status"), "error: the agent failed to answer; its log has more");
+        failed(on("status"), "error: the agent failed to answer; see the agent's log");
     }
 
     @Test
@@ -427,7 +427,8 @@ class AgentCommandsTest {
         assertThat(Stream.of(watch.out().split("<clear>")).skip(1))
                 .satisfiesExactly(
                         first -> assertThat(first).contains("node-1 (11) at"),
-                        second -> assertThat(second).isEqualTo("error: the agent failed to answer; its log has more\n"),
+                        second -> assertThat(second)
+                                .isEqualTo("error: the agent failed to answer; see the agent's log\n"),
                         third -> assertThat(third).contains("node-1 (11) at"));
     }
 

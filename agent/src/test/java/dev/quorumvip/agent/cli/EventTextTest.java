@@ -16,10 +16,10 @@ class EventTextTest {
         assertThat(EventText.of(new ClusterEvent(
                         "5-1", AT, EventType.TRANSITION, "web", null, "n1", "n2", "SESSION_EXPIRED", null, null)))
                 .isEqualTo(
-                        "2026-01-01T10:00:00.123Z  transition       web  n1 -> n2  SESSION_EXPIRED (its machine was dead, cut off or paused)");
+                        "2026-01-01T10:00:00.123Z  transition       web  n1 -> n2  SESSION_EXPIRED (the holder was down, cut off or suspended)");
         assertThat(EventText.of(new ClusterEvent(
                         "5-2", AT, EventType.TRANSITION, "web", null, null, "n2", "FIRST_ASSIGNMENT", null, null)))
-                .endsWith("web  - -> n2  FIRST_ASSIGNMENT (nobody had it)");
+                .endsWith("web  - -> n2  FIRST_ASSIGNMENT (first assignment)");
         assertThat(EventText.of(new ClusterEvent(
                         "6-1", null, EventType.SESSION_EXPIRED, null, "n1", null, null, null, null, "session 4")))
                 .isEqualTo("-                         session-expired  n1  session 4");

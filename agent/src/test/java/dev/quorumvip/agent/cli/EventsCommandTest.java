@@ -53,8 +53,8 @@ class EventsCommandTest {
         server.plane.moved(4, "db", "second");
 
         assertThat(Execution.of("events", "--http", server.hostPort()).out()).isEqualTo("""
-                        2026-01-01T10:00:00.003Z  transition       web  node-1 -> node-2  SESSION_EXPIRED (its machine was dead, cut off or paused)  first
-                        2026-01-01T10:00:00.004Z  transition       db  node-1 -> node-2  SESSION_EXPIRED (its machine was dead, cut off or paused)  second
+                        2026-01-01T10:00:00.003Z  transition       web  node-1 -> node-2  SESSION_EXPIRED (the holder was down, cut off or suspended)  first
+                        2026-01-01T10:00:00.004Z  transition       db  node-1 -> node-2  SESSION_EXPIRED (the holder was down, cut off or suspended)  second
                         """);
         assertThat(Execution.of("events", "--since", "3-1", "--http", server.hostPort())
                         .out())

@@ -81,7 +81,7 @@ class StartCommandTest {
                           bind-cluster (--bind-cluster): 0.0.0.0 is the wildcard address, which peers cannot connect to: \
                         give a specific IP address
                           iface (--iface): is empty: give a value, or leave it out
-                          log-level (--log-level): 'loud' is none of error, warn, info, debug, trace
+                          log-level (--log-level): 'loud' is not one of error, warn, info, debug, trace
                         """);
     }
 

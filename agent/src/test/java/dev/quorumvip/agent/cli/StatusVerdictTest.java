@@ -81,7 +81,7 @@ class StatusVerdictTest {
         status().succeeded();
         assertThat(status().out())
                 .startsWith("CRITICAL: web stays on a although a health check fails there (and 1 more)")
-                .contains("no other node can have it (b: a health check fails)");
+                .contains("no other node can hold the VIP (b: a health check fails)");
 
         server.plane.mood = Mood.FAULTY;
         assertThat(status("--check").code()).isEqualTo(2);
@@ -176,7 +176,7 @@ class StatusVerdictTest {
                 .isEmpty();
         MemberStatus dead =
                 new MemberStatus(2, "b", "", Role.VOTER, Map.of(), List.of(), false, SessionState.NONE, false, false);
-        assertThat(Obstacle.ofMove(web, dead)).contains("b cannot have web now: does not answer; start the agent on b");
+        assertThat(Obstacle.ofMove(web, dead)).contains("b cannot hold web now: does not answer; start the agent on b");
         assertThat(Obstacle.ofMove(web, member(2, true, false, false)).orElseThrow())
                 .contains("a witness");
         assertThat(Obstacle.ofMove(held(spec().paused(true).build(), null), b).orElseThrow())

@@ -115,7 +115,7 @@ final class ValueSyntax {
         int index = names.indexOf(ScalarText.word(text));
         if (index < 0) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is none of " + String.join(", ", names) + NearestName.suggestion(text, names));
+                    "'" + text + "' is not one of " + String.join(", ", names) + NearestName.suggestion(text, names));
         }
         return type.getEnumConstants()[index];
     }

@@ -94,7 +94,7 @@ public final class Diagnosis {
                     return Finding.of(
                                     WARNING,
                                     PORT_BLOCKED,
-                                    from + " cannot reach " + port.to() + " at " + port.address() + " by "
+                                    from + " cannot reach " + port.to() + " at " + port.address() + " over "
                                             + port.protocol(),
                                     "open " + port.protocol() + " port "
                                             + ClusterAddress.parse(port.address())

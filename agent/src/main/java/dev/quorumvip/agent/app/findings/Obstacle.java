@@ -39,7 +39,7 @@ public record Obstacle(String text, String remedy) {
                 ? Optional.empty()
                 : of(to, vip)
                         .filter(obstacle -> !obstacle.equals(UNCHECKED))
-                        .map(obstacle -> to.name() + " cannot have " + vip.name() + " now: " + obstacle.text + "; "
+                        .map(obstacle -> to.name() + " cannot hold " + vip.name() + " now: " + obstacle.text + "; "
                                 + obstacle.remedyFor(List.of(to.name())));
     }
 

@@ -260,7 +260,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     }
 
     void sessionChanged() {
-        keeper.letGoAll("the session is over");
+        keeper.letGoAll("the session has ended");
         segment.clear();
         releases.forgetAll();
         abilities.sessionOpened();
@@ -354,7 +354,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
         parts.loop().after(Duration.ZERO, () -> {
             if (keeper.held(vip.grant()).isPresent()
                     && rules.of(vip.vip()).filter(VipDefinition::paused).isEmpty()) {
-                keeper.letGo(List.of(vip.grant()), "it could not be advertised");
+                keeper.letGo(List.of(vip.grant()), "the VIP could not be advertised");
                 cannotHold(vip, TransitionReason.ADVERTISE_FAILED);
             }
         });

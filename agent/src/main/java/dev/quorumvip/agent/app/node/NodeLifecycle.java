@@ -586,7 +586,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
     @Override
     public void notThisNode(String why) {
         faults.fault(
-                "this agent may not run as the node of its data directory",
+                "the data directory belongs to a node that this agent may not run as",
                 AgentStartException.notThisNode(why, config.dataDir()));
     }
 

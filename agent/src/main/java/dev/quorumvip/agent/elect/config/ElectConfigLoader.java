@@ -190,7 +190,7 @@ public final class ElectConfigLoader {
                 .toList();
         int index = names.indexOf(text.toLowerCase(Locale.ROOT));
         if (index < 0) {
-            throw new IllegalArgumentException("'" + text + "' is none of " + String.join(", ", names));
+            throw new IllegalArgumentException("'" + text + "' is not one of " + String.join(", ", names));
         }
         return type.getEnumConstants()[index];
     }

@@ -11,8 +11,9 @@ public final class NodeName {
     public static final int LONGEST = 253;
 
     /** For people who gave another. */
-    public static final String RULE = "labels of 1 to 63 lower-case letters, digits and hyphens, no hyphen at a label's"
-            + " ends, joined by dots, 253 characters at most";
+    public static final String RULE =
+            "use a DNS name of at most 253 characters. Each part must have 1 to 63 lower-case letters,"
+                    + " digits or hyphens, and must not begin or end with a hyphen";
 
     private static final String LABEL = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
     private static final Pattern SUBDOMAIN = Pattern.compile(LABEL + "(\\." + LABEL + ")*");

@@ -46,8 +46,8 @@ public final class PeerAddress {
         }
         if (isIpv6(ip) && ip.isLinkLocalAddress()) {
             throw new IllegalArgumentException(
-                    parts.host() + " is a link-local address, which means another machine on each interface:"
-                            + " give a global or unique local one");
+                    parts.host() + " is a link-local address, which is valid on one link only:"
+                            + " give a global or unique local address");
         }
         return new ClusterAddress(ip, parts.port());
     }

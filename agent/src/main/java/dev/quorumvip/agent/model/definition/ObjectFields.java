@@ -53,7 +53,7 @@ public final class ObjectFields {
                 fields.problem(
                         shown(name),
                         ProblemReason.UNKNOWN_FIELD,
-                        "unknown field '" + shown(name) + "'; there are " + String.join(", ", known));
+                        "unknown field '" + shown(name) + "'; valid fields are " + String.join(", ", known));
             }
         });
         return fields;
@@ -156,7 +156,7 @@ public final class ObjectFields {
                 problem(
                         name,
                         ProblemReason.OUT_OF_RANGE,
-                        "'" + name + "' is " + DurationText.of(duration) + ", and must be " + DurationText.of(least)
+                        "'" + name + "' is " + DurationText.of(duration) + ", but must be " + DurationText.of(least)
                                 + " to " + DurationText.of(most));
             }
             return fits;
@@ -185,7 +185,7 @@ public final class ObjectFields {
             problem(
                     name,
                     ProblemReason.OUT_OF_RANGE,
-                    "'" + name + "' is " + shown(number.toString()) + ", and must be " + least + " to " + most);
+                    "'" + name + "' is " + shown(number.toString()) + ", but must be " + least + " to " + most);
             return Optional.empty();
         }
         return Optional.of(number.longValue());
@@ -218,7 +218,7 @@ public final class ObjectFields {
             problem(
                     name,
                     ProblemReason.INVALID_VALUE,
-                    "'" + shown(text) + "' is unknown; there is " + String.join(", ", words));
+                    "'" + shown(text) + "' is unknown; valid values are " + String.join(", ", words));
             return Optional.empty();
         });
     }

@@ -19,9 +19,10 @@ public final class VipName {
     public static Optional<FieldProblem> problemOf(String field, String name) {
         return DNS_LABEL.matcher(name).matches()
                 ? Optional.empty()
-                : Optional.of(new FieldProblem(
-                        field,
-                        ProblemReason.INVALID_NAME,
-                        "the name must be 1 to 63 of a-z, 0-9 and '-', and begin and end with a letter or digit"));
+                : Optional.of(
+                        new FieldProblem(
+                                field,
+                                ProblemReason.INVALID_NAME,
+                                "the name must be 1 to 63 lower-case letters, digits or hyphens, and must begin and end with a letter or digit"));
     }
 }

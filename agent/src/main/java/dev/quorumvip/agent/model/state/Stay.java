@@ -41,7 +41,7 @@ public record Stay(TransitionReason despite, Reason reason) {
             case NO_SUCCESSOR ->
                 despite == TransitionReason.MOVED
                         ? "the requested node cannot hold the VIP"
-                        : "no other node can have it";
+                        : "no other node can hold the VIP";
             case NO_HIGHER_PRIORITY -> "no other node has a higher priority";
             case NO_PREEMPTION -> "the VIP's preemption policy is 'never'";
             case PREEMPTION_DELAYED -> "the node with a higher priority has not been stable for long enough";

@@ -71,7 +71,7 @@ final class Problems {
 
     /** A bug in the agent. The details are in its log only. */
     static Response internalError() {
-        return problem(500, ProblemReason.INTERNAL_ERROR, "the agent failed to answer; its log has more", null);
+        return problem(500, ProblemReason.INTERNAL_ERROR, "the agent failed to answer; see the agent's log", null);
     }
 
     /** The client should try again after a second. */

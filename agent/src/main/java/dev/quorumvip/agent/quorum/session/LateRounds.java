@@ -41,7 +41,7 @@ public final class LateRounds {
             LOG.atWarn()
                     .addKeyValue("round_trip_ms", roundTrip.toMillis())
                     .addKeyValue("limit_ms", limit.toMillis())
-                    .log("the voters answer too late: this node can take no VIPs");
+                    .log("the voters answer too late: this node cannot take VIPs");
         }
     }
 

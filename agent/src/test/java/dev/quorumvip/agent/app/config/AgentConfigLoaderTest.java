@@ -389,10 +389,10 @@ class AgentConfigLoaderTest {
                         "bind-cluster (--bind-cluster): 0.0.0.0 is the wildcard address, which peers cannot connect to: give a specific IP address",
                         "iface (" + file
                                 + " line 1): 'a/b' is not an interface name: use at most 15 bytes, without '/', ':' or spaces",
-                        "failover-profile (--failover-profile): 'slow' is none of fast, balanced, conservative",
+                        "failover-profile (--failover-profile): 'slow' is not one of fast, balanced, conservative",
                         "lease-duration (--lease-duration): '500' has no unit: write 500ms or 500s",
                         "rt-priority (--rt-priority): '100' is not a real-time priority: use 1 (low) to 99 (high), or 0 for normal scheduling",
-                        "log-format (QUORUMVIP_LOG_FORMAT): 'xml' is none of text, json");
+                        "log-format (QUORUMVIP_LOG_FORMAT): 'xml' is not one of text, json");
     }
 
     @Test

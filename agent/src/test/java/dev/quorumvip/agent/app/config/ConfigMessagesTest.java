@@ -51,8 +51,8 @@ class ConfigMessagesTest {
                 arguments(
                         ConfigKey.BIND_CLUSTER,
                         "[fe80::1]:8800",
-                        "fe80::1 is a link-local address, which means another machine on each interface: give a global"
-                                + " or unique local one"),
+                        "fe80::1 is a link-local address, which is valid on one link only: give a global"
+                                + " or unique local address"),
                 arguments(
                         ConfigKey.BIND_CLUSTER,
                         "[::ffff:192.0.2.1]:8800",
@@ -125,7 +125,7 @@ class ConfigMessagesTest {
                 arguments(
                         ConfigKey.FAILOVER_PROFILE,
                         "fasst",
-                        "'fasst' is none of fast, balanced, conservative: did you mean fast?"),
+                        "'fasst' is not one of fast, balanced, conservative: did you mean fast?"),
                 arguments(ConfigKey.LEASE_DURATION, "soon", "'soon' is not a duration: write for example 200ms or 2s"),
                 arguments(ConfigKey.LEASE_DURATION, "-2s", "'-2s' is negative: write for example 200ms or 2s"),
                 arguments(ConfigKey.LEASE_DURATION, "31s", "is 31s, but must be from 100ms to 30s"),
@@ -139,8 +139,8 @@ class ConfigMessagesTest {
                         ConfigKey.RENEW_INTERVAL,
                         "101ms",
                         "is 101ms, but must be at most a fifth of the lease duration of 500ms, that is 100ms"),
-                arguments(ConfigKey.LOG_FORMAT, "jsn", "'jsn' is none of text, json: did you mean json?"),
-                arguments(ConfigKey.LOG_LEVEL, "loud", "'loud' is none of error, warn, info, debug, trace"));
+                arguments(ConfigKey.LOG_FORMAT, "jsn", "'jsn' is not one of text, json: did you mean json?"),
+                arguments(ConfigKey.LOG_LEVEL, "loud", "'loud' is not one of error, warn, info, debug, trace"));
     }
 
     @Test
@@ -161,7 +161,7 @@ class ConfigMessagesTest {
                         .flag(ConfigKey.RENEW_INTERVAL, "1")
                         .problems())
                 .containsExactly(
-                        "failover-profile (--failover-profile): 'slow' is none of fast, balanced, conservative",
+                        "failover-profile (--failover-profile): 'slow' is not one of fast, balanced, conservative",
                         "renew-interval (--renew-interval): '1' has no unit: write 1ms or 1s");
     }
 
@@ -188,9 +188,9 @@ class ConfigMessagesTest {
     void refusesHostNameThatIsNoNodeName() {
         assertThat(ConfigFixture.complete().hostName("my_host").problems())
                 .containsExactly(
-                        "node-name (default): the host name 'my_host' is not a valid node name: labels of 1 to 63"
-                                + " lower-case letters, digits and hyphens, no hyphen at a label's ends, joined by dots, 253"
-                                + " characters at most; set a name with --node-name");
+                        "node-name (default): the host name 'my_host' is not a valid node name: use a DNS name of at most 253 characters."
+                                + " Each part must have 1 to 63 lower-case letters, digits or hyphens, and must not begin or end"
+                                + " with a hyphen; set a name with --node-name");
     }
 
     @Test

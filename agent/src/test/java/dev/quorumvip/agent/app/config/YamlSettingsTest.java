@@ -156,13 +156,14 @@ class YamlSettingsTest {
 
         assertThat(problems())
                 .containsExactlyInAnyOrder(
-                        "hooks.web.bound (" + file + " line 2): unknown field 'bound'; there are master, backup, fault,"
+                        "hooks.web.bound (" + file
+                                + " line 2): unknown field 'bound'; valid fields are master, backup, fault,"
                                 + " stop, notify, timeout",
                         "hooks.web.master (" + file + " line 2): 'master' must be a list of strings",
                         "hooks.web.notify[0] (" + file + " line 2): 'notify.sh' is not the absolute path of a program",
-                        "hooks.web.timeout (" + file + " line 2): 'timeout' is 1h, and must be 100ms to 10m",
+                        "hooks.web.timeout (" + file + " line 2): 'timeout' is 1h, but must be 100ms to 10m",
                         "hooks.Db (" + file
-                                + " line 7): the name must be 1 to 63 of a-z, 0-9 and '-', and begin and end"
+                                + " line 7): the name must be 1 to 63 lower-case letters, digits or hyphens, and must begin and end"
                                 + " with a letter or digit",
                         "hooks.mail (" + file + " line 8): must be a mapping with master, backup, fault, stop, notify,"
                                 + " timeout");
@@ -185,9 +186,9 @@ class YamlSettingsTest {
         assertThat(problems())
                 .containsExactlyInAnyOrder(
                         "provider.program" + at
-                                + "unknown field 'program'; there are command, timeout, check-interval, give-up-after",
+                                + "unknown field 'program'; valid fields are command, timeout, check-interval, give-up-after",
                         "provider.command" + at + "is missing: specify the program, such as [/path/of/program]",
-                        "provider.give-up-after" + at + "'give-up-after' is 1h, and must be 100ms to 10m");
+                        "provider.give-up-after" + at + "'give-up-after' is 1h, but must be 100ms to 10m");
 
         write("provider: {command: [cloud]}\n");
         assertThat(problems())

@@ -327,7 +327,7 @@ class DefinitionReaderTest {
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":\"always\"} | preemption | WRONG_TYPE | with mode, delay",
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":{}} | preemption.mode | MISSING_FIELD | never, always, delayed",
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":{\"mode\":\"often\"}} | preemption.mode | INVALID_VALUE"
-                        + " | there is never, always, delayed",
+                        + " | valid values are never, always, delayed",
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":{\"mode\":\"delayed\"}} | preemption.delay | MISSING_FIELD"
                         + " | requires a delay",
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":{\"mode\":\"always\",\"delay\":\"1s\"}} | preemption.delay"
@@ -335,7 +335,7 @@ class DefinitionReaderTest {
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":{\"mode\":\"delayed\",\"delay\":\"0s\"}} | preemption.delay"
                         + " | OUT_OF_RANGE | 100ms to 24h",
                 "{\"address\":\"10.0.0.5/24\",\"preemption\":{\"mode\":\"never\",\"after\":1}} | preemption.after"
-                        + " | UNKNOWN_FIELD | there are mode, delay",
+                        + " | UNKNOWN_FIELD | valid fields are mode, delay",
                 // Health checks: the rest of the table is with their own reader.
                 "{\"address\":\"10.0.0.5/24\",\"healthChecks\":5} | healthChecks | INVALID_VALUE | must be a list",
                 "{\"address\":\"10.0.0.5/24\",\"healthChecks\":[{\"name\":\"a\",\"tcp\":{\"port\":0}}]}"

@@ -172,15 +172,15 @@ class HealthCheckJsonTest {
                 arguments("{'name':[],'http':{'port':80}}", ".name: 'name' must be a string"),
                 arguments(
                         "{'name':'My Check','http':{'port':80}}",
-                        ".name: the name must be 1 to 63 of a-z, 0-9 and '-', and begin and end with a letter or digit"),
+                        ".name: the name must be 1 to 63 lower-case letters, digits or hyphens, and must begin and end with a letter or digit"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'intervall':'1s'}",
-                        ".intervall: unknown field 'intervall'; there are name, http, tcp, exec, listening, process, interval, retryInterval, timeout, failures, successes, startDelay, weight, nodes"),
+                        ".intervall: unknown field 'intervall'; valid fields are name, http, tcp, exec, listening, process, interval, retryInterval, timeout, failures, successes, startDelay, weight, nodes"),
                 arguments("{'name':'x','tcp':8080}", ".tcp: 'tcp' must be an object with port, host"),
                 arguments("{'name':'x','listening':{}}", ".listening.port: 'port' is missing"),
                 arguments(
                         "{'name':'x','listening':{'port':1,'protocol':'sctp'}}",
-                        ".listening.protocol: 'sctp' is unknown; there is tcp, udp"),
+                        ".listening.protocol: 'sctp' is unknown; valid values are tcp, udp"),
                 arguments(
                         "{'name':'x','listening':{'port':1,'address':'0.0.0.0'}}",
                         ".listening.address: '0.0.0.0' is not a unicast IP address. To accept any address, omit the field"),
@@ -197,17 +197,17 @@ class HealthCheckJsonTest {
                 arguments("{'name':'x','http':{'port':80.0}}", ".http.port: 'port' must be a whole number"),
                 arguments(
                         "{'name':'x','http':{'port':99999999999}}",
-                        ".http.port: 'port' is 99999999999, and must be 1 to 65535"),
-                arguments("{'name':'x','tcp':{'port':65536}}", ".tcp.port: 'port' is 65536, and must be 1 to 65535"),
+                        ".http.port: 'port' is 99999999999, but must be 1 to 65535"),
+                arguments("{'name':'x','tcp':{'port':65536}}", ".tcp.port: 'port' is 65536, but must be 1 to 65535"),
                 arguments(
                         "{'name':'x','tcp':{'prot':1,'port':1}}",
-                        ".tcp.prot: unknown field 'prot'; there are port, host"),
+                        ".tcp.prot: unknown field 'prot'; valid fields are port, host"),
                 arguments(
                         "{'name':'x','http':{'port':1,'scheme':'ftp'}}",
-                        ".http.scheme: 'ftp' is unknown; there is http, https"),
+                        ".http.scheme: 'ftp' is unknown; valid values are http, https"),
                 arguments(
                         "{'name':'x','http':{'port':1,'method':'fetch'}}",
-                        ".http.method: 'fetch' is unknown; there is GET, HEAD, POST, OPTIONS"),
+                        ".http.method: 'fetch' is unknown; valid values are GET, HEAD, POST, OPTIONS"),
                 arguments(
                         "{'name':'x','http':{'port':1,'host':'127.0.0.256'}}",
                         ".http.host: '127.0.0.256' is neither a host name nor a unicast IP address"),
@@ -294,7 +294,7 @@ class HealthCheckJsonTest {
                         ".http.tls.serverName: '10.0.0.1' is not a host name"),
                 arguments(
                         "{'name':'x','http':{'port':1,'scheme':'https','tls':{'insecure':true}}}",
-                        ".http.tls.insecure: unknown field 'insecure'; there are ca, serverName, skipVerify"),
+                        ".http.tls.insecure: unknown field 'insecure'; valid fields are ca, serverName, skipVerify"),
                 arguments("{'name':'x','exec':{}}", ".exec.command: 'command' is missing"),
                 arguments(
                         "{'name':'x','exec':{'command':'/bin/true'}}",
@@ -316,10 +316,10 @@ class HealthCheckJsonTest {
                         "{'name':'x','tcp':{'port':1},'interval':'1'}", ".interval: '1' has no unit: write 1ms or 1s"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'interval':'50ms'}",
-                        ".interval: 'interval' is 50ms, and must be 100ms to 1h"),
+                        ".interval: 'interval' is 50ms, but must be 100ms to 1h"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'interval':'2h'}",
-                        ".interval: 'interval' is 2h, and must be 100ms to 1h"),
+                        ".interval: 'interval' is 2h, but must be 100ms to 1h"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'interval':'100.5ms'}",
                         ".interval: is 100.5ms, but must be a whole number of milliseconds"),
@@ -328,24 +328,24 @@ class HealthCheckJsonTest {
                         ".timeout: is 2s, but must be at most the interval of 1s"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'timeout':'1ms'}",
-                        ".timeout: 'timeout' is 1ms, and must be 10ms to 1m"),
+                        ".timeout: 'timeout' is 1ms, but must be 10ms to 1m"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'interval':'soon','timeout':'2s'}",
                         ".interval: 'soon' is not a duration: write for example 200ms or 2s"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'failures':0}",
-                        ".failures: 'failures' is 0, and must be 1 to 100"),
+                        ".failures: 'failures' is 0, but must be 1 to 100"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'successes':101}",
-                        ".successes: 'successes' is 101, and must be 1 to 100"),
+                        ".successes: 'successes' is 101, but must be 1 to 100"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'failures':'three'}",
                         ".failures: 'failures' must be a whole number"),
                 arguments(
                         "{'name':'x','tcp':{'port':1},'startDelay':'61m'}",
-                        ".startDelay: 'startDelay' is 61m, and must be 0s to 1h"),
+                        ".startDelay: 'startDelay' is 61m, but must be 0s to 1h"),
                 arguments(
-                        "{'name':'x','tcp':{'port':1},'weight':1}", ".weight: 'weight' is 1, and must be -1000 to 0"));
+                        "{'name':'x','tcp':{'port':1},'weight':1}", ".weight: 'weight' is 1, but must be -1000 to 0"));
     }
 
     @Test
@@ -357,7 +357,7 @@ class HealthCheckJsonTest {
                          {"name":"x","tcp":{"port":2}}]""").problems())
                 .extracting(FieldProblem::toString)
                 .containsExactly(
-                        "healthChecks[0].tcp.port: 'port' is 0, and must be 1 to 65535",
+                        "healthChecks[0].tcp.port: 'port' is 0, but must be 1 to 65535",
                         "healthChecks[1].name: 'name' is missing",
                         "healthChecks[1].timeout: 'x' is not a duration: write for example 200ms or 2s",
                         "healthChecks[1].http.port: 'port' must be a whole number",

@@ -101,7 +101,7 @@ class PageTest {
         assertThat(machine(1)).contains("node-1", "answers", "serves this page", "vip-0", "10.0.0.0");
         assertThat(machine(2)).contains("node-2", "leads", "no virtual IP");
         assertThat(text("summary")).isEqualTo("1 virtual IP held. 3 of 3 machines answer.");
-        assertThat(text("moves")).contains("node-3 → node-1", "dead, cut off or paused", "31 ms");
+        assertThat(text("moves")).contains("node-3 → node-1", "down, cut off or suspended", "31 ms");
 
         tell(status(List.of(vip(0, 0))));
         browser.await(HEADLINE + " === 'vip-0 is on no machine'");

@@ -400,7 +400,7 @@ class AddressKeeperTest {
     @Test
     void aNewSessionBeginsALeaseOfItsOwn() {
         keep(bench.confirm(), WEB);
-        bench.keeper.letGoAll("the session is over");
+        bench.keeper.letGoAll("the session has ended");
         bench.gates.takeDone();
         bench.openNextSession();
         keep(bench.confirm(), WEB);

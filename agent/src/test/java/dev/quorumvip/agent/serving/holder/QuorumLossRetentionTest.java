@@ -201,7 +201,7 @@ class QuorumLossRetentionTest {
     @Test
     void takesItOffWhenTheSessionIsOver() {
         loseTheQuorum();
-        bench.keeper.letGoAll("the session is over");
+        bench.keeper.letGoAll("the session has ended");
         assertThat(bench.addresses.ours()).isEmpty();
         assertThat(bench.keeper.kept()).isEmpty();
         assertThat(bench.keeper.keeps()).isFalse();

@@ -137,7 +137,7 @@ final class AddedAddresses {
                                 IpText.of(addition.ip),
                                 addition.conflict == null
                                         ? "this node has no usable interface for the address, or cannot bind it (see the agent's log)"
-                                        : addition.conflict.mac() + " has it"))
+                                        : "the address is in use by " + addition.conflict.mac()))
                 .toList();
     }
 

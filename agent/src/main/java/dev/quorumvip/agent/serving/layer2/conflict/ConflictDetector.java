@@ -414,10 +414,11 @@ final class ConflictDetector {
                 .addKeyValue("mac", claim.mac())
                 .log(
                         switch (whose) {
-                            case OWN -> "this node has the VIP's address already, but the cluster did not assign it";
+                            case OWN ->
+                                "this node already has the VIP's address, although the cluster did not assign the VIP there";
                             case MEMBER ->
-                                "another member has the VIP's address already, but the cluster did not assign it";
-                            case STRANGER -> "a host outside the cluster has the VIP's address already";
+                                "another member already has the VIP's address, although the cluster did not assign the VIP there";
+                            case STRANGER -> "a host outside the cluster already has the VIP's address";
                         });
     }
 
