@@ -54,10 +54,18 @@ final class EntrySender extends LogAppenderBase {
      */
     private static final int COMMITS_AFTER_RETURN = 5;
 
+    /** After this time without entries, the agent's loop says when a heartbeat is due ({@link HeartbeatPace}). */
+    static final Duration IDLE_AFTER = Duration.ofSeconds(10);
+
     private final RaftRpc rpc;
 
     /** Whether there is something new to send. */
     private final Semaphore news = new Semaphore(0);
+
+    private volatile long busyAt = System.nanoTime();
+
+    /** Whether the agent's loop wakes this sender for its next heartbeat. */
+    private volatile boolean rests;
 
     /** When it was last logged that the follower takes no entries; null while it does. */
     private @Nullable Timestamp warned;
@@ -86,12 +94,36 @@ final class EntrySender extends LogAppenderBase {
         news.release();
     }
 
+    /**
+     * Has this sender rest if it is idle, or wakes it if its heartbeat is due.
+     *
+     * @return in how many milliseconds the heartbeat is due; {@link Long#MAX_VALUE} if the sender wakes up by itself
+     */
+    long restUntilDue(long now) {
+        long wait = now - busyAt >= IDLE_AFTER.toNanos() ? getHeartbeatWaitTimeMs() : 0;
+        boolean rested = rests;
+        rests = wait > 0;
+        if (rested && !rests) {
+            notifyLogAppender();
+        }
+        return rests ? wait : Long.MAX_VALUE;
+    }
+
     @Override
     public void run() throws InterruptedException, IOException {
+        rpc.pace().add(this);
+        try {
+            sendWhileRunning();
+        } finally {
+            rpc.pace().remove(this);
+        }
+    }
+
+    private void sendWhileRunning() throws InterruptedException, IOException {
         while (isRunning()) {
             news.drainPermits();
             try {
-                long wait = rpc.loop().hangs() ? PAUSE.toMillis() : sendWhatIsDue();
+                long wait = rpc.pace().loopHangs() ? PAUSE.toMillis() : sendWhatIsDue();
                 if (wait > 0) {
                     var unused = news.tryAcquire(wait, TimeUnit.MILLISECONDS);
                 }
@@ -122,8 +154,13 @@ final class EntrySender extends LogAppenderBase {
 
     /** @return how long to wait for news */
     private long sendWhatIsDue() throws IOException, InterruptedException {
+        boolean busy = hasAppendEntries();
+        if (busy) {
+            busyAt = System.nanoTime();
+        }
         tellOfCommit();
-        return shouldSendAppendEntries() ? send() : getHeartbeatWaitTimeMs();
+        long wait = shouldSendAppendEntries() ? send() : getHeartbeatWaitTimeMs();
+        return wait > 0 && rests && !busy ? IDLE_AFTER.toMillis() : wait;
     }
 
     private void tellOfCommit() {

@@ -64,7 +64,7 @@ final class RaftRpc implements RaftServerRpc {
     private final DurableVote ownVote;
     private final RaftService service;
     private final PeerServer server;
-    private final LoopWatch loop = new LoopWatch();
+    private final HeartbeatPace pace = new HeartbeatPace();
     private final Map<RaftPeerId, Link> links = new ConcurrentHashMap<>();
 
     /** The way to another peer. */
@@ -86,8 +86,8 @@ final class RaftRpc implements RaftServerRpc {
         this.server = new PeerServer(this.address, security, service.answers());
     }
 
-    LoopWatch loop() {
-        return loop;
+    HeartbeatPace pace() {
+        return pace;
     }
 
     RaftService service() {

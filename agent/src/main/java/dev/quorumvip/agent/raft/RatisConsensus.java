@@ -223,8 +223,7 @@ public final class RatisConsensus implements Consensus {
 
     @Override
     public Duration paceHeartbeats() {
-        running().peer().rpc().loop().runs();
-        return LoopWatch.REPORT_INTERVAL;
+        return running().peer().rpc().pace().look();
     }
 
     @Override

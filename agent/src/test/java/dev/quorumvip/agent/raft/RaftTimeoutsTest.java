@@ -92,9 +92,9 @@ class RaftTimeoutsTest {
     }
 
     @Test
-    void anIdleLeaderKeepsLeadingWhileItsLoopRuns() {
+    void theLoopWakesTheSendersOfAnIdleLeader() {
         long term = leader.consensus.leadership().term();
-        long end = System.nanoTime() + A_WHILE.multipliedBy(2).toNanos();
+        long end = System.nanoTime() + EntrySender.IDLE_AFTER.plus(A_WHILE).toNanos();
         while (System.nanoTime() < end) {
             pause(leader.consensus.paceHeartbeats());
         }

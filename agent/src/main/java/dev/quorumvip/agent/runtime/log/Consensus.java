@@ -75,7 +75,7 @@ public interface Consensus extends AutoCloseable {
     }
 
     /**
-     * Reports that the agent's loop runs. After the first call, a leader sends heartbeats only while the calls continue.
+     * Has a leader send the heartbeats that are due. After the first call, a peer leads only while the calls go on.
      *
      * @return when to call this again at the latest
      */
