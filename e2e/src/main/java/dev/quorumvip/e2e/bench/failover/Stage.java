@@ -24,6 +24,9 @@ public final class Stage implements AutoCloseable {
     /** A holder that leads is unusual, and does not last: leadership is moved away from it. */
     private static final Duration LEADERSHIP_MOVED = Duration.ofSeconds(10);
 
+    /** Moving VIPs to arrange the roles can itself cause a leadership transfer, and then has to be repeated. */
+    private static final int ARRANGING_ATTEMPTS = 3;
+
     private final Standing standing;
     private final Eyes eyes;
     private final Path directory;
@@ -92,9 +95,10 @@ public final class Stage implements AutoCloseable {
         if (!settles()) {
             return Optional.empty();
         }
-        if (standing.isLed()) {
+        boolean arranged = !standing.isLed();
+        for (int attempt = 0; attempt < ARRANGING_ATTEMPTS && !arranged; attempt++) {
             standing.haveHolderLead(holderLeads);
-            Cluster.await(LEADERSHIP_MOVED, () -> {
+            arranged = Cluster.await(LEADERSHIP_MOVED, () -> {
                 Optional<Node> leader = standing.leader();
                 return leader.isPresent() && leader.equals(eyes.holder()) == holderLeads;
             });
