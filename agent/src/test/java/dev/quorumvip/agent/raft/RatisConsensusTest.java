@@ -249,7 +249,7 @@ class RatisConsensusTest {
                 .isCompletedExceptionally()
                 .failsWithin(Duration.ZERO)
                 .withThrowableOfType(ExecutionException.class)
-                .withMessageContaining("256 requests are waiting");
+                .withMessageContaining("256 requests are already waiting");
         assertThat(waiting).allSatisfy(f -> assertThat(f).failsWithin(Duration.ofSeconds(60)));
         opened(again(two, dir(2)));
         eventually("there is room again", () -> isDone(one.consensus.propose(List.of(vip("c", 3)))) && one.hasVip("c"));

@@ -309,7 +309,7 @@ class ElectConfigLoaderTest {
         "check-interval, 0s, from 100ms",
         "check-url, ftp://a, is not a URL",
         "bind-http, 9911, no host",
-        "log-format, xml, none of text"
+        "log-format, xml, not one of text"
     })
     void reportsTheAllowedValues(String flag, String value, String reason) {
         flags.put(flag, value);
