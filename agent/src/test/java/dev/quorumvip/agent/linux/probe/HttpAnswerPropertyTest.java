@@ -58,7 +58,8 @@ class HttpAnswerPropertyTest {
         try {
             assertThat(new HttpAnswerReader(endless).read(false).body()).hasSize(HttpAnswerReader.MAX_BODY);
         } catch (HttpFormatException refusal) {
-            assertThat(refusal).hasMessageMatching("a line is longer.*|the server sent only interim.*|too many headers");
+            assertThat(refusal)
+                    .hasMessageMatching("a line is longer.*|the server sent only interim.*|too many headers");
         }
         assertThat(endless.available()).isPositive();
     }
