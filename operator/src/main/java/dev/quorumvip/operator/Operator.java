@@ -79,7 +79,8 @@ public final class Operator implements Callable<Integer> {
     @Option(
             names = "--founders",
             description =
-                    "the number of founding members: 1, 3, 5 or 7. If there are not enough agents, the number is reduced; default: ${DEFAULT-VALUE}")
+                    "the number of founding members: 1, 3, 5 or 7. If there are not enough agents, the operator "
+                            + "uses a smaller number; default: ${DEFAULT-VALUE}")
     private int founders = 3;
 
     @Option(
@@ -129,21 +130,23 @@ public final class Operator implements Callable<Integer> {
             names = "--service-ports-only",
             arity = "1",
             description =
-                    "at the address of a new Service, block all ports except the Service's own ports; default: ${DEFAULT-VALUE}")
+                    "allow traffic to a new Service's address only on the Service's own ports; default: "
+                            + "${DEFAULT-VALUE}")
     private boolean servicePortsOnly = true;
 
     @Option(
             names = "--egress-except",
             split = ",",
             description =
-                    "destination networks that are exempt from source NAT for Services with the label quorumvip.io/egress."
-                            + " Node addresses and Pod networks are always exempt")
+                    "destination networks that are exempt from source NAT. The option applies to Services with the "
+                            + "label quorumvip.io/egress. Node addresses and Pod networks are always exempt")
     private List<String> egressExcept = List.of();
 
     @Option(
             names = "--make-cluster-secret",
             description =
-                    "the name of the Secret for the cluster secret. The operator creates the Secret if it is missing")
+                    "the name of the Kubernetes Secret that stores the agents' shared cluster secret. The operator "
+                            + "creates the Secret if it is missing")
     private String clusterSecret = "";
 
     @Option(

@@ -26,9 +26,11 @@ final class AgentOptions implements IModelTransformer {
         if (command.findOption(ConfigFlags.CONFIG_FLAG) == null) {
             command.addOption(text(
                             "FILE",
-                            "YAML file with settings. Each key is an option name without the leading dashes. Environment "
-                                    + "variables, such as QUORUMVIP_BIND_CLUSTER for --bind-cluster, override the file. Options override "
-                                    + "both. If you give no settings at all, the agent reads /etc/quorumvip/quorumvip.yaml.",
+                            "YAML file with settings. Each key is an option name without the leading dashes. "
+                                    + "Environment variables, such as QUORUMVIP_BIND_CLUSTER for --bind-cluster, "
+                                    + "override the file. Command-line options override both the variables and the "
+                                    + "file. If you give no settings at all, the agent reads "
+                                    + "/etc/quorumvip/quorumvip.yaml.",
                             ConfigFlags.CONFIG_FLAG)
                     .build());
             command.addOption(text(

@@ -24,9 +24,10 @@ import picocli.CommandLine.Command;
 /** {@code quorumvip clear}. */
 @Command(
         name = "clear",
-        description = "Remove addresses, routes and nftables tables left by a stopped or killed agent. The "
-                + "command also removes the kernel fence, which stops a former holder from serving a virtual "
-                + "IP. Run the command only if no agent will start on this machine again.")
+        description = "Remove addresses, routes and nftables tables left by a stopped or killed agent. The command "
+                + "also removes the kernel fence. Without the fence, nothing blocks the traffic of a virtual IP "
+                + "that this machine no longer holds. Run the command only if no agent will start on this machine "
+                + "again.")
 final class ClearCommand extends PrintingCommand {
     private static final int USUAL_PORT = 8800;
 

@@ -20,8 +20,8 @@ import picocli.CommandLine.Spec;
         name = "doctor",
         description = "Check whether an agent can work on this machine. If an agent is running, the command also "
                 + "shows the problems that the agent reports. The command reads the same options, environment "
-                + "variables and file as 'quorumvip start'. A check that needs a missing setting is skipped. Run"
-                + " the command as root, or with the agent's user and capabilities.",
+                + "variables and file as 'quorumvip start'. If a setting is missing, the command skips the checks "
+                + "that need it. Run the command as root, or with the agent's user and capabilities.",
         mixinStandardHelpOptions = true,
         modelTransformer = AgentOptions.class,
         sortOptions = false,

@@ -73,8 +73,8 @@ final class EventsCommand extends PrintingCommand {
     @Option(
             names = "--since",
             paramLabel = "ID|TIME",
-            description = "Show only events after this event ID or time, such as 2h, 09:30, yesterday, "
-                    + "2026-01-31 or 2026-01-31T09:30. Default: all stored events")
+            description = "Show only events after this event ID or time. Examples of times: 2h (two hours ago), "
+                    + "09:30, yesterday, 2026-01-31 or 2026-01-31T09:30. Default: all stored events")
     private @Nullable String since;
 
     @Option(names = "--vip", paramLabel = "NAME", description = "Show only the events of this virtual IP.")

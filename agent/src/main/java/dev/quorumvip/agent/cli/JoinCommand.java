@@ -45,16 +45,17 @@ final class JoinCommand extends PrintingCommand {
     @Option(
             names = "--witness",
             description =
-                    "Join as a witness, which votes but never holds a virtual IP. Use a witness as the third machine "
-                            + "beside two servers. A witness does not need an interface in the virtual IP's network.")
+                    "Join as a witness, which votes but never holds a virtual IP. If you have only two servers, add "
+                            + "a witness as the third machine. A witness does not need an interface in the virtual "
+                            + "IP's network.")
     private boolean witness;
 
     @Option(
             names = "--bind-cluster",
             paramLabel = "IP:PORT",
-            description = "The address at which other agents reach this machine. Default: bind-cluster "
-                    + "from the configuration file. Without that setting, the command uses MEMBER's "
-                    + "port and the source address of the route to MEMBER.")
+            description = "The address at which other agents reach this machine. Default: bind-cluster from the "
+                    + "configuration file. Without that setting, the command uses the local IP address from which "
+                    + "this machine reaches MEMBER. The port is then the same as MEMBER's port.")
     private @Nullable String bindCluster;
 
     JoinCommand() {

@@ -18,8 +18,9 @@ final class NodeCommand extends PrintingCommand {
             name = "drain",
             description =
                     "Move a node's virtual IPs to other nodes, one at a time. The node receives no new virtual IPs "
-                            + "until you undrain it. A virtual IP that no other node can hold stays on the node. If the cluster "
-                            + "needs the node's vote, the command waits until another node votes instead.")
+                            + "until you undrain it. If no other node can hold a virtual IP, that virtual IP does "
+                            + "not move. If the cluster needs the node's vote, the command waits until another node "
+                            + "replaces it as a voter.")
     void drain(
             @Parameters(
                             paramLabel = "ID|NAME",

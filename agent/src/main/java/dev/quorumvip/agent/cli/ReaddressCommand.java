@@ -26,8 +26,8 @@ final class ReaddressCommand extends PrintingCommand {
     @Parameters(
             paramLabel = "IP[:PORT]",
             arity = "0..1",
-            description = "The new cluster address. By default, the command keeps the port and uses"
-                    + " the source address of the route to the other members.")
+            description = "The new cluster address. Default: the local IP address from which this machine reaches "
+                    + "the other members, with the current port")
     private @Nullable String address;
 
     ReaddressCommand() {
@@ -78,7 +78,7 @@ final class ReaddressCommand extends PrintingCommand {
         if (others.size() < majority) {
             throw new CommandFailedException("nothing was changed: only " + others.size() + " of the voters "
                     + cluster.voters()
-                    + " can be reached, not counting this machine. Admitting this machine again requires " + majority
+                    + " can be reached, not counting this machine. Rejoining the cluster requires " + majority
                     + " voters. If other machines also have new addresses, restore their former addresses first."
                     + " Then readdress one machine at a time");
         }

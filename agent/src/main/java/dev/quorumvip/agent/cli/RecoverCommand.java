@@ -25,10 +25,10 @@ import picocli.CommandLine.Option;
         name = "recover",
         description = {
             "Recover a cluster that has permanently lost the majority of its voters.",
-            "First switch off the lost machines. Then run the command on one surviving machine "
-                    + "whose agent is running. That machine creates a new cluster with the same virtual "
-                    + "IPs. Before it uses an address, the machine checks that the address is free. If a "
-                    + "majority of the voters still answers, the command fails."
+            "First switch off the lost machines. Then run the command on one surviving machine whose agent is "
+                    + "running. That machine creates a new cluster with the same virtual IPs. The machine uses a "
+                    + "virtual IP only after checking that the address is free. If a majority of the voters still "
+                    + "answers, the command fails."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
@@ -53,7 +53,8 @@ final class RecoverCommand extends PrintingCommand {
 
     @Option(
             names = "--dry-run",
-            description = "Show the reachable members, the virtual IPs to keep and the risks. Do not change anything.")
+            description = "Show which members are reachable, which virtual IPs would be kept, and what the risks "
+                    + "are. Do not change anything.")
     private boolean dryRun;
 
     @Option(

@@ -11,7 +11,7 @@ import picocli.CommandLine.Parameters;
  * {@code quorumvip rehearse}: runs the given daily commands in one process. The build has the JVM record the classes that they
  * need, for the ahead-of-time cache.
  */
-@Command(name = "rehearse", hidden = true, description = "Run several daily commands in one process.")
+@Command(name = "rehearse", hidden = true, description = "Run several frequently used commands in one process.")
 final class RehearseCommand implements Runnable {
     @Parameters(arity = "1..*", paramLabel = "COMMAND", description = "such as 'vip list'")
     private List<String> commands = List.of();

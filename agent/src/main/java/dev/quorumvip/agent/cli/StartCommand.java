@@ -32,9 +32,9 @@ import picocli.CommandLine.Spec;
             "0:The agent was stopped, and released its VIPs.",
             "1:The agent could not start, or failed later.",
             "2:The configuration is invalid. The output lists every problem.",
-            "78:A restart will not help. If the machine is not set up, run 'quorumvip init' or "
-                    + "'quorumvip join'. Otherwise the machine was cloned, restored from a backup, removed from "
-                    + "the cluster or given a new address. In that case, run 'quorumvip reset'."
+            "78:The agent cannot run, and a restart will not help. If the machine is not set up, run 'quorumvip "
+                    + "init' or 'quorumvip join'. Otherwise the machine was cloned, restored from a backup, removed "
+                    + "from the cluster or given a new address. In that case, run 'quorumvip reset'."
         })
 public final class StartCommand implements Callable<Integer> {
     private static final Logger log = LoggerFactory.getLogger(StartCommand.class);

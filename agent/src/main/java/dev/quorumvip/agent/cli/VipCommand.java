@@ -34,8 +34,8 @@ final class VipCommand extends PrintingCommand {
     /** Of all virtual IPs in the REST interface. */
     static final String PATH = "/v1/vips";
 
-    private static final String UNCONFIRMED = "UNCONFIRMED: this node has no quorum. These are the newest definitions "
-            + "on this node. Other members may have newer definitions.";
+    private static final String UNCONFIRMED = "UNCONFIRMED: this node has no quorum. The output shows the "
+            + "newest definitions that this node has. Other members may have newer definitions.";
     private static final String TAKE_OVER = "?takeOver=true";
     private static final String OWNED =
             "Proceed even if the virtual IP has an owner, such as a VirtualIP in Kubernetes.";

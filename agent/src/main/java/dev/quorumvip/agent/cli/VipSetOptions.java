@@ -48,8 +48,8 @@ final class VipSetOptions {
             names = "--preempt",
             paramLabel = "never|always|TIME",
             description = "Whether the virtual IP moves from a healthy node to a node with a higher priority. "
-                    + "'always' moves the virtual IP immediately. A TIME such as 30s waits until the "
-                    + "preferred node has been available for that long. Default: never")
+                    + "'always' moves the virtual IP immediately. With a TIME such as 30s, the preferred node must "
+                    + "first be available for that long. Default: never")
     private @Nullable String preempt;
 
     @Option(
@@ -84,8 +84,7 @@ final class VipSetOptions {
     @Option(
             names = "--announcement-refresh",
             paramLabel = "TIME",
-            description = "The interval between the periodic announcements that a node "
-                    + "sends while it holds the virtual IP. Default: 10s")
+            description = "How often a node repeats the announcement while it holds the virtual IP. Default: 10s")
     private @Nullable String announcementRefresh;
 
     @Option(
@@ -99,8 +98,8 @@ final class VipSetOptions {
             names = "--failover-profile",
             paramLabel = "PROFILE",
             description = "The failover profile that the virtual IP requires: fast, balanced or conservative. Only "
-                    + "nodes with this profile can hold the virtual IP. An agent with a different profile "
-                    + "refuses the definition. The option does not change the agents' timing.")
+                    + "nodes with this profile can hold the virtual IP. The command fails if you send it to an "
+                    + "agent with a different profile. The option does not change the agents' timing.")
     private @Nullable String failoverProfile;
 
     @Option(
@@ -119,15 +118,15 @@ final class VipSetOptions {
             names = "--lock-delay",
             paramLabel = "TIME",
             description =
-                    "How long a node must wait before it can hold the virtual IP again after a failure. Default: 1s")
+                    "If a node fails to hold the virtual IP, the cluster skips that node for this long. Default: 1s")
     private @Nullable String lockDelay;
 
     @Option(
             names = "--gateway",
             paramLabel = "IP[,IP]",
-            description = "The router for replies to clients outside the virtual IP's subnet. Set this option if "
-                    + "the node's default route uses another network. Give at most one router per address "
-                    + "family, such as 192.0.2.1,fe80::1. Default: the node's own routes")
+            description = "The router through which the node replies to clients outside the virtual IP's subnet. "
+                    + "Set this option if the node's default route uses another network. Give at most one router "
+                    + "per address family, such as 192.0.2.1,fe80::1. Default: the node's own routes")
     private @Nullable String gateway;
 
     @Option(
@@ -140,8 +139,8 @@ final class VipSetOptions {
     @Option(
             names = "--egress-from",
             paramLabel = "IP[/PREFIX]",
-            description = "Use the virtual IP as the source address of forwarded traffic from this address or "
-                    + "network (source NAT). Can be repeated. To set exceptions, use --file.")
+            description = "Apply source NAT to forwarded traffic from this address or network. The virtual IP "
+                    + "becomes the traffic's source address. Can be repeated. To set exceptions, use --file.")
     private @Nullable List<String> egressFrom;
 
     @Option(

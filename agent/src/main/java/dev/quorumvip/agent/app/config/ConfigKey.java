@@ -21,7 +21,10 @@ public enum ConfigKey {
             "Address on which the REST API listens. Use :9900 to listen on all addresses of this machine. Default: 127.0.0.1:9900"),
     HTTP_ACCESS(
             "WHO",
-            "Access control for the REST API when TLS is off. The setting applies to changes and to reading the HTTP headers of health checks. 'admins' allows only these local users: root, the agent's user and members of the group quorumvip. 'anyone' allows every client. The commands 'init' and 'join' configure 'admins'. Default: anyone"),
+            "Who can make changes through the REST API when TLS is off. The setting also controls who can read the "
+                    + "HTTP headers of health checks. 'admins' allows only these local users: root, the agent's "
+                    + "user and members of the group quorumvip. 'anyone' allows every client. The commands 'init' "
+                    + "and 'join' set this option to 'admins'. Default: anyone"),
     IFACE(
             "IF",
             "Default network interface for VIPs. 'auto' selects the interface that has the --bind-cluster address. 'none' makes this node a witness, which votes but holds no VIPs. A witness needs no Linux capabilities. Required."),
@@ -73,13 +76,19 @@ public enum ConfigKey {
             "Time between lease renewals. The minimum is 10ms, and the maximum is one fifth of the lease duration. Default: set by --failover-profile"),
     KERNEL_FENCE(
             "MODE",
-            "Whether nftables blocks a VIP's traffic when the lease expires. Without this kernel fence, failover takes longer. 'auto' uses nftables if it is available. 'required' prevents the agent from starting without nftables. 'off' disables the kernel fence. Default: auto"),
+            "Whether to use the kernel fence, which blocks a VIP's traffic with nftables when the lease expires. "
+                    + "Without the fence, failover takes longer. 'auto' uses nftables if it is available. "
+                    + "'required' prevents the agent from starting without nftables. 'off' disables the kernel "
+                    + "fence. Default: auto"),
     BGP_PEERS(
             "IP[,...]",
             "Addresses of the BGP routers for VIPs with 'advertise: route'. To hold such a VIP, this node needs a BGP session with one of these routers. 'none' disables this check. Default: any router"),
     RT_PRIORITY(
             "N",
-            "Real-time priority (SCHED_RR) of the threads that renew leases, from 1 to 99. Real-time priority prevents late renewals on a busy machine and requires CAP_SYS_NICE. With 0, the threads run at nice -10 if permitted. Default: 0"),
+            "Real-time priority (SCHED_RR) of the threads that renew leases, from 1 to 99. Real-time priority "
+                    + "prevents late renewals on a busy machine and requires CAP_SYS_NICE. The value 0 disables "
+                    + "real-time priority. The threads then run with the nice value -10, if the system permits it. "
+                    + "Default: 0"),
     LOG_FORMAT("FORMAT", "Log format: text or json. Default: text"),
     LOG_LEVEL(
             "LEVEL",

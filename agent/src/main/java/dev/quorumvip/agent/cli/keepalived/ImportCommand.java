@@ -32,9 +32,9 @@ public final class ImportCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "[NAME=]FILE",
             arity = "1..*",
-            description = "The keepalived.conf of each machine. NAME is the machine's node name, and "
-                    + "defaults to the name of this machine. If you give several files, a virtual IP "
-                    + "is limited to the machines that define its VRRP instance.")
+            description = "The keepalived.conf of each machine. NAME is the node name of the machine that the file "
+                    + "comes from. The default NAME is the name of the local machine. If you give several files, a "
+                    + "machine can hold only the virtual IPs of the VRRP instances in its own file.")
     private List<String> files = List.of();
 
     @Option(

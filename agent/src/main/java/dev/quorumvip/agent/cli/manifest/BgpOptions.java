@@ -30,7 +30,7 @@ final class BgpOptions {
             names = "--local-as",
             paramLabel = "AS",
             description = "The AS number of this machine. Use the same number on all machines, because routers "
-                    + "compare the MED only within one AS. Required.")
+                    + "compare the route metric (MED) only between routes from the same AS. Required.")
     private @Nullable String localAs;
 
     @Option(
@@ -84,8 +84,8 @@ final class BgpOptions {
                 if (!(id instanceof Inet4Address) || id.isAnyLocalAddress()) {
                     problems.add(
                             "--router-id",
-                            "must be an IPv4 address other than 0.0.0.0. Specify any address that no other BGP "
-                                    + "speaker uses as its identifier");
+                            "must be an IPv4 address other than 0.0.0.0. Any other address works if it is unique "
+                                    + "among your BGP router IDs");
                 }
                 values.put("router-id", IpText.of(id));
             });

@@ -87,7 +87,8 @@ public final class ManifestCommand implements Runnable {
             if (!options.tls) {
                 problems.warn(
                         "--tls",
-                        "is not set, so the REST API listens only on 127.0.0.1. The operator cannot reach the agents there");
+                        "is not set, so the REST API listens only on 127.0.0.1. The Kubernetes operator cannot "
+                                + "reach the agents at that address");
             }
         }
     }
@@ -96,9 +97,9 @@ public final class ManifestCommand implements Runnable {
     @Command(
             name = "static-pod",
             description = "Print a static Pod manifest and the agent's configuration for this machine. With "
-                    + "kubeadm, the kubelet starts only during 'kubeadm init' or 'kubeadm join'. On the first "
-                    + "machine, therefore, list only that machine in --peers. On the other machines, use "
-                    + "--join.")
+                    + "kubeadm, set --peers on the first machine to only its own address, and use --join on the "
+                    + "other machines. This is necessary because a kubelet does not start until you run 'kubeadm "
+                    + "init' or 'kubeadm join'.")
     static final class StaticPod extends Kind {
         @Mixin
         private ManifestOptions.OfMachine machine = new ManifestOptions.OfMachine();
@@ -112,7 +113,8 @@ public final class ManifestCommand implements Runnable {
                 problems.warn(
                         "--peers",
                         "the virtual IP is served only when a majority of these machines run their agents. A "
-                                + "kubelet starts no agent before 'kubeadm join'. See docs/CONTROL-PLANE.md");
+                                + "machine's agent does not start until you run 'kubeadm join' there. See "
+                                + "docs/CONTROL-PLANE.md");
             }
             warnWithoutTls(problems);
             return reader.ofMachine(machine).with("image", reader.image(image));

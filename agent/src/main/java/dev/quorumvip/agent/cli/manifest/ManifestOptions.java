@@ -85,8 +85,8 @@ final class ManifestOptions {
             names = "--health-check-ca",
             paramLabel = "FILE",
             description = "The PEM file with the CA certificate of the API server. Use this option only with your "
-                    + "own CA, because kubeadm creates its CA later. The API server's certificate must be "
-                    + "valid for the name 'kubernetes'. Default: the certificate is not verified")
+                    + "own CA, because kubeadm's CA does not exist until you run 'kubeadm init'. The API server's "
+                    + "certificate must be valid for the name 'kubernetes'. Default: the certificate is not verified")
     @Nullable
     String healthCheckCa;
 
@@ -124,9 +124,9 @@ final class ManifestOptions {
         @Option(
                 names = "--config-dir",
                 paramLabel = "DIR",
-                description = "The directory on the machine that contains the configuration and the file "
-                        + "cluster.secret. With --tls, the subdirectory 'tls' must contain tls.crt, tls.key and "
-                        + "ca.crt. Default: /etc/quorumvip")
+                description = "The host directory for the agent's configuration and the file cluster.secret. With "
+                        + "--tls, the subdirectory 'tls' must contain tls.crt, tls.key and ca.crt. Default: "
+                        + "/etc/quorumvip")
         @Nullable
         String configDir;
     }

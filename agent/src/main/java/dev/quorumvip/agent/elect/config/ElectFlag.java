@@ -14,8 +14,8 @@ public enum ElectFlag {
                     + "that are already set in the environment override the file."),
     CHECK_ID(
             "ID",
-            "The ID of a health check of the Consul agent. While the check"
-                    + " fails, this machine cannot be the leader."),
+            "The ID of a health check that is registered with the Consul agent. While the check fails, this machine "
+                    + "cannot be the leader."),
     CHECK_URL(
             "URL",
             "A URL for the Consul agent to check. This machine can be the leader only while the URL "
@@ -27,13 +27,14 @@ public enum ElectFlag {
                     + " renewed after half of the TTL. Default: 10s"),
     LOCK_DELAY(
             "DURATION",
-            "How long Consul blocks the lock after the leader's session ends unexpectedly, from 0s to 60s. "
-                    + "With --bind, the minimum is 1s. Use the same value on all machines. Default: 1s"),
+            "How long the lock stays unavailable after the leader's session ends unexpectedly. The range is 0s to "
+                    + "60s. With --bind, the minimum is 1s. Use the same value on all machines. Default: 1s"),
     LIVENESS_TTL(
             "DURATION",
-            "If this process stops reporting for this long, the Consul agent ends the session. The value 0 "
-                    + "disables this check, so a killed process keeps the lock for up to twice the TTL. The ACL token "
-                    + "needs service:write on \"quorumvip-elect\". Default: the value of --ttl"),
+            "How long the Consul agent waits for a heartbeat from this process before ending the session. The value "
+                    + "0 disables the heartbeat check. If the process is then killed, the lock stays held for up to "
+                    + "twice the TTL. The ACL token needs service:write on \"quorumvip-elect\". Default: the value "
+                    + "of --ttl"),
     ADDR(
             "URL",
             "Consul's address, such as https://127.0.0.1:8501. This option overrides "
