@@ -314,8 +314,8 @@ final class ClusterController extends Loop {
                     LOG.atWarn()
                             .addKeyValue("node", member)
                             .addKeyValue("labels", leftOut)
-                            .log(
-                                    "the node has too many labels; the listed labels are ignored until a nodeSelector uses them");
+                            .log("the node has too many labels; each listed label is ignored until a "
+                                    + "nodeSelector uses it");
                 }
             }
             case MemberStep.Drain(String member, String why) -> {

@@ -78,9 +78,8 @@ public final class Operator implements Callable<Integer> {
 
     @Option(
             names = "--founders",
-            description =
-                    "the number of founding members: 1, 3, 5 or 7. If there are not enough agents, the operator "
-                            + "uses a smaller number; default: ${DEFAULT-VALUE}")
+            description = "the number of founding members: 1, 3, 5 or 7. If there are not enough agents, the operator "
+                    + "uses a smaller number; default: ${DEFAULT-VALUE}")
     private int founders = 3;
 
     @Option(
@@ -129,9 +128,8 @@ public final class Operator implements Callable<Integer> {
     @Option(
             names = "--service-ports-only",
             arity = "1",
-            description =
-                    "allow traffic to a new Service's address only on the Service's own ports; default: "
-                            + "${DEFAULT-VALUE}")
+            description = "allow traffic to a new Service's address only on the Service's own ports; default: "
+                    + "${DEFAULT-VALUE}")
     private boolean servicePortsOnly = true;
 
     @Option(

@@ -73,8 +73,8 @@ record Admission(AgentClient agent, ClusterAddress own, ClusterAddress member) {
                             + "\nThe agent keeps running and needs no restart. Open the ports, then check with 'quorumvip status'.");
         }
         if (!isMember(status)) {
-            throw new CommandFailedException("this machine is a member, but has reached no quorum within a minute. The "
-                    + "agent keeps trying. Run 'quorumvip status' to see the cause");
+            throw new CommandFailedException("this machine is a member, but could not reach a majority of the voters "
+                    + "within a minute. The agent keeps trying. Run 'quorumvip status' to see the cause");
         }
         return Optional.ofNullable(status.failureTolerance());
     }

@@ -159,8 +159,8 @@ final class BoundVip implements AutoCloseable {
         return HoldTiming.byAddressLifetime(config.lockDelay(), config.ttl())
                 .orElseThrow(() -> new ElectStartException("without the kernel fence, a lock delay of "
                         + DurationText.of(config.lockDelay())
-                        + " is too short, because the kernel may remove an address more than a "
-                        + "second late. Set --lock-delay=3s or more on every machine"));
+                        + " is too short, because the kernel may keep an expired address for more than a second. Set "
+                        + "--lock-delay=3s or more on every machine"));
     }
 
     /** If the VIP is the machine's own address, removing it would make the machine unreachable. */

@@ -132,7 +132,7 @@ final class LeaderCall {
         } catch (InterruptedIOException e) {
             throw new InterruptedException(e.getMessage());
         } catch (TimeoutException e) {
-            problem = new IOException("this node leads, and no majority of the voters follows it", e);
+            problem = new IOException("this node is the leader, but cannot reach a majority of the voters", e);
         } catch (IOException | RuntimeException e) {
             silent = through.equals(target) ? target.getId() : null;
             problem =

@@ -98,7 +98,7 @@ final class LeaderCalls implements AutoCloseable {
             threads.execute(() -> complete(answer, call, reader));
         } catch (RejectedExecutionException e) {
             inFlight.release();
-            answer.completeExceptionally(new NoQuorumException("the consensus of this node is closed", e));
+            answer.completeExceptionally(new NoQuorumException("this node's Raft peer has been shut down", e));
         }
         return answer;
     }

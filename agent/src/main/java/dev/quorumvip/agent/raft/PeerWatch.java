@@ -167,7 +167,7 @@ final class PeerWatch implements AutoCloseable {
             log.atWarn()
                     .addKeyValue("term", local.info().getCurrentTerm())
                     .addKeyValue("duration_ms", TimeUnit.NANOSECONDS.toMillis(stallNanos))
-                    .log("stepping down as Raft leader: no entry was committed for that long");
+                    .log("stepping down as Raft leader: no entry was committed in time");
             var unused = changes.stepDown();
         }
     }

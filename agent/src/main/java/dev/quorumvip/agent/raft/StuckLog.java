@@ -47,7 +47,8 @@ final class StuckLog {
             behindSince = now;
             if (!warned && now - stuckSince > WRITE_MAX.toNanos()) {
                 warned = true;
-                log.warn("the disk cannot be written, and the cluster commits nothing: VIPs stay, but cannot move");
+                log.warn("the disk cannot be written, and the cluster commits nothing: VIPs stay on their holders and "
+                        + "cannot move");
             }
         }
         return now - behindSince > WRITE_MAX.toNanos();

@@ -125,8 +125,8 @@ public record FormationPlanner(int foundersWanted) {
                     .<FormationStep>map(each -> new FormationStep.Found(each.agent(), founders))
                     .toList();
             return steps.isEmpty()
-                    ? List.of(new FormationStep.Wait(
-                            "the founders " + founders + " have been instructed, or cannot be reached"))
+                    ? List.of(new FormationStep.Wait("the founders " + founders
+                            + " have already been told to found the cluster, or cannot " + "be reached"))
                     : steps;
         }
         if (agents.isEmpty()) {

@@ -221,7 +221,7 @@ public final class QuorumWatch extends Loop {
         }
         leaveSource(
                 best.isPresent()
-                        ? "another agent is the source of the cluster's state"
+                        ? "the operator now reads the cluster's state from another agent"
                         : "no agent provides the cluster's state");
         if (best.isPresent()) {
             LOG.atInfo().addKeyValue("node", best.get().node()).log("reading the cluster's state from this agent");

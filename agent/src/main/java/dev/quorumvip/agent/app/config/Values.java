@@ -127,7 +127,8 @@ final class Values {
         if (any) {
             reader.warn(
                     ConfigKey.ALLOW_EXEC_CHECKS,
-                    "lets anyone who can change a virtual IP run any program on this machine: replace this setting in the configuration file with "
+                    "lets anyone who can change a virtual IP run any program on this machine. In the configuration "
+                            + "file, replace this setting with "
                             + AllowedCommands.KEY
                             + ": [[/path/of/program, argument]]. 'quorumvip status' prints the exact line for your health checks");
         }

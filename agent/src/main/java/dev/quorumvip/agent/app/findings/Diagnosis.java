@@ -228,7 +228,8 @@ public final class Diagnosis {
         if (status.state() != MembershipState.MEMBER) {
             return "This node holds no virtual IP.";
         } else if (!isConfirmed(status)) {
-            return "Without a quorum this node cannot tell where the virtual IPs are. Members that still reach a majority continue to serve their virtual IPs.";
+            return "This node has no quorum, so it cannot tell where the virtual IPs are. Members that still reach a "
+                    + "majority continue to serve their virtual IPs.";
         }
         int vips = status.vips().size();
         long held = status.vips().stream()

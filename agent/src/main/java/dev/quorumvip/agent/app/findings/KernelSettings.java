@@ -42,7 +42,7 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
     private static final String IPV6 = "ipv6";
 
     private static final Rule IGNORES_ANNOUNCEMENTS = new Rule(
-            INFO, LIMITS, 0, "this node ignores announcements, so local clients are slow to reach %s after a move");
+            INFO, LIMITS, 0, "this node ignores announcements, so its own clients are slow to reach %s after a move");
     private static final Rule IGNORES_PING =
             new Rule(INFO, LIMITS, 0, "while this node holds %s, it does not answer ping");
 
@@ -163,7 +163,8 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
             List<InetAddress> elsewhere =
                     others.values().stream().flatMap(List::stream).toList();
             String effect =
-                    "another interface is in the subnet of %s, and only the interface with the route to the client answers ARP";
+                    "another interface is in the subnet of %s. An interface answers ARP only if the route to the "
+                            + "client uses that interface";
             new Rule(WARNING, LIMITS, 0, effect)
                     .report(filters, only(uses, use -> elsewhere.stream().anyMatch(use.inSubnet)), to);
         }
@@ -190,7 +191,8 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
         new Rule(WARNING, BLOCKS_VIP, 0, "this node cannot bind the IPv6 addresses of %s")
                 .report(nonZero(IPV6, "conf", iface, "disable_ipv6"), own, to);
         String proxies =
-                "if forwarding is on and 'ip -6 neigh show proxy' lists %s, this node answers even when it is not the holder";
+                "this node may answer for %s even when it is not the holder. This happens if forwarding is on and "
+                        + "'ip -6 neigh show proxy' lists the address";
         new Rule(WARNING, ANSWERS, 0, proxies).report(on(IPV6, iface, "proxy_ndp"), uses, to);
         IGNORES_ANNOUNCEMENTS.report(nonZero(IPV6, "conf", iface, "drop_unsolicited_na"), uses, to);
         IGNORES_PING.report(nonZero(IPV6, "icmp", "echo_ignore_all"), own, to);

@@ -38,7 +38,7 @@ public final class MachineFindings {
             return Finding.of(
                     CRITICAL,
                     NO_QUORUM,
-                    cause + "no majority of the voters confirms its lease",
+                    cause + "its lease is not confirmed by a majority of the voters",
                     "if this persists, check that the voters' agents are running and their cluster ports are open. Then read the agent's log");
         }
         return Finding.of(

@@ -526,7 +526,8 @@ public final class ClusterMember implements SessionClient.Events {
     @Override
     public void outlived() {
         owner.notThisNode(
-                "this node's data directory was restored to an earlier state: it lacks the node's later sessions and promises");
+                "this node's data directory was restored to an earlier state, so the node's most recent sessions and "
+                        + "lease promises are missing");
     }
 
     @Override

@@ -96,8 +96,8 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
             LOG.atWarn()
                     .addKeyValue("table", tableOf(config))
                     .addKeyValue("reason", e.getMessage())
-                    .log(
-                            "cannot check for an nftables table left by an earlier run: such a table would block this node's VIPs");
+                    .log("cannot check for an nftables table left by an earlier run. A leftover table would block "
+                            + "this node's VIPs");
         }
     }
 

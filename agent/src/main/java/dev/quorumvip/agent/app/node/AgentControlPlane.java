@@ -135,7 +135,8 @@ abstract class AgentControlPlane implements ControlPlane {
                     "this agent's lease is "
                             + timing.leaseDuration().toMillis() + " ms, renewed every "
                             + timing.renewInterval().toMillis()
-                            + " ms, for all virtual IPs. To change the lease, set --failover-profile on the agents");
+                            + " ms. The same lease covers all virtual IPs. To change the lease, set "
+                            + "--failover-profile on the agents");
         }
     }
 

@@ -32,10 +32,12 @@ import org.slf4j.LoggerFactory;
 public final class ClusterPort {
     /** For the status and for {@code doctor}. */
     public static final String OPEN =
-            "until the cluster reaches feature level 3, anyone who can reach its TCP port can write to the Raft log in plaintext";
+            "until the cluster reaches feature level 3, anyone who can connect to the cluster's TCP port can write to "
+                    + "the Raft log in plaintext";
 
     public static final String REMEDY =
-            "upgrade all members to 0.3.0 or later, and remove members that no longer exist. The level rises when downgrade-window has passed";
+            "upgrade all members to 0.3.0 or later, and remove members that no longer exist. The feature level then "
+                    + "rises after the time set in downgrade-window";
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterPort.class);
 
@@ -123,8 +125,8 @@ public final class ClusterPort {
         } catch (IOException e) {
             LOG.atWarn()
                     .addKeyValue("reason", e)
-                    .log(
-                            "cannot record that TLS is required: the agent will briefly accept plaintext after its next start");
+                    .log("cannot record on disk that TLS is required. After its next start, the agent will briefly "
+                            + "accept plaintext");
         }
     }
 

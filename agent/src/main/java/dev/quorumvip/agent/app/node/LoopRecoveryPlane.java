@@ -124,7 +124,8 @@ final class LoopRecoveryPlane implements RecoveryPlane {
             throw new ConflictException(
                     "clusterId",
                     ProblemReason.CONFLICT,
-                    "this node knows of no recovery. Run 'quorumvip recover' on a surviving member first. Check that UDP traffic from that member reaches this node's cluster port");
+                    "this node has not been told of a recovery. Run 'quorumvip recover' on a surviving member first. "
+                            + "Check that UDP traffic from that member reaches this node's cluster port");
         }
         RecoveryRecord record = written();
         return new Recovered(

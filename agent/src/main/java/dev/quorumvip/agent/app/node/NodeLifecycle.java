@@ -367,7 +367,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
     /** Why this node is not in a cluster yet, as a text for users. */
     String waitingFor() {
         return foundingDelay().isPresent()
-                ? "will create the recovered cluster when all leases of the lost cluster have expired"
+                ? "waits for all leases of the lost cluster to expire, and will then create the recovered cluster"
                 : joining.waitingFor();
     }
 
@@ -586,7 +586,7 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
     @Override
     public void notThisNode(String why) {
         faults.fault(
-                "the data directory belongs to a node that this agent may not run as",
+                "this agent must not use the node identity that is stored in the data directory",
                 AgentStartException.notThisNode(why, config.dataDir()));
     }
 

@@ -306,7 +306,7 @@ final class NodeStatusReport {
                     Severity.WARNING,
                     "NAME_NOT_CHANGED",
                     "this node cannot be renamed from '" + name + "' to '" + config.nodeName()
-                            + "': another member already has the new name or runs an older release",
+                            + "': either another member already has the new name, or a member runs an older release",
                     "choose another node-name, or remove or upgrade that member"));
         }
         for (String vip : kept()) {

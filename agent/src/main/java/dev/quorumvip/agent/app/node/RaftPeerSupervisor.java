@@ -161,7 +161,7 @@ final class RaftPeerSupervisor {
             events.earlier(after, earlier);
         } catch (IOException e) {
             if (consensus.inUse()) {
-                LOG.atInfo().addKeyValue("reason", e.getMessage()).log("events before this start are not available");
+                LOG.atInfo().addKeyValue("reason", e.getMessage()).log("events from before startup are not available");
             }
         }
     }

@@ -53,10 +53,11 @@ public final class RecoveryPlans {
     private static List<String> warnings(List<Peer> members, SavedDefinitions own, boolean witness) {
         List<String> warnings = new ArrayList<>();
         peers(members, peer -> !peer.answers())
-                .ifPresent(
-                        silent -> warnings.add(
-                                "make sure that these machines are switched off: " + silent
-                                        + ". If they are running but unreachable, an address can be on two machines until they learn of the recovery. Each address is probed first, but a probe cannot cross a network partition"));
+                .ifPresent(silent -> warnings.add("make sure that these machines are switched off: " + silent
+                        + ". A machine that is running but unreachable can keep its addresses until "
+                        + "it learns of the recovery. An address can then be on two machines. The new "
+                        + "cluster probes each address before using it, but a probe cannot cross a "
+                        + "network partition"));
         warnings.add(
                 own.members().isEmpty()
                         ? "this node has no definitions, so the new cluster starts without virtual IPs: run the recovery on another surviving member, or apply a backup afterwards"

@@ -339,8 +339,9 @@ public final class RecoveryProtocol {
         if (!survey.answers(known.successor().founder())) {
             return refuse(
                     ProblemReason.CONFLICT,
-                    "the agent at " + known.successor().founder() + ", on which the cluster was recovered, does not"
-                            + " answer. Start that agent. Alternatively, stop this agent, run 'quorumvip reset', and join another member");
+                    "the agent at " + known.successor().founder() + " ran the recovery, but does not answer now. "
+                            + "Start that agent. Alternatively, stop this agent, run 'quorumvip reset', and join "
+                            + "another member");
         }
         write(known.withNext(Optional.of(new NextNode(self.value(), false, 0, definitions))));
         return Optional.empty();
@@ -368,7 +369,7 @@ public final class RecoveryProtocol {
                 .addKeyValue("cluster", old.clusterId())
                 .addKeyValue("successor", by.id())
                 .addKeyValue("founder", by.founder())
-                .log("the cluster is replaced by a recovery");
+                .log("a recovery has replaced this cluster with a new cluster");
         write(new RecoveryRecord(by, retired, next));
         if (replacedBy().isPresent()) {
             host.retire();

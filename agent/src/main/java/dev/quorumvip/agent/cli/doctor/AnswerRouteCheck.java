@@ -77,7 +77,7 @@ record AnswerRouteCheck(AddressTable addresses, LinkTable links, RouteTable rout
         return Finding.warn(
                 WHAT,
                 what + " to clients behind a router leave through " + way + ", and may be dropped",
-                "set the router of the VIP's subnet as its gateway: quorumvip vip set … --gateway IP");
+                "set the VIP's gateway to the router of the VIP's subnet: quorumvip vip set … --gateway IP");
     }
 
     private static Finding cannotTell(IOException e) {

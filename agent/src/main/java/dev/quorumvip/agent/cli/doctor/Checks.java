@@ -41,8 +41,8 @@ public final class Checks {
         if (!privileged) {
             checks.add(() -> Finding.warn(
                     "user",
-                    "doctor is not running as root or as the agent's user. The checks of "
-                            + "capabilities, fence, data directory, programs and secrets are skipped",
+                    "doctor is not running as root or as the agent's user. It therefore does not check capabilities, "
+                            + "the fence, the data directory, programs or secrets",
                     "run 'sudo quorumvip doctor'"));
         }
         addConfiguration(config, privileged, agent.status().isPresent(), checks);

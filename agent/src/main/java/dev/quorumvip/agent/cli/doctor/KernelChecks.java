@@ -81,7 +81,8 @@ record KernelChecks(HostFiles host) {
                 ? Finding.ok("nf_tables", "can be loaded")
                 : Finding.warn(
                         "nf_tables",
-                        "not found. Without nftables, the fence relies on address lifetimes, which count in whole seconds",
+                        "not found. Without nftables, the fence relies on address lifetimes, which have a resolution "
+                                + "of one second",
                         "modprobe nf_tables, or use a kernel with CONFIG_NF_TABLES");
     }
 

@@ -52,7 +52,7 @@ final class Counterparts {
                     "garp_group",
                     "min_garp" ->
                 "use the 'announcement' field instead. The holder sends a burst of "
-                        + "announcements after a move, and repeats one periodically";
+                        + "announcements after a move, and then single announcements at regular intervals";
             default -> "this keyword is unknown, or has no equivalent in quorum-vip";
         };
     }

@@ -72,8 +72,9 @@ record Import(List<ManifestFile> files, List<String> warnings, List<String> prob
         String voters = Notes.comment(
                 "Give the cluster three machines. With only two, neither machine can take over safely when the "
                         + "other fails. The third machine can be vote-only: 'quorumvip join --witness'.");
-        String others = Notes.comment("Only one machine's file was given. All other members can also hold these "
-                + "virtual IPs, with priority 100 and the same checks. To avoid that, import all"
+        String others = Notes.comment("Only one machine's file was given. All other members can therefore also hold "
+                + "the imported virtual IPs, with priority 100 and the same checks. To restrict each virtual IP to "
+                + "its original machines, import all"
                 + " files together: 'quorumvip import a=a.conf b=b.conf'.");
         return (machines < FEWEST_VOTERS ? voters : "") + (machines == 1 ? others : "");
     }

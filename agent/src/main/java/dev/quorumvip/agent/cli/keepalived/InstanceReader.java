@@ -143,8 +143,8 @@ final class InstanceReader {
                         > 1) {
             notes.add(
                     list,
-                    "keepalived uses only the address family of the first address in "
-                            + "this block. The import keeps both IPv4 and IPv6");
+                    "this block mixes IPv4 and IPv6, and keepalived uses only the family of the first address. The "
+                            + "import keeps both IPv4 and IPv6");
         }
     }
 
@@ -172,7 +172,7 @@ final class InstanceReader {
                 : (master && (owner || !usesAh))
                         || (owner && instance.all("state").isEmpty());
         String ignored = "keepalived ignores this setting with 'state MASTER' or priority "
-                + "255. To enable the setting, change 'preemption'";
+                + "255. To get the setting's effect in quorum-vip, change 'preemption'";
 
         Map<String, Object> preemption = new LinkedHashMap<>(Map.of("mode", "always"));
         Optional<Directive> preempt = instance.last("preempt", "nopreempt");
@@ -209,8 +209,8 @@ final class InstanceReader {
     private boolean isStrict(Directive instance) {
         Optional<Directive> line = instance.last("strict_mode").or(() -> globals.last("vrrp_strict"));
         line.ifPresent(
-                strict -> strict.explain("strict mode is imported only for preemption. Unlike keepalived in strict "
-                        + "mode, the holder always accepts traffic for the addresses"));
+                strict -> strict.explain("only the effect of strict mode on preemption is imported. In quorum-vip, "
+                        + "the holder always accepts traffic for the addresses"));
         return line.map(strict -> ScalarText.truth(strict.word(1)).orElse(true)).orElse(false);
     }
 

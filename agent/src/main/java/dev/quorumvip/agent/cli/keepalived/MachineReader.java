@@ -75,7 +75,7 @@ final class MachineReader {
         List<Tracker> counting = new ArrayList<>();
         for (Tracker tracker : instance.trackers()) {
             if (tracker.kind() == Kind.INTERFACE && tracker.name().equals(own)) {
-                tracker.line().explain("the instance's own interface must be up in any case");
+                tracker.line().explain("not needed, because the instance's own interface is always tracked");
             } else if (!weightless || tracker.weight() == 0) {
                 counting.add(tracker);
             } else if ((tracker.kind() == Kind.INTERFACE && inUnweightedGroup)
@@ -112,7 +112,8 @@ final class MachineReader {
             if (hasOwner && tracker.weight() != 0) {
                 notes.add(
                         tracker.line(),
-                        "imported with weight 0, because keepalived also uses weight 0 with priority 255");
+                        "imported with weight 0, because keepalived also uses weight 0 when an instance has "
+                                + "priority 255");
             }
             merge(counting, hasOwner ? tracker.unweighted() : tracker);
         }

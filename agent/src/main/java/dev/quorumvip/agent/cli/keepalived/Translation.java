@@ -143,8 +143,9 @@ final class Translation {
                         vip.at,
                         "the priority of " + name + " on " + machine + " ranges from " + vip.worstPriority() + " to "
                                 + vip.bestPriority()
-                                + ". keepalived limits priorities to the range from 1 to 254. Machines that tie in "
-                                + "keepalived can therefore have different priorities in quorum-vip");
+                                + ". keepalived limits priorities to the range from 1 to 254, but quorum-vip does "
+                                + "not. Machines with equal priorities in keepalived can therefore have different "
+                                + "priorities in quorum-vip");
             }
         });
         return priorities;

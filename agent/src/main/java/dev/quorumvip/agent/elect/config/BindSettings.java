@@ -26,7 +26,8 @@ record BindSettings(ElectSettingReader reader, VipManagerFile file) {
                     new ConfigSource.Flag(ElectFlag.LOCK_DELAY.option()),
                     "is " + DurationText.of(lockDelay) + ", but must be at least "
                             + DurationText.of(SHORTEST_LOCK_DELAY)
-                            + " with --bind. After a session ends, this machine must remove the VIP within the lock delay");
+                            + " with --bind, because this machine needs that time to remove the VIP after its "
+                            + "session ends");
         }
         Optional<InetAddress> ip = required(VipManagerFile.IP, BindSettings::address);
         Optional<String> name = required(VipManagerFile.INTERFACE, text -> new InterfaceChoice.Named(text).name());

@@ -144,7 +144,8 @@ final class VipManagerFile {
             reader.warning(
                     name,
                     source,
-                    "is a former name of '" + key + "', which vip-manager 5 ignores: write '" + instead + "' instead");
+                    "is a former name of '" + key + "'. vip-manager 5 ignores the former name: write '" + instead
+                            + "' instead");
         } else if (requireNonNull(values.get(key)).former()) {
             problem(key, source(key), "is set twice, under two former names: write '" + key + "' instead");
         } else {
@@ -152,8 +153,8 @@ final class VipManagerFile {
                     name,
                     source,
                     "differs from '" + key
-                            + "', which takes precedence. Up to version 4, vip-manager does "
-                            + "not start with both keys. Version 5 ignores '" + name + "'. Remove that line");
+                            + "', which takes precedence. vip-manager 4 and earlier do not start if both keys are "
+                            + "set. Version 5 ignores '" + name + "'. Remove that line");
         }
     }
 

@@ -61,8 +61,8 @@ final class ConsulErrors {
         if (reply.body().contains("Invalid Session TTL")) {
             return new ConsulException(
                     ConsulTrouble.REFUSED,
-                    "Consul's servers do not accept this session TTL: give another --ttl, or change their"
-                            + " session_ttl_min (" + said + ")");
+                    "Consul's servers do not accept this session TTL: give another --ttl, or change session_ttl_min "
+                            + "on the servers (" + said + ")");
         }
         if (reply.body().contains("is in critical state")) {
             return new ConsulException(ConsulTrouble.CHECK_CRITICAL, said);

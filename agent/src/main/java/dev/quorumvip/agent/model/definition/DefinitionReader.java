@@ -174,7 +174,8 @@ public final class DefinitionReader {
         fields.check(
                 PackedAddresses.pack(addresses).length <= PackedAddresses.MOST_BYTES,
                 "addresses",
-                "the IPv6 addresses differ too much to fit in one datagram. Sort the addresses by subnet, or split them between two virtual IPs");
+                "the IPv6 addresses do not fit in one datagram, because they differ too much to be compressed. Sort "
+                        + "the addresses by subnet, or split them between two virtual IPs");
         return addresses;
     }
 

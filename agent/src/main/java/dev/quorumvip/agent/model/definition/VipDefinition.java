@@ -265,9 +265,9 @@ public record VipDefinition(
                             + " a new holder, so two machines may answer for the addresses and accept writes");
         }
         if (isLayer2() && gateways.looksForeignTo(addresses)) {
-            warnings.add(
-                    "gateway " + gateways
-                            + " is not in the subnet of the addresses. Replies reach clients outside that subnet only if the gateway is on the same segment");
+            warnings.add("gateway " + gateways
+                    + " is not in the subnet of the addresses. The gateway must be on the same network "
+                    + "segment, or replies will not reach clients in other subnets");
         }
         return warnings;
     }

@@ -11,7 +11,8 @@ import java.net.InetAddress;
  */
 record BrowserGuard(String ownHost) {
     static final String DENIAL =
-            "cross-site requests from a browser may not make changes. An authenticating proxy must either serve HTTPS or remove the Origin header";
+            "cross-site requests from a browser are not allowed to make changes. An authenticating proxy must either "
+                    + "serve HTTPS or remove the Origin header";
 
     boolean isCrossSite(Headers request) {
         String origin = request.getFirst("Origin");

@@ -197,7 +197,8 @@ public final class JoinHandler {
                                 JoinVerdict.NOT_YET,
                                 "this node's earlier identity, node "
                                         + join.former().orElseThrow()
-                                        + ", was active a moment ago: waiting to see whether it has stopped"));
+                                        + ", was active a moment ago: waiting to see whether the earlier node "
+                                        + "has stopped"));
             case UNKNOWN -> outbox.send(join.address(), new Message.Beacon(clusterId, voters.get()));
         }
     }

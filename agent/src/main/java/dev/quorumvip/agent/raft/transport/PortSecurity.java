@@ -55,7 +55,8 @@ public final class PortSecurity {
         return new PortSecurity(
                 client -> context.createSSLEngine(),
                 false,
-                "every agent needs a valid agent certificate, and a tls-ca-file with the CAs of all others");
+                "every agent needs a valid agent certificate, and a tls-ca-file that contains the CAs of all "
+                        + "other agents");
     }
 
     /** TLS between holders of the cluster secret, and until {@link #requireTls} plaintext for older releases. */

@@ -78,8 +78,9 @@ public final class RatisPatches {
     /** A later JDK may forbid changes to final fields (JEP 500). */
     private static ConsensusFailure missing(String field, Exception cause) {
         return new ConsensusFailure(
-                "cannot install a work-around that Apache Ratis needs to be safe (field " + field + ": " + cause
-                        + "): use the libraries of this release, and Java 25 or --enable-final-field-mutation=ALL-UNNAMED",
+                "cannot install a work-around for a safety problem in Apache Ratis (field " + field + ": " + cause
+                        + "): use the libraries of this release. Also use Java 25, or start Java with "
+                        + "--enable-final-field-mutation=ALL-UNNAMED",
                 cause);
     }
 

@@ -90,10 +90,11 @@ public final class AgentMetrics {
         dropped("bad_seal");
         leaseValid = meters.gauge("quorumvip.lease.valid", "1 while this node's lease allows it to hold virtual IPs");
         quorum = meters.gauge("quorumvip.quorum", "1 while a majority of the voters answers this node");
-        settling = meters.gauge("quorumvip.voters.settling", "1 until the last change of voters has taken full effect");
+        settling = meters.gauge("quorumvip.voters.settling", "1 while a change of voters is still taking effect");
         meters.gauge(
                 "quorumvip.failure.tolerance",
-                "How many machines may fail now. NaN unless this node is a voter with a quorum",
+                "Number of machine failures that the cluster can survive now. NaN unless this node is a voter "
+                        + "with a quorum",
                 () -> failureTolerance);
         leader = meters.gauge("quorumvip.is.leader", "1 while this node is the Raft leader");
         term = meters.gauge("quorumvip.term", "The Raft term of this node");
@@ -116,12 +117,12 @@ public final class AgentMetrics {
                 registry,
                 "vip",
                 "quorumvip.vip.last.outage.seconds",
-                "Time from the detection of the cause to the announcement when the holder last changed");
+                "Duration of the last change of holder, from detecting the cause to announcing the virtual IP");
         lastClientOutage = new LabelledGauges(
                 registry,
                 "vip",
                 "quorumvip.vip.last.client.outage.seconds",
-                "How long clients were without service when the holder last changed, including the detection");
+                "Outage for clients during the last change of holder, including the time to detect the cause");
         meters.gauge("quorumvip.build.info", "1, with the agent's version as a label", () -> 1, "version", version);
         new JvmMemoryMetrics().bindTo(registry);
     }
@@ -292,7 +293,7 @@ public final class AgentMetrics {
         lastClientOutage.set(vip, span.get().toNanos() / 1e9);
         meters.timer(
                         "quorumvip.vip.client.outage",
-                        "Time from the last sign of life to the new holder's announcement",
+                        "Time from the previous holder's last sign of life to the new holder's announcement",
                         CLIENT_OUTAGE,
                         "reason",
                         reason)
@@ -343,7 +344,7 @@ public final class AgentMetrics {
     public void certificateExpires(Supplier<Instant> expires) {
         meters.gauge(
                 "quorumvip.tls.certificate.expiry.timestamp.seconds",
-                "When this node's certificate or one of its issuers expires, in Unix time",
+                "Earliest expiry time of this node's certificate and its issuers, as a Unix timestamp",
                 () -> expires.get().toEpochMilli() / 1e3);
     }
 

@@ -235,8 +235,8 @@ public final class ConnectionKeeper {
             case COMPLETE -> mailer.send(from, new ListStored(page.list(), page.version()));
             case NO_ROOM ->
                 warn(
-                        "the other nodes have too many connections to store: after a failover, some clients will "
-                                + "notice the broken connection only when they send data",
+                        "this node has no room to store all connections of the other nodes: after a failover, some "
+                                + "clients will notice the broken connection only when they send data",
                         ListStore.MOST_PAGES + " datagrams are stored");
             case INCOMPLETE -> {}
         }

@@ -48,7 +48,7 @@ record Binder(
 
     private static final String HELD_UP = "this process was paused while it added or extended the address";
     private static final String NO_GATES =
-            "this process was paused while it opened the kernel fence, or another program removed the fence";
+            "either another program removed the kernel fence, or this process was paused while it opened the fence";
 
     /** Whether the newest confirmed renewal round is recent enough to bind new addresses. */
     boolean mayBind(SessionLease lease) {
@@ -150,7 +150,7 @@ record Binder(
                     .addKeyValue("vip", next.vip().vip())
                     .addKeyValue("address", IpText.of(address.ip()))
                     .addKeyValue("reason", why.getMessage())
-                    .log("cannot bind an added address: serving the VIP without that address");
+                    .log("cannot bind an address that was added to the VIP: serving the VIP without that address");
         });
         if (!refused.isEmpty()) {
             listener.cannotAdd(next.vip(), ips(refused.keySet()));
@@ -281,7 +281,7 @@ record Binder(
             LOG.atError()
                     .addKeyValue("vip", names(some))
                     .setCause(e)
-                    .log("cannot remove the kernel fence to keep the VIP without a quorum");
+                    .log("cannot keep the VIP without a quorum, because the kernel fence cannot be removed");
             letGo(some, "the kernel fence could not be removed for the VIP");
             return;
         }

@@ -77,7 +77,7 @@ public final class HookRunner implements AutoCloseable {
             LOG.atInfo()
                     .addKeyValue("vip", call.vip())
                     .addKeyValue("state", turn.next.state())
-                    .log("skipped a hook for an outdated state: the previous hook is still running");
+                    .log("skipped a hook, because the state changed again while the previous hook was still running");
         }
         turn.next = call;
         if (turn.running == null) {

@@ -164,7 +164,7 @@ public final class RouteAdvertiser implements Advertiser {
                 .forEach((route, why) -> LOG.atWarn()
                         .addKeyValue("route", route)
                         .addKeyValue("reason", why.getMessage())
-                        .log("cannot remove the VIP's route: the kernel will remove the route with the address, or "
-                                + "when the route expires"));
+                        .log("cannot remove the VIP's route: the kernel will remove the route when the address is "
+                                + "removed or the route expires"));
     }
 }
