@@ -213,7 +213,7 @@ class ElectTroubleIT extends ElectFixture {
         electors.start(first(), "--check-id=later");
         awaitLogged(first(), "Health check verification failed", READY);
         assertThat(electors.output(first()))
-                .contains("Missing check 'later'", "shows no check with the id 'later'; it has", "web-alive");
+                .contains("Missing check 'later'", "shows no check with the id 'later'. Its checks are", "web-alive");
         assertThat(value()).isEmpty();
         consul.done(
                 first(),
