@@ -126,7 +126,7 @@ public record FormationPlanner(int foundersWanted) {
                     .toList();
             return steps.isEmpty()
                     ? List.of(new FormationStep.Wait("the founders " + founders
-                            + " have already been told to found the cluster, or cannot " + "be reached"))
+                            + " have already been told to found the cluster, or cannot be reached"))
                     : steps;
         }
         if (agents.isEmpty()) {
