@@ -27,7 +27,7 @@ final class ReaddressCommand extends PrintingCommand {
             paramLabel = "IP[:PORT]",
             arity = "0..1",
             description = "The new cluster address. Default: the local IP address from which this machine reaches "
-                    + "the other members, with the current port")
+                    + "the other members. By default, the port does not change.")
     private @Nullable String address;
 
     ReaddressCommand() {

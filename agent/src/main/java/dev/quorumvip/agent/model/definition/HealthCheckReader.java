@@ -236,7 +236,7 @@ final class HealthCheckReader {
         hostHeader.ifPresent(value -> http.check(
                 HOST_HEADER.matcher(value).matches(),
                 "hostHeader",
-                "'" + ObjectFields.shown(value) + "' is not a host with an optional port"));
+                "'" + ObjectFields.shown(value) + "' is not HOST or HOST:PORT"));
         Optional<String> body = http.scalar("body");
         body.ifPresent(text -> http.check(
                         !text.isEmpty() && text.length() <= LONGEST_BODY,

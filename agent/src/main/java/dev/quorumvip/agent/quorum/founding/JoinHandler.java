@@ -195,10 +195,9 @@ public final class JoinHandler {
                         no(
                                 join,
                                 JoinVerdict.NOT_YET,
-                                "this node's earlier identity, node "
+                                "this machine was recently active under its former node id "
                                         + join.former().orElseThrow()
-                                        + ", was active a moment ago: waiting to see whether the earlier node "
-                                        + "has stopped"));
+                                        + ": waiting until the cluster is sure that the former agent has stopped"));
             case UNKNOWN -> outbox.send(join.address(), new Message.Beacon(clusterId, voters.get()));
         }
     }

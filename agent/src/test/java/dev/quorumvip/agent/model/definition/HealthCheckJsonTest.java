@@ -251,7 +251,7 @@ class HealthCheckJsonTest {
                         ".http.headers.x-a: is given twice: header names are not case-sensitive"),
                 arguments(
                         "{'name':'x','http':{'port':1,'hostHeader':'a b'}}",
-                        ".http.hostHeader: 'a b' is not a host with an optional port"),
+                        ".http.hostHeader: 'a b' is not HOST or HOST:PORT"),
                 arguments(
                         "{'name':'x','http':{'port':1,'statuses':200}}",
                         ".http.statuses: must be a list of 1 to 16 statuses"),
