@@ -14,7 +14,8 @@ final class FeatureLevelText {
     static String refusal(LaterField field, @Nullable FeatureLevelStatus cluster) {
         String needs = "'" + field.name() + "' needs feature level " + field.level() + ", but the cluster is at level "
                 + (cluster == null ? 1 : cluster.level()) + ": ";
-        if (cluster == null) {
+        // An older leader reports only on the levels that it knows.
+        if (cluster == null || cluster.newest() < field.level().value()) {
             return needs + "the leader runs an older release. Upgrade the leader";
         }
         if (cluster.keptDownBy().isEmpty()) {
