@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
             "Use a Consul lock to elect the machine that holds a VIP. By default, vip-manager"
                     + " adds the VIP to the elected machine. With --bind, this command adds the VIP "
                     + "itself. The command does not need a quorum-vip cluster.",
-            "Command-line options take precedence, followed by Consul's environment variables and then "
+            "Command-line options override Consul's environment variables, which override "
                     + "vip-manager's configuration file. The variables are CONSUL_HTTP_ADDR, CONSUL_HTTP_TOKEN, "
                     + "CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP_SSL, CONSUL_HTTP_SSL_VERIFY, CONSUL_CACERT, "
                     + "CONSUL_CAPATH, CONSUL_CLIENT_CERT, CONSUL_CLIENT_KEY, CONSUL_TLS_SERVER_NAME and "

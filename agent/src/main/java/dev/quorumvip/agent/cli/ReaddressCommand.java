@@ -54,7 +54,7 @@ final class ReaddressCommand extends PrintingCommand {
         service.startAt(own, others);
         try (NewMember member = new NewMember(service.agent(agent))) {
             if (!member.joined()) {
-                throw new CommandFailedException("the agent is running at " + own + ", but " + others
+                throw new CommandFailedException("the agent is running at " + own + ", but the members " + others
                         + " did not admit it within a minute. The agent keeps trying. " + member.waitingFor());
             }
             boolean replaced = member.replaced(former, cluster.voters().size());
@@ -78,7 +78,7 @@ final class ReaddressCommand extends PrintingCommand {
         if (others.size() < majority) {
             throw new CommandFailedException("nothing was changed: only " + others.size() + " of the voters "
                     + cluster.voters()
-                    + " can be reached, not counting this machine. Rejoining the cluster requires " + majority
+                    + " can be reached. This machine does not count. Rejoining the cluster requires " + majority
                     + " voters. If other machines also have new addresses, restore their former addresses first."
                     + " Then readdress one machine at a time");
         }

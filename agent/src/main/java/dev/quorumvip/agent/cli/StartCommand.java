@@ -22,8 +22,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "start",
         description = "Run the agent in the foreground. The agent creates or joins a cluster, and holds "
-                + "the virtual IPs that the cluster assigns to it. On SIGHUP, the agent reloads the "
-                + "settings hooks, labels, log-level and allowed-check-commands.",
+                + "the virtual IPs that the cluster assigns to it. On SIGHUP, the agent reloads four "
+                + "settings: hooks, labels, log-level and allowed-check-commands.",
         mixinStandardHelpOptions = true,
         modelTransformer = AgentOptions.class,
         sortOptions = false,

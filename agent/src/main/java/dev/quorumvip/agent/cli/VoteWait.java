@@ -34,8 +34,8 @@ record VoteWait(AgentClient agent, String idOrName) {
         }
         if (isNeeded(status)) {
             return Optional.of("WARNING  the cluster has no quorum without " + idOrName
-                    + ". Only a member that is running and not drained can take over the vote. All members must also "
-                    + "run 0.3.0 or later");
+                    + ". Only a member that is running and not drained can take over the vote. The takeover also "
+                    + "requires version 0.3.0 or later on all members");
         }
         return Optional.ofNullable(status.failureTolerance())
                 .filter(tolerance -> tolerance.failures() == 0)

@@ -42,7 +42,8 @@ final class CommandText {
         } else if (needsShell(text)) {
             notes.add(
                     line,
-                    "a shell runs '" + text + "', as in keepalived 1. Later versions of keepalived do not use a shell");
+                    "the command '" + text + "' runs in a shell, as in keepalived 1.x. Later versions of keepalived "
+                            + "do not use a shell");
         }
         warnOfHiddenPath(line, command, notes);
         return command;

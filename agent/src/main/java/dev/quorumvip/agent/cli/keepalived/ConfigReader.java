@@ -213,7 +213,7 @@ final class ConfigReader {
         if (files.isEmpty()) {
             notes.add(place, "include", "no file on this machine matches " + pattern);
         } else if (pattern.startsWith("/") && machines.size() > 1) {
-            notes.add(place, "include", pattern + " was read on this machine, for " + machine);
+            notes.add(place, "include", pattern + " was read from the local disk and used for " + machine);
         }
         for (Path file : files) {
             read(file, depth + 1);

@@ -172,7 +172,7 @@ final class InstanceReader {
                 : (master && (owner || !usesAh))
                         || (owner && instance.all("state").isEmpty());
         String ignored = "keepalived ignores this setting with 'state MASTER' or priority "
-                + "255. To get the setting's effect in quorum-vip, change 'preemption'";
+                + "255. To apply the setting in quorum-vip, change the 'preemption' field";
 
         Map<String, Object> preemption = new LinkedHashMap<>(Map.of("mode", "always"));
         Optional<Directive> preempt = instance.last("preempt", "nopreempt");

@@ -185,7 +185,7 @@ final class Trackers {
         Optional<Directive> file =
                 tracker.definition().last("file").filter(line -> !line.word(1).isEmpty());
         if (file.isEmpty() || tracker.weight() != 0) {
-            tracker.line().explain("not imported: a health check cannot change the priority by the number in a file");
+            tracker.line().explain("not imported: a health check cannot read a priority adjustment from a file");
             return Optional.empty();
         }
         List<String> command = List.of("/bin/grep", "-qsE", NOT_ZERO, file.get().takeValue());

@@ -49,7 +49,8 @@ final class Translation {
         } else if (!name.equals(MachineVip.name(vip.at.word(1), taken -> false))) {
             notes.add(
                     vip.at,
-                    vip.at.word(1) + " is named " + name + ", after the first imported instance with the same address");
+                    vip.at.word(1) + " is renamed to " + name
+                            + ", because that instance has the same address and was imported first");
         }
         if (vips.computeIfAbsent(name, first -> new LinkedHashMap<>()).putIfAbsent(machine, vip) != null) {
             notes.warn(
@@ -83,7 +84,8 @@ final class Translation {
                 if (chosen != null && !chosen.equals(value)) {
                     notes.add(
                             vip.at,
-                            "has " + field + " " + value + ", but " + name + " has " + chosen + " on all machines");
+                            "has " + field + " " + value + ", but the imported virtual IP " + name + " uses " + chosen
+                                    + " on all machines");
                 }
             });
         }
@@ -106,8 +108,8 @@ final class Translation {
             if (!Set.copyOf(texts(vip)).equals(Set.copyOf(texts(first)))) {
                 notes.warn(
                         vip.at,
-                        machine + " has the addresses " + texts(vip) + ", but " + name + " has " + texts(first)
-                                + " on all machines");
+                        machine + " has the addresses " + texts(vip) + ", but the imported virtual IP " + name
+                                + " uses " + texts(first) + " on all machines");
             }
         });
         if (devices.size() == 1) {
@@ -117,7 +119,8 @@ final class Translation {
             notes.add(
                     first.at,
                     name + " is on " + String.join(" and ", devices)
-                            + ". Each address uses the interface that is in the same subnet. Every machine needs such an interface");
+                            + ". Each address is added to the interface in its subnet. Every machine needs an "
+                            + "interface in that subnet");
         }
     }
 

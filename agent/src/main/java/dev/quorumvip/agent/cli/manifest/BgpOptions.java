@@ -84,8 +84,8 @@ final class BgpOptions {
                 if (!(id instanceof Inet4Address) || id.isAnyLocalAddress()) {
                     problems.add(
                             "--router-id",
-                            "must be an IPv4 address other than 0.0.0.0. Any other address works if it is unique "
-                                    + "among your BGP router IDs");
+                            "must be an IPv4 address other than 0.0.0.0. Choose any address that no other BGP "
+                                    + "router uses as its ID");
                 }
                 values.put("router-id", IpText.of(id));
             });

@@ -97,9 +97,9 @@ public final class ManifestCommand implements Runnable {
     @Command(
             name = "static-pod",
             description = "Print a static Pod manifest and the agent's configuration for this machine. With "
-                    + "kubeadm, set --peers on the first machine to only its own address, and use --join on the "
-                    + "other machines. This is necessary because a kubelet does not start until you run 'kubeadm "
-                    + "init' or 'kubeadm join'.")
+                    + "kubeadm, the agents start one at a time, because a kubelet does not start until you run "
+                    + "'kubeadm init' or 'kubeadm join'. On the first machine, give only its own address in --peers. "
+                    + "On the other machines, use --join.")
     static final class StaticPod extends Kind {
         @Mixin
         private ManifestOptions.OfMachine machine = new ManifestOptions.OfMachine();

@@ -203,8 +203,8 @@ final class SetupReader {
         problems.add(
                 option,
                 "'" + given
-                        + "' is not an absolute path of letters, digits, '.', '_' and '-'. A directory name must "
-                        + "not start with '.', and the path must not end with '/'");
+                        + "' must be an absolute path that uses only letters, digits, '.', '_' and '-'. A directory "
+                        + "name must not start with '.', and the path must not end with '/'");
         return otherwise;
     }
 
