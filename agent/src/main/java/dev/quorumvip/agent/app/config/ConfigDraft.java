@@ -48,7 +48,7 @@ public final class ConfigDraft {
         try {
             return YAML.writeValueAsString(config);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("maps, lists and scalars are always YAML", e);
+            throw new IllegalStateException("cannot write the configuration as YAML", e);
         }
     }
 }

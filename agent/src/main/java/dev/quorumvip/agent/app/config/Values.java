@@ -174,7 +174,9 @@ final class Values {
                 reader.warn(
                         key,
                         text
-                                + " is saved as UTF-16 or with a byte-order mark, which changes the secret. Agents with a plain-text file will ignore this agent. Save the file as plain text on every node");
+                                + " is saved as UTF-16 or with a byte-order mark, which changes the secret. "
+                                + "Agents whose secret file is plain text will ignore this agent. "
+                                + "Save the file as plain text on every node");
             }
             return secret;
         });

@@ -144,7 +144,7 @@ public final class VipFindings {
                     INFO,
                     "NO_STANDBY",
                     "has",
-                    "no standby: the definition excludes all members but " + holder,
+                    "no standby: the definition excludes every member except " + holder,
                     "to allow failover, change 'nodes' or 'nodeSelector' with 'quorumvip vip edit %s'");
         }
         for (MemberStatus standby : standbys) {

@@ -166,7 +166,7 @@ abstract class AgentControlPlane implements ControlPlane {
     private ConflictException refusedToSet(String name, VipDefinition definition, RefusalCause cause)
             throws NoQuorumException {
         return switch (cause) {
-            case NOT_FOUNDED -> throw new NoQuorumException("the cluster is not founded yet");
+            case NOT_FOUNDED -> throw new NoQuorumException("the cluster has not been created yet");
             case OWNED -> owned(name, Optional.empty());
             case STALE_OWNER ->
                 new ConflictException(
@@ -235,7 +235,7 @@ abstract class AgentControlPlane implements ControlPlane {
             case MEMBER_LEAVING -> throw refused("'" + idOrName + "' is leaving the cluster");
             case NOT_SELECTED ->
                 throw refused("'" + idOrName + "' is excluded by the virtual IP's 'nodeSelector' or 'nodes'");
-            default -> throw new NoQuorumException("the cluster is not founded yet");
+            default -> throw new NoQuorumException("the cluster has not been created yet");
         }
     }
 
@@ -287,7 +287,7 @@ abstract class AgentControlPlane implements ControlPlane {
 
     private static void foundedOrElse(Optional<RefusalCause> refusal) throws NoQuorumException {
         if (refusal.isPresent()) {
-            throw new NoQuorumException("the cluster is not founded yet");
+            throw new NoQuorumException("the cluster has not been created yet");
         }
     }
 

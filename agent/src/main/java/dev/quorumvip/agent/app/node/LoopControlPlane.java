@@ -129,8 +129,8 @@ final class LoopControlPlane extends AgentControlPlane {
     }
 
     private static NoQuorumException cannotTell() {
-        return new NoQuorumException("the state is unknown: this node's copy of the cluster's log is"
-                + " not up to date, and the leader does not answer");
+        return new NoQuorumException("the cluster's state is unknown: this node's copy of the Raft log is"
+                + " out of date, and the leader does not answer");
     }
 
     @Override
@@ -139,7 +139,7 @@ final class LoopControlPlane extends AgentControlPlane {
             return events;
         }
         throw new NoQuorumException(
-                "only voters have an up-to-date copy of the cluster's log: send the request to a voter");
+                "only voters have an up-to-date copy of the Raft log: send the request to a voter");
     }
 
     @Override

@@ -38,8 +38,8 @@ public final class DatagramKeys {
      */
     public static DatagramKeys of(byte[] secret) {
         if (secret.length < MIN_SECRET_BYTES) {
-            throw new IllegalArgumentException("a cluster secret of " + secret.length + " bytes is shorter than "
-                    + MIN_SECRET_BYTES + " and could be guessed");
+            throw new IllegalArgumentException("the cluster secret has " + secret.length + " bytes, but needs "
+                    + MIN_SECRET_BYTES + " or more because a shorter secret could be guessed");
         }
         return new DatagramKeys(secret, SALT);
     }

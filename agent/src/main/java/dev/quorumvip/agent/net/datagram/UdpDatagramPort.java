@@ -115,7 +115,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     public void start() throws IOException {
         synchronized (lifecycle) {
             if (closed || open != null) {
-                throw new IllegalStateException("the datagram port was started before");
+                throw new IllegalStateException("the datagram port was already started or closed");
             }
             DatagramChannel channel = DatagramChannel.open(
                     bind.ip() instanceof Inet4Address ? StandardProtocolFamily.INET : StandardProtocolFamily.INET6);

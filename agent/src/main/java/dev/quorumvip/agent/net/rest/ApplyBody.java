@@ -26,7 +26,7 @@ record ApplyBody(VipChangeSet changes, boolean dryRun) {
         VipRequestValidator validator = new VipRequestValidator(() -> nodeAddresses);
         SortedMap<String, VipDefinition> set = new TreeMap<>();
         for (Map.Entry<String, JsonNode> vip : field(
-                        body, "set", JsonNode::isObject, "an object of definitions by name")
+                        body, "set", JsonNode::isObject, "an object that maps names to definitions")
                 .properties()) {
             try {
                 set.put(vip.getKey(), validator.definition(vip.getKey(), vip.getValue()));

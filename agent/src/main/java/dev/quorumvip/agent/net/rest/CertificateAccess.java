@@ -55,7 +55,7 @@ record CertificateAccess(TlsIdentity identity) implements AccessPolicy {
                 Level.PROBES,
                 client,
                 "the client certificate grants no access. Changes need the DNS name " + TlsRole.OPERATOR.dnsName()
-                        + ", and reading needs that name or " + TlsRole.AGENT.dnsName());
+                        + ". Reading needs either that name or " + TlsRole.AGENT.dnsName());
     }
 
     private boolean isTrusted(SSLSession session, X509Certificate[] chain) {
