@@ -309,7 +309,7 @@ final class ClusterController extends Loop {
         switch (step) {
             case MemberStep.Label(String member, Map<String, String> labels, List<String> leftOut) -> {
                 api.label(member, labels);
-                LOG.atInfo().addKeyValue("node", member).log("copied the node's labels to its member");
+                LOG.atInfo().addKeyValue("node", member).log("copied the node's labels to the agents' cluster");
                 if (!leftOut.isEmpty()) {
                     LOG.atWarn()
                             .addKeyValue("node", member)

@@ -73,7 +73,7 @@ public final class ElectLifecycle {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {
-            LOG.atError().setCause(e).log("the elector stops after a fault");
+            LOG.atError().setCause(e).log("stopping the elector because of an unexpected error");
         }
         try {
             Runtime.getRuntime().removeShutdownHook(stopper);

@@ -12,7 +12,7 @@ public record Incarnation(String address, List<Long> former) {
     public Incarnation {
         former = List.copyOf(former);
         if (former.size() > 1) {
-            throw new IllegalArgumentException("one node came before this one, at most");
+            throw new IllegalArgumentException("a node can have at most one former id");
         }
     }
 }

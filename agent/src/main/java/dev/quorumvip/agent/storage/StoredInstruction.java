@@ -16,7 +16,7 @@ public record StoredInstruction(List<String> initialPeers, List<String> join) {
         initialPeers = List.copyOf(initialPeers);
         join = List.copyOf(join);
         if (initialPeers.isEmpty() == join.isEmpty()) {
-            throw new IllegalArgumentException("an instruction is to found or to join");
+            throw new IllegalArgumentException("exactly one of initialPeers and join must be set");
         }
         initialPeers.forEach(ClusterAddress::parse);
         join.forEach(ClusterAddress::parse);

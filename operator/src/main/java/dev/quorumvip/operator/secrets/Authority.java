@@ -106,7 +106,7 @@ final class Authority {
             signature.update(content);
             return pem("CERTIFICATE", Der.sequence(content, ALGORITHM, Der.bits(0, signature.sign())));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java can sign with EC keys", e);
+            throw new IllegalStateException("the JDK cannot sign with EC keys", e);
         }
     }
 
@@ -121,7 +121,7 @@ final class Authority {
         try {
             return Arrays.copyOf(MessageDigest.getInstance("SHA-256").digest(key.getEncoded()), KEY_ID_BYTES);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("the JDK does not support SHA-256", e);
         }
     }
 
@@ -131,7 +131,7 @@ final class Authority {
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has the curve P-256", e);
+            throw new IllegalStateException("the JDK does not support the curve P-256", e);
         }
     }
 

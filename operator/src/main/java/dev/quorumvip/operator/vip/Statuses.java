@@ -270,7 +270,7 @@ final class Statuses {
     /** The condition {@code Healthy}: the agents' findings about a VIP, its nodes and the cluster. */
     private static Word findings(String vip, QuorumView view) {
         if (view.findings().isEmpty()) {
-            return Word.unknown("OlderAgents", "agents before 0.3.0 report no findings");
+            return Word.unknown("OlderAgents", "agents older than 0.3.0 do not report findings");
         }
         List<Finding> findings = view.findingsOf(vip);
         if (findings.isEmpty()) {

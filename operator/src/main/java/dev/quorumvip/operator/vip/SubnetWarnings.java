@@ -88,7 +88,7 @@ final class SubnetWarnings {
                 .toList();
         if (!outside.isEmpty()) {
             String note = String.join(", ", outside) + " is bound to " + placement
-                    + ", but that interface is only in " + String.join(", ", own)
+                    + ", but that interface's subnets are " + String.join(", ", own)
                     + ". Correct the address, or set interfaceBySubnet: true in the VirtualIP or in its pool's template."
                     + " If the address is routed to this interface, set the field 'interface' instead";
             poster.tell(new Notice(

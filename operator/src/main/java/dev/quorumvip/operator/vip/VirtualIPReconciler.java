@@ -391,8 +391,8 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         if (agentsGone(view)) {
             LOG.atWarn()
                     .addKeyValue("vip", name)
-                    .log(
-                            "no agent has run for a minute; removing the VirtualIP's finalizer without deleting the VIP from the agents");
+                    .log("no agent has run in the last minute; removing the VirtualIP's finalizer "
+                            + "without deleting the VIP from the agents");
             return DeleteControl.defaultDelete();
         }
         Optional<AgentApi> agent = watch.source().map(agents::to);

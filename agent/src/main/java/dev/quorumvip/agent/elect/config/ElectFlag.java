@@ -32,7 +32,7 @@ public enum ElectFlag {
     LIVENESS_TTL(
             "DURATION",
             "How long the Consul agent waits for a heartbeat from this process before ending the session. The value "
-                    + "0 disables the heartbeat check. If the process is then killed, the lock stays held for up to "
+                    + "0 disables the heartbeat check. Without the check, a killed process keeps the lock for up to "
                     + "twice the TTL. The ACL token needs service:write on \"quorumvip-elect\". Default: the value "
                     + "of --ttl"),
     ADDR(
@@ -46,7 +46,7 @@ public enum ElectFlag {
             "The name that the leader writes to the Consul key. Default: "
                     + "trigger-value if it is set, otherwise the short host name"),
     /** It takes no value, and is {@code true} if it was given. */
-    BIND("", "Add the VIP to the interface without vip-manager. Do not run vip-manager at the same time."),
+    BIND("", "Add the VIP to the interface directly. Do not run vip-manager at the same time."),
     KERNEL_FENCE(
             "auto|required|off",
             "Whether to use the kernel fence with --bind. The fence uses nftables to block the VIP"

@@ -154,7 +154,7 @@ final class VipManagerFile {
                     source,
                     "differs from '" + key
                             + "', which takes precedence. vip-manager 4 and earlier do not start if both keys are "
-                            + "set. Version 5 ignores '" + name + "'. Remove that line");
+                            + "set. Version 5 ignores '" + name + "', so remove that key");
         }
     }
 

@@ -154,7 +154,7 @@ public final class ConsulClient {
         if (sent.value().status() == 404) {
             if (exists(session)) {
                 throw new ConsulException(
-                        ConsulTrouble.NO_LEADER, sent.endpoint() + ": the leader has not read its sessions yet");
+                        ConsulTrouble.NO_LEADER, sent.endpoint() + ": Consul's leader has not loaded sessions yet");
             }
             return sent.with(false);
         }

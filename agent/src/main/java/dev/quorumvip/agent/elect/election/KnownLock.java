@@ -94,7 +94,7 @@ final class KnownLock {
     String trouble() {
         Optional<KeyState.Entry> entry = state == null ? Optional.empty() : state.entry();
         if (entry.isEmpty()) {
-            return "the key is gone: a check failed, the session ended, or another client deleted it";
+            return "the key is gone: a check failed, the session ended, or another client deleted the key";
         }
         if (isOurs()) {
             return "another client wrote a different value to the key";

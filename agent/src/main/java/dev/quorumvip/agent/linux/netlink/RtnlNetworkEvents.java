@@ -91,7 +91,7 @@ public final class RtnlNetworkEvents implements AutoCloseable {
             try {
                 socket.send(
                         new NetlinkWriter(Netlink.NLMSG_NOOP, Netlink.NLM_F_REQUEST | Netlink.NLM_F_ACK).toBytes(0),
-                        "stop the wait for network events");
+                        "stop waiting for network events");
             } catch (NetlinkException e) {
                 log.atDebug()
                         .setCause(e)
@@ -169,7 +169,7 @@ public final class RtnlNetworkEvents implements AutoCloseable {
         try {
             listener.accept(event);
         } catch (RuntimeException e) {
-            log.atError().setCause(e).addKeyValue("event", event).log("the listener failed on a network event");
+            log.atError().setCause(e).addKeyValue("event", event).log("the listener failed to handle a network event");
         }
     }
 

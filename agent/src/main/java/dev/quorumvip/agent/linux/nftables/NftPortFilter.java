@@ -50,7 +50,7 @@ public final class NftPortFilter extends TableKeeper<Map<InetAddress, Set<Port>>
     private static final int ICMPV6 = 58;
 
     private NftPortFilter(String fence) throws NetlinkException {
-        super(fence, "ports", "cannot limit the ports of VIPs: all ports are open to other machines", Map.of());
+        super(fence, "ports", "cannot filter the ports of VIPs: all ports are open to other machines", Map.of());
     }
 
     /**

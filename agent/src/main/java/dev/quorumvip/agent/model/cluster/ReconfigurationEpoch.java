@@ -13,7 +13,7 @@ public record ReconfigurationEpoch(long term, long count) implements Comparable<
 
     public ReconfigurationEpoch {
         if (term < 0 || count < 0) {
-            throw new IllegalArgumentException("reconfiguration epoch " + term + "/" + count + " has a part below 0");
+            throw new IllegalArgumentException("reconfiguration epoch " + term + "/" + count + " is negative");
         }
     }
 

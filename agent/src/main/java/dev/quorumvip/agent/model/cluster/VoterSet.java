@@ -15,7 +15,7 @@ import java.util.TreeMap;
 public record VoterSet(VoterSetVersion version, SortedMap<NodeId, ClusterAddress> members) {
     public VoterSet {
         if (members.isEmpty()) {
-            throw new IllegalArgumentException("a voter set has at least one member");
+            throw new IllegalArgumentException("a voter set must have at least one member");
         }
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
     }

@@ -75,7 +75,7 @@ public record VipDefinition(
 
     public VipDefinition {
         if (addresses.isEmpty()) {
-            throw new IllegalArgumentException("a virtual IP has at least one address");
+            throw new IllegalArgumentException("a virtual IP must have at least one address");
         }
         addresses = List.copyOf(addresses);
         healthChecks = List.copyOf(healthChecks);

@@ -315,7 +315,7 @@ final class FieldReader {
                 .mapToObj(i -> addresses.get(i).ip())
                 .toList();
         if (added.size() != Long.bitCount(mask) || added.size() == addresses.size()) {
-            throw new PacketFormatException("the added addresses are not a part of the addresses", lastField);
+            throw new PacketFormatException("the added addresses are not a proper subset of all addresses", lastField);
         }
         return new Message.Amended(revision, added, code(WireCodes.CONFLICT_POLICY));
     }

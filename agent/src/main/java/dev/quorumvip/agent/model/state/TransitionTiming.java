@@ -50,7 +50,7 @@ public record TransitionTiming(
 
     private static void inOrder(long earlier, long later) {
         if (later < earlier) {
-            throw new IllegalArgumentException("a step at " + later + " ms after one at " + earlier + " ms");
+            throw new IllegalArgumentException("steps are out of order: " + later + " ms follows " + earlier + " ms");
         }
     }
 }

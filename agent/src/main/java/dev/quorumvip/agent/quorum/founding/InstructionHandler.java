@@ -113,7 +113,7 @@ public final class InstructionHandler {
                         ProblemReason.CONFLICT,
                         "this node was removed from its cluster. "
                                 + (awaits
-                                        ? "Restart the agent, which then accepts instructions as a new node"
+                                        ? "Restart the agent. It will then accept instructions as a new node"
                                         : "To join as a new member, empty the node's data directory")));
             case Standing.InNoCluster() -> outside(now);
         };

@@ -152,7 +152,7 @@ public final class JoinHandler {
                 .filter(node ->
                         node.lastAt - node.firstAt >= DEAF_AFTER.toNanos() && now - node.lastAt <= DEAF_AFTER.toNanos())
                 .map(node -> node.join.name() + " at " + node.join.address()
-                        + " asks to join but does not react to the replies. Open UDP port "
+                        + " asks to join but does not seem to receive the replies. Open UDP port "
                         + node.join.address().port() + " in its firewall. If that node runs 0.1.0, upgrade it")
                 .toList();
     }

@@ -82,7 +82,7 @@ public final class AgentMetrics {
                 "Time from sending a renewal to its acknowledgement by a majority",
                 ROUND_TRIP);
         leaseMargin = meters.timer("quorumvip.lease.margin", "Remaining lease time at each renewal", MARGIN);
-        fsync = meters.timer("quorumvip.disk.fsync", "Time to write a promise to disk", FSYNC);
+        fsync = meters.timer("quorumvip.disk.fsync", "Time to write a lease promise to disk", FSYNC);
         // Counters to alert on begin at 0, because Prometheus sees no increase in the first sample of a series.
         eventsDropped = meters.counter("quorumvip.events.dropped", "Events dropped because the queue was full");
         leaseExpiries = meters.counter("quorumvip.lease.expiries", "Times that this node's lease has expired");
@@ -335,7 +335,7 @@ public final class AgentMetrics {
     public void netlinkError(int errno) {
         meters.count(
                 "quorumvip.netlink.errors",
-                "Addresses that the kernel refused to add or to extend",
+                "Times that the kernel refused to add an address or extend its lifetime",
                 "errno",
                 String.valueOf(errno));
     }
@@ -359,7 +359,7 @@ public final class AgentMetrics {
 
     /** A voter has refused a renewal of this node. {@code reason} is one of a fixed set. */
     public void renewalRefused(String reason) {
-        meters.count("quorumvip.renewal.refusals", "Renewals of this node that voters refused", "reason", reason);
+        meters.count("quorumvip.renewal.refusals", "This node's renewals that voters refused", "reason", reason);
     }
 
     /** This node, as a voter, has refused a renewal. {@code reason} is one of a fixed set. */

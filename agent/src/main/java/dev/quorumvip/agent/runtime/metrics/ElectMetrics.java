@@ -19,7 +19,7 @@ public final class ElectMetrics {
         session = meters.gauge("quorumvip.elect.session", "1 while this node considers its Consul session valid");
         meters.gauge(
                 "quorumvip.elect.renewal.age.seconds",
-                "Time since the last successful renewal of the session was sent",
+                "Time since this node sent its last successful session renewal",
                 sinceRenewal::getAsDouble);
         meters.gauge("quorumvip.build.info", "1, with the program's version as a label", () -> 1, "version", version);
     }

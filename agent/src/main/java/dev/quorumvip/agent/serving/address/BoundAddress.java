@@ -31,7 +31,7 @@ public record BoundAddress(
     public BoundAddress {
         int longest = ip.getAddress().length * Byte.SIZE;
         if (prefixLength < 0 || prefixLength > longest) {
-            throw new IllegalArgumentException(ip.getHostAddress() + " takes no prefix of " + prefixLength + " bits");
+            throw new IllegalArgumentException(ip.getHostAddress() + " cannot have prefix length " + prefixLength);
         }
     }
 

@@ -40,7 +40,7 @@ public sealed interface NeighbourPacket permits ArpPacket, NdpPacket {
         return switch (ip) {
             case Inet4Address v4 -> ArpPacket.probe(mac, v4);
             case Inet6Address v6 -> NdpPacket.probe(mac, v6);
-            default -> throw new IllegalArgumentException(ip + " is of no known IP version");
+            default -> throw new IllegalArgumentException(ip + " is neither IPv4 nor IPv6");
         };
     }
 
@@ -81,7 +81,7 @@ public sealed interface NeighbourPacket permits ArpPacket, NdpPacket {
         return switch (ip) {
             case Inet4Address v4 -> List.of(ArpPacket.gratuitousRequest(mac, v4), ArpPacket.gratuitousReply(mac, v4));
             case Inet6Address v6 -> List.of(NdpPacket.unsolicited(mac, v6, router));
-            default -> throw new IllegalArgumentException(ip + " is of no known IP version");
+            default -> throw new IllegalArgumentException(ip + " is neither IPv4 nor IPv6");
         };
     }
 }

@@ -415,9 +415,9 @@ final class ConflictDetector {
                 .log(
                         switch (whose) {
                             case OWN ->
-                                "this node already has the VIP's address, although the cluster did not assign the VIP there";
+                                "this node already has the VIP's address, but was not assigned the VIP";
                             case MEMBER ->
-                                "another member already has the VIP's address, although the cluster did not assign the VIP there";
+                                "another member already has the VIP's address, but was not assigned the VIP";
                             case STRANGER -> "a host outside the cluster already has the VIP's address";
                         });
     }
