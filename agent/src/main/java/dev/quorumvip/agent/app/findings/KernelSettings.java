@@ -41,8 +41,8 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
     private static final String IPV4 = "ipv4";
     private static final String IPV6 = "ipv6";
 
-    private static final Rule IGNORES_ANNOUNCEMENTS = new Rule(
-            INFO, LIMITS, 0, "this node ignores announcements, so it is slow to reach %s after a move");
+    private static final Rule IGNORES_ANNOUNCEMENTS =
+            new Rule(INFO, LIMITS, 0, "this node ignores announcements, so it is slow to reach %s after a move");
     private static final Rule IGNORES_PING =
             new Rule(INFO, LIMITS, 0, "while this node holds %s, it does not answer ping");
 

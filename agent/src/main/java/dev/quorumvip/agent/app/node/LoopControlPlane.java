@@ -138,8 +138,7 @@ final class LoopControlPlane extends AgentControlPlane {
         if (Views.waitFor(loop.ask(report::followsLog), () -> false)) {
             return events;
         }
-        throw new NoQuorumException(
-                "only voters have an up-to-date copy of the Raft log: send the request to a voter");
+        throw new NoQuorumException("only voters have an up-to-date copy of the Raft log: send the request to a voter");
     }
 
     @Override

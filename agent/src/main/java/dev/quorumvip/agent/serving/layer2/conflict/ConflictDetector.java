@@ -414,10 +414,8 @@ final class ConflictDetector {
                 .addKeyValue("mac", claim.mac())
                 .log(
                         switch (whose) {
-                            case OWN ->
-                                "this node already has the VIP's address, but was not assigned the VIP";
-                            case MEMBER ->
-                                "another member already has the VIP's address, but was not assigned the VIP";
+                            case OWN -> "this node already has the VIP's address, but was not assigned the VIP";
+                            case MEMBER -> "another member already has the VIP's address, but was not assigned the VIP";
                             case STRANGER -> "a host outside the cluster already has the VIP's address";
                         });
     }
