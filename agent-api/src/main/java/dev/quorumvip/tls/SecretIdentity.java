@@ -54,6 +54,8 @@ public final class SecretIdentity {
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();
         parameters.setServerNames(List.of(now.name()));
+        // By default a client also makes a P-256 key, which costs a starting agent a quarter of a second.
+        parameters.setNamedGroups(new String[] {"x25519"});
         engine.setSSLParameters(parameters);
         return engine;
     }
