@@ -186,7 +186,7 @@ class StartIT extends ClusterFixture {
 
     /** Hardened machines mount /tmp with noexec. The last option stands for a full disk. */
     @ParameterizedTest
-    @ValueSource(strings = {"noexec", "ro", "size=4k"})
+    @ValueSource(strings = {"rw", "noexec", "ro", "size=4k"})
     void needsNoTemporaryDirectory(String mountOption) throws IOException {
         Path own = Files.createTempDirectory(cluster.directory(), "no-tmp");
         String mounted = """
@@ -203,6 +203,9 @@ class StartIT extends ClusterFixture {
         try {
             awaitReady(List.of(node(2)));
             assertThat(agent.output()).doesNotContain("com.sun.jna");
+            assertThat(Files.readString(Path.of("/proc", String.valueOf(agent.pid()), "maps")))
+                    .as("no library was unpacked")
+                    .doesNotContain(own.resolve("tmp").toString());
         } finally {
             agent.kill();
         }

@@ -1,11 +1,14 @@
 package dev.quorumvip.agent.raft.transport;
 
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ThreadFactory;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import jdk.net.ExtendedSocketOptions;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.thirdparty.io.netty.buffer.UnpooledByteBufAllocator;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
@@ -44,6 +47,30 @@ final class Netty {
 
     private Netty() {}
 
+    /** gRPC's builders come from here, because loading them reads the properties above. */
+    static NettyServerBuilder server(InetSocketAddress address) {
+        NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
+                .bossEventLoopGroup(LOOP)
+                .workerEventLoopGroup(LOOP)
+                .withOption(ChannelOption.ALLOCATOR, allocator())
+                .flowControlWindow(WINDOW_BYTES)
+                .maxInboundMessageSize(MESSAGE_BYTES_MAX)
+                .directExecutor();
+        keepAlive().forEach(builder::withChildOption);
+        return builder;
+    }
+
+    static NettyChannelBuilder client(InetSocketAddress address) {
+        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address)
+                .eventLoopGroup(LOOP)
+                .withOption(ChannelOption.ALLOCATOR, allocator())
+                .flowControlWindow(WINDOW_BYTES)
+                .maxInboundMessageSize(MESSAGE_BYTES_MAX)
+                .directExecutor();
+        keepAlive().forEach(builder::withOption);
+        return builder;
+    }
+
     static ThreadFactory daemon(String name) {
         return Thread.ofPlatform().daemon().name(name).factory();
     }
@@ -54,7 +81,7 @@ final class Netty {
     }
 
     /** With these, the kernel ends a connection 25 s after its peer has vanished. */
-    static Map<ChannelOption<Integer>, Integer> keepAlive() {
+    private static Map<ChannelOption<Integer>, Integer> keepAlive() {
         return Map.of(
                 NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), 10,
                 NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), 5,

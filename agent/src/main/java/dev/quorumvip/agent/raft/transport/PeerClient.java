@@ -23,7 +23,6 @@ import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusException;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -174,18 +173,12 @@ public final class PeerClient implements AutoCloseable {
         private volatile @Nullable String rejection;
 
         Link() {
-            NettyChannelBuilder builder = NettyChannelBuilder.forAddress(address)
-                    .eventLoopGroup(Netty.LOOP)
+            channel = Netty.client(address)
                     .channelFactory(this::newSocket)
-                    .withOption(ChannelOption.ALLOCATOR, Netty.allocator())
                     .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT.toMillis())
-                    .flowControlWindow(Netty.WINDOW_BYTES)
-                    .maxInboundMessageSize(Netty.MESSAGE_BYTES_MAX)
                     .usePlaintext()
                     .disableRetry()
-                    .directExecutor();
-            Netty.keepAlive().forEach(builder::withOption);
-            channel = builder.build();
+                    .build();
         }
 
         Duration age() {

@@ -20,8 +20,6 @@ import org.apache.ratis.thirdparty.io.grpc.ServerMethodDefinition;
 import org.apache.ratis.thirdparty.io.grpc.ServerStreamTracer;
 import org.apache.ratis.thirdparty.io.grpc.ServerTransportFilter;
 import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
 import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketChannel;
 import org.jspecify.annotations.Nullable;
 
@@ -60,28 +58,21 @@ public final class PeerServer implements AutoCloseable {
 
     public PeerServer(InetSocketAddress address, PortSecurity security, Map<PeerMethod, Answer> answers) {
         connections = new InboundConnections(security);
-        NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
-                .bossEventLoopGroup(Netty.LOOP)
-                .workerEventLoopGroup(Netty.LOOP)
+        server = Netty.server(address)
                 .channelFactory(() -> {
                     NioServerSocketChannel listener = new NioServerSocketChannel();
                     listener.pipeline().addLast(connections);
                     return listener;
                 })
-                .withOption(ChannelOption.ALLOCATOR, Netty.allocator())
-                .flowControlWindow(Netty.WINDOW_BYTES)
                 .maxConcurrentCallsPerConnection(STREAMS_MAX)
-                .maxInboundMessageSize(Netty.MESSAGE_BYTES_MAX)
                 .maxInboundMetadataSize(HEADER_BYTES_MAX)
                 .maxRstFramesPerWindow(RESETS_EACH_SECOND_MAX, 1)
                 .maxConnectionIdle(IDLE.toMillis(), TimeUnit.MILLISECONDS)
                 .decompressorRegistry(DecompressorRegistry.emptyInstance())
-                .directExecutor()
                 .addTransportFilter(new Greeting())
                 .addStreamTracerFactory(new TooLarge())
-                .fallbackHandlerRegistry(new Methods(answers));
-        Netty.keepAlive().forEach(builder::withChildOption);
-        server = builder.build();
+                .fallbackHandlerRegistry(new Methods(answers))
+                .build();
     }
 
     /** Begins to listen. */
