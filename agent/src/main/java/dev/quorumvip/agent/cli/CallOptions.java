@@ -9,13 +9,17 @@ import dev.quorumvip.tls.TlsIdentity;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
 /** How long to wait for an agent, and who the user is towards one that speaks HTTPS. */
 final class CallOptions {
+    private final List<AgentClient> clients = new ArrayList<>();
+
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
@@ -47,8 +51,22 @@ final class CallOptions {
                     "PEM file with the CA that signed the agents' certificates. Environment variable: QUORUMVIP_TLS_CA_FILE")
     private String authorities = "";
 
-    /** A client of that agent, over HTTPS if there are files for it. */
+    /** Closes the clients that a command has made. The JVM would wait 0.3 s for their threads before it exits. */
+    static void closeClients(CommandSpec command) {
+        if (command.userObject() instanceof CallOptions options) {
+            options.clients.forEach(AgentClient::close);
+        }
+        command.mixins().values().forEach(CallOptions::closeClients);
+    }
+
+    /** A client of that agent, over HTTPS if there are files for it. It is closed when the command ends. */
     AgentClient client(Endpoint endpoint) {
+        AgentClient client = newClient(endpoint);
+        clients.add(client);
+        return client;
+    }
+
+    private AgentClient newClient(Endpoint endpoint) {
         List<Path> files = Stream.of(certificate, key, authorities)
                 .filter(file -> !file.isBlank())
                 .map(Path::of)

@@ -18,6 +18,8 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.RunLast;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -82,8 +84,17 @@ public final class QuorumVip implements Runnable {
     static CommandLine configured(CommandLine commandLine) {
         return Converters.register(commandLine)
                 .setCaseInsensitiveEnumValuesAllowed(true)
+                .setExecutionStrategy(QuorumVip::execute)
                 .setExecutionExceptionHandler((failure, command, _) -> reportFailure(failure, command.getErr()))
                 .setParameterExceptionHandler((wrong, _) -> reportWrongUsage(wrong));
+    }
+
+    private static int execute(ParseResult parsed) {
+        try {
+            return new RunLast().execute(parsed);
+        } finally {
+            parsed.asCommandLineList().forEach(command -> CallOptions.closeClients(command.getCommandSpec()));
+        }
     }
 
     /** A refusal is one line. Only a bug is thrown again, so that it shows its stack trace. */

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
@@ -14,8 +15,11 @@ import dev.quorumvip.agent.testkit.Ports;
 import dev.quorumvip.api.AnnouncementSpec;
 import dev.quorumvip.api.PreemptionSpec;
 import dev.quorumvip.api.VipSpec;
+import dev.quorumvip.client.AgentClient;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +37,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 
 @Timeout(180)
 class AgentCommandsTest {
@@ -64,6 +70,32 @@ class AgentCommandsTest {
 
         on("vip", "delete", "web").succeeded();
         assertThat(server.plane.specs).isEmpty();
+    }
+
+    /** The JVM delays its exit for the thread of an open client. */
+    @Test
+    void aCommandClosesItsClientsEvenIfItFails() {
+        CommandLine program = QuorumVip.configured(new CommandLine(new Failing()));
+        program.setErr(new PrintWriter(Writer.nullWriter()));
+
+        assertThat(program.execute()).isEqualTo(1);
+
+        AgentClient client = program.<Failing>getCommand().made.getFirst();
+        assertThatThrownBy(() -> client.get(Answers.STATUS)).hasMessageContaining("this client was closed");
+    }
+
+    @Command
+    private static final class Failing implements Runnable {
+        private final List<AgentClient> made = new ArrayList<>();
+
+        @Mixin
+        private ConnectionOptions connection = new ConnectionOptions();
+
+        @Override
+        public void run() {
+            made.add(connection.client());
+            throw new CommandFailedException("it failed");
+        }
     }
 
     @Test
