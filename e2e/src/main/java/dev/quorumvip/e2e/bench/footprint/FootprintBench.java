@@ -35,7 +35,7 @@ public final class FootprintBench extends BenchProgram {
     @Option(names = "--seconds", description = "idle, for the CPU time; default: ${DEFAULT-VALUE}")
     private int seconds = 60;
 
-    @Option(names = "--starts", description = "default: ${DEFAULT-VALUE}")
+    @Option(names = "--starts", description = "of the agent, and of 'quorumvip status'; default: ${DEFAULT-VALUE}")
     private int starts = 10;
 
     @Option(names = "--directory", description = "for data and logs; default: a new one in the temporary directory")

@@ -3,6 +3,7 @@ package dev.quorumvip.e2e.bench.footprint;
 import dev.quorumvip.e2e.agent.AgentProcess;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.bench.contender.QuorumVip;
+import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.io.IOException;
@@ -21,8 +22,8 @@ final class FootprintRun {
     private static final Duration REST = Duration.ofMillis(1500);
 
     /**
-     * After a start the leader warms the log up, and then each agent takes a snapshot; after a death the VIPs move, and the leader
-     * tries for five seconds to reach the dead agent soon again.
+     * After a start, the agent warms up and takes a snapshot. After a death, the VIPs move, and the leader retries the dead agent
+     * at short intervals for five seconds.
      */
     private static final Duration SETTLED = Duration.ofSeconds(6);
 
@@ -64,8 +65,16 @@ final class FootprintRun {
             List<Double> resident = agents.stream()
                     .map(agent -> ProcessCost.residentMegabytes(agent.pid()))
                     .toList();
+            List<Double> status = statusMillis(cluster.nodes().getFirst(), variant);
             return new Footprint(
-                    variant, own, resident, percent, besideADeadOne(cluster), starts(cluster), Stops.in(directory));
+                    variant,
+                    own,
+                    resident,
+                    percent,
+                    besideADeadOne(cluster),
+                    starts(cluster),
+                    status,
+                    Stops.in(directory));
         }
     }
 
@@ -85,6 +94,21 @@ final class FootprintRun {
         return nodes.stream()
                 .map(node -> ProcessCost.processorTime(cluster.agent(node).pid()))
                 .toList();
+    }
+
+    private List<Double> statusMillis(Node node, Variant variant) {
+        List<String> command = List.of(
+                "env", "JAVA_OPTS=" + variant.javaOptions(), variant.launcher().toString(), "status");
+        List<Double> millis = new ArrayList<>();
+        for (int i = 0; i < starts; i++) {
+            long began = System.nanoTime();
+            Command.Outcome outcome = node.namespace().attempt(command, READY);
+            millis.add((System.nanoTime() - began) / 1e6);
+            if (outcome.exitCode() != 0) {
+                throw new IllegalStateException("'status' failed on " + node + ":\n" + outcome.output());
+            }
+        }
+        return millis;
     }
 
     /** Of the two others while one is dead, some seconds after its death. */

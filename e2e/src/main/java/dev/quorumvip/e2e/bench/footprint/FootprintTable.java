@@ -7,8 +7,8 @@ import java.util.Locale;
 /** The results as a table in Markdown. */
 final class FootprintTable {
     private static final String HEAD = """
-            | JVM | private MiB, median (max) of three | RSS MB, median (max) of three | idle CPU %, median (max) | one dead, median (max) | start to ready ms, median (max) | JVM stops ms, p99 (max) |
-            | --- | ---: | ---: | ---: | ---: | ---: | ---: |
+            | JVM | private MiB, median (max) of three | RSS MB, median (max) of three | idle CPU %, median (max) | one dead, median (max) | start to ready ms, median (max) | `status` ms, median (max) | JVM stops ms, p99 (max) |
+            | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
             """;
 
     private final List<Footprint> measured;
@@ -33,6 +33,8 @@ final class FootprintTable {
                     .append(medianAndMax("%.1f", footprint.besideDeadPercent()))
                     .append(" | ")
                     .append(medianAndMax("%.0f", footprint.startMillis()))
+                    .append(" | ")
+                    .append(medianAndMax("%.0f", footprint.statusMillis()))
                     .append(" | ")
                     .append(stops(footprint.stopMillis()))
                     .append(" |\n");

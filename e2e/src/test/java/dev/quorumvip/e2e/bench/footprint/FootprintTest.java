@@ -36,6 +36,7 @@ class FootprintTest {
                         List.of(1.0, 2.0, 1.5),
                         List.of(2.0, 3.0),
                         List.of(600.0, 500.0),
+                        List.of(300.0),
                         List.of(1.25, 0.5)),
                 new Footprint(
                         Variant.ZGC,
@@ -44,10 +45,12 @@ class FootprintTest {
                         List.of(4.0),
                         List.of(5.0),
                         List.of(900.0),
+                        List.of(400.0),
                         List.of())));
         assertThat(table.toString())
-                .contains("| as shipped | 49 (51) | 112 (118) | 1.5 (2.0) | 2.5 (3.0) | 550 (600) | 1.3 (1.3) |")
-                .contains("| ZGC | 90 (90) | 200 (200) | 4.0 (4.0) | 5.0 (5.0) | 900 (900) | none |");
+                .contains(
+                        "| as shipped | 49 (51) | 112 (118) | 1.5 (2.0) | 2.5 (3.0) | 550 (600) | 300 (300) | 1.3 (1.3) |")
+                .contains("| ZGC | 90 (90) | 200 (200) | 4.0 (4.0) | 5.0 (5.0) | 900 (900) | 400 (400) | none |");
     }
 
     @Test
