@@ -22,6 +22,11 @@ final class NetfilterRequests implements AutoCloseable {
         T parse(int family, Attributes message) throws PacketFormatException;
     }
 
+    @FunctionalInterface
+    interface Reader {
+        void read(int family, Attributes message) throws PacketFormatException;
+    }
+
     /** In the network namespace of the calling thread. */
     NetfilterRequests() throws NetlinkException {
         channel = NetlinkChannel.open(NetlinkSocket.Family.NETFILTER);
@@ -45,14 +50,22 @@ final class NetfilterRequests implements AutoCloseable {
     /** @param wanted selects answers as they arrive, because a list may be too long for the heap */
     <T> List<T> ask(NetlinkWriter request, Parser<T> parser, Predicate<T> wanted) throws NetlinkException {
         List<T> answers = new ArrayList<>();
+        forEach(request, (family, message) -> {
+            T answer = parser.parse(family, message);
+            if (wanted.test(answer)) {
+                answers.add(answer);
+            }
+        });
+        return answers;
+    }
+
+    /** Passes each answer on as it arrives; none if what the request names does not exist. */
+    void forEach(NetlinkWriter request, Reader reader) throws NetlinkException {
         try {
             var unused = channel.read(request, WHAT, payload -> {
                 int family = payload.u8("nfgen_family");
                 payload.bytes(3, "version and res_id");
-                T answer = parser.parse(family, new Attributes(payload));
-                if (wanted.test(answer)) {
-                    answers.add(answer);
-                }
+                reader.read(family, new Attributes(payload));
                 return true;
             });
         } catch (NetlinkException e) {
@@ -60,7 +73,6 @@ final class NetfilterRequests implements AutoCloseable {
                 throw e;
             }
         }
-        return answers;
     }
 
     @Override

@@ -73,7 +73,7 @@ public final class TrackedConnections {
                 .attributeBe32(CTA_STATUS_MASK, Nft.IPS_DST_NAT);
         List<Translated> found = new ArrayList<>();
         SharedAddresses shared = new SharedAddresses();
-        NetfilterRequests.Parser<Attributes> collect = (family, entry) -> {
+        NetfilterRequests.Reader collect = (family, entry) -> {
             if (found.size() < limit && isOpenAndTranslated(entry)) {
                 Connection outside = atDestination(family, entry.nested(CTA_TUPLE_ORIG));
                 if (ips.contains(outside.local())) {
@@ -81,10 +81,9 @@ public final class TrackedConnections {
                     found.add(new Translated(shared.of(outside), shared.of(backend)));
                 }
             }
-            return entry;
         };
         try (NetfilterRequests kernel = new NetfilterRequests()) {
-            var unused = kernel.ask(request, collect, entry -> false);
+            kernel.forEach(request, collect);
         }
         return found;
     }
