@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -242,8 +243,7 @@ public final class Operator implements Callable<Integer> {
         }
         Optional<TlsFiles> tls = tls(wrong);
         if (!wrong.isEmpty()) {
-            throw new ParameterException(
-                    java.util.Objects.requireNonNull(spec).commandLine(), String.join("\n", wrong));
+            throw new ParameterException(Objects.requireNonNull(spec).commandLine(), String.join("\n", wrong));
         }
         return new OperatorSettings(
                 namespace,

@@ -99,7 +99,7 @@ final class PcapFramePort implements FramePort {
         } catch (PcapNativeException e) {
             if (!closed) {
                 listener.onFailure(new FramePortException(
-                        Reason.FAILED, interfaceName, "cannot receive frames any more: " + e.getMessage(), e));
+                        Reason.FAILED, interfaceName, "stopped receiving frames: " + e.getMessage(), e));
             }
         } finally {
             stopSending();
