@@ -57,7 +57,7 @@ public record VipStatus(
         }
         if (keptWithoutQuorum && state != VipState.UNKNOWN) {
             throw new IllegalArgumentException(
-                    "a virtual IP that is kept without a quorum must be in the state UNKNOWN");
+                    "a virtual IP that stays on its holder without a quorum must be in the state UNKNOWN");
         }
         if (holder == null && state == VipState.HELD) {
             throw new IllegalArgumentException("a virtual IP in the state HELD must have a holder");

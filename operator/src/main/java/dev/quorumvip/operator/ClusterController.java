@@ -314,8 +314,8 @@ final class ClusterController extends Loop {
                     LOG.atWarn()
                             .addKeyValue("node", member)
                             .addKeyValue("labels", leftOut)
-                            .log("the node has too many labels; each listed label is ignored until a "
-                                    + "nodeSelector uses it");
+                            .log("the node has too many labels, so the labels in this log entry were not copied to "
+                                    + "the agents. Each is ignored until a nodeSelector uses it");
                 }
             }
             case MemberStep.Drain(String member, String why) -> {

@@ -85,8 +85,8 @@ public final class Operator implements Callable<Integer> {
 
     @Option(
             names = "--zone-label",
-            description =
-                    "the node label for spreading the founding members across zones. Must match the agents' zone label; default: ${DEFAULT-VALUE}")
+            description = "the node label for spreading the founding members across zones. Must match the agents' "
+                    + "--zone-label option; default: ${DEFAULT-VALUE}")
     private String zoneLabel = "topology.kubernetes.io/zone";
 
     @Option(

@@ -54,16 +54,17 @@ final class ReaddressCommand extends PrintingCommand {
         service.startAt(own, others);
         try (NewMember member = new NewMember(service.agent(agent))) {
             if (!member.joined()) {
-                throw new CommandFailedException("the agent is running at " + own + ", but the members " + others
-                        + " did not admit it within a minute. The agent keeps trying. " + member.waitingFor());
+                throw new CommandFailedException("the agent is running at " + own + ", but the members at " + others
+                        + " did not admit this machine within a minute. The agent keeps trying. "
+                        + member.waitingFor());
             }
             boolean replaced = member.replaced(former, cluster.voters().size());
             print("This machine is in the cluster at " + own + ":\n");
             print(Answers.members(member.client()));
             if (!replaced) {
-                print("\nBefore you readdress another machine, wait until " + former
-                        + " is gone from 'quorumvip members list' and "
-                        + cluster.voters().size() + " members are voters.");
+                print("\nBefore you readdress another machine, wait until the former address " + former
+                        + " is gone from 'quorumvip members list' and the list shows "
+                        + cluster.voters().size() + " voters.");
             }
         }
     }
@@ -78,9 +79,9 @@ final class ReaddressCommand extends PrintingCommand {
         if (others.size() < majority) {
             throw new CommandFailedException("nothing was changed: only " + others.size() + " of the voters "
                     + cluster.voters()
-                    + " can be reached. This machine does not count. Rejoining the cluster requires " + majority
-                    + " voters. If other machines also have new addresses, restore their former addresses first."
-                    + " Then readdress one machine at a time");
+                    + " can be reached. Rejoining the cluster requires " + majority
+                    + " voters other than this machine. If other machines also have new addresses, restore their"
+                    + " former addresses first. Then readdress one machine at a time");
         }
         return others;
     }

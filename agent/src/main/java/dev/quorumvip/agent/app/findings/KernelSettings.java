@@ -41,8 +41,12 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
     private static final String IPV4 = "ipv4";
     private static final String IPV6 = "ipv6";
 
-    private static final Rule IGNORES_ANNOUNCEMENTS =
-            new Rule(INFO, LIMITS, 0, "this node ignores announcements, so it is slow to reach %s after a move");
+    private static final Rule IGNORES_ANNOUNCEMENTS = new Rule(
+            INFO,
+            LIMITS,
+            0,
+            "this node ignores announcements (gratuitous ARP or unsolicited neighbor advertisements), so it is slow "
+                    + "to reach %s after a move");
     private static final Rule IGNORES_PING =
             new Rule(INFO, LIMITS, 0, "while this node holds %s, it does not answer ping");
 
@@ -163,8 +167,8 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
             List<InetAddress> elsewhere =
                     others.values().stream().flatMap(List::stream).toList();
             String effect =
-                    "another interface is in the subnet of %s. An interface answers ARP only if the route to the "
-                            + "client uses that interface";
+                    "another interface is in the subnet of %s. Clients that this node reaches through that other "
+                            + "interface get no ARP reply from the VIP's interface";
             new Rule(WARNING, LIMITS, 0, effect)
                     .report(filters, only(uses, use -> elsewhere.stream().anyMatch(use.inSubnet)), to);
         }

@@ -124,8 +124,9 @@ final class LoopRecoveryPlane implements RecoveryPlane {
             throw new ConflictException(
                     "clusterId",
                     ProblemReason.CONFLICT,
-                    "this node has not been told of a recovery. Run 'quorumvip recover' on a surviving member first. "
-                            + "Check that UDP traffic from that member reaches this node's cluster port");
+                    "no member has notified this node of a recovery. Run 'quorumvip recover' on a surviving member "
+                            + "first. If you already did, check that UDP traffic from that member reaches this node's "
+                            + "cluster port");
         }
         RecoveryRecord record = written();
         return new Recovered(

@@ -86,7 +86,7 @@ final class NodeDirectory {
             return Optional.of("this node's cluster is being recovered");
         }
         if (config.awaitFounding() && isReplaced(data)) {
-            return Optional.of("this node's cluster was replaced by a recovery");
+            return Optional.of("a recovery replaced this node's cluster with a new cluster");
         }
         if (config.awaitFounding() && isRemoved(data)) {
             return Optional.of("this node was removed from its cluster");
@@ -210,7 +210,9 @@ final class NodeDirectory {
         if (!config.awaitFounding()
                 && told.filter(before -> !agrees(config, before)).isPresent()) {
             throw new AgentStartException(
-                    "the configuration conflicts with an earlier POST /v1/cluster request to this node: start the agent with --await-founding, or empty its data directory");
+                    "this node was told earlier to create or join a cluster (POST /v1/cluster), and the configuration "
+                            + "conflicts with that request: start the agent with --await-founding, or empty its data "
+                            + "directory");
         }
     }
 

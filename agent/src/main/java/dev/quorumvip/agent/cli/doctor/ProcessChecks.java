@@ -70,7 +70,8 @@ final class ProcessChecks {
             return Finding.warn(
                     "kernel fence",
                     "cannot be armed, so a failover takes seconds: " + e.getMessage(),
-                    "give the agent CAP_NET_ADMIN. The kernel needs nft_fib, and nf_tables for the arp, ip and ip6 families");
+                    "give the agent CAP_NET_ADMIN. The kernel needs nf_tables (with the arp, ip and ip6 families) "
+                            + "and nft_fib");
         }
     }
 

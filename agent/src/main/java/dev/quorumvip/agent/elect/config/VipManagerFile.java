@@ -153,8 +153,8 @@ final class VipManagerFile {
                     name,
                     source,
                     "differs from '" + key
-                            + "', which takes precedence. vip-manager 4 and earlier do not start if both keys are "
-                            + "set. Version 5 ignores '" + name + "', so remove that key");
+                            + "', which takes precedence. Remove '" + name + "': vip-manager 5 ignores it, and "
+                            + "earlier versions do not start if both keys are set");
         }
     }
 

@@ -37,7 +37,7 @@ final class Libpcap {
             pcap.setAccessible(true);
             return SharedLibrary.call(System.getProperty(SETTING, "pcap"), "pcap_fileno", pcap.get(handle));
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this version of pcap4j keeps its handle elsewhere", e);
+            throw new IllegalStateException("cannot read the field 'handle' in this version of pcap4j", e);
         }
     }
 

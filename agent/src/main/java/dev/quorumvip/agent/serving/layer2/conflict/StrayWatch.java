@@ -110,8 +110,9 @@ final class StrayWatch {
         strays.stream().filter(stray -> !before.contains(stray)).forEach(this::appeared);
         over = new HashSet<>(answered(before));
         over.removeAll(answered(strays));
-        over.forEach(
-                vip -> LOG.atInfo().addKeyValue("vip", vip).log("the stray copy of the VIP is gone from this node"));
+        over.forEach(vip -> LOG.atInfo()
+                .addKeyValue("vip", vip)
+                .log("the VIP's address, which no agent added, is gone from this node"));
         tell();
         again.within(TELL_SOON_AGAIN);
     }
