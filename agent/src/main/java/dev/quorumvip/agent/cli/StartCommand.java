@@ -33,8 +33,8 @@ import picocli.CommandLine.Spec;
             "1:The agent could not start, or failed later.",
             "2:The configuration is invalid. The output lists every problem.",
             "78:The agent cannot run, and a restart will not help. If the machine is not set up, run 'quorumvip "
-                    + "init' or 'quorumvip join'. Otherwise the machine was cloned, restored from a backup, removed "
-                    + "from the cluster or given a new address. In that case, run 'quorumvip reset'."
+                    + "init' or 'quorumvip join'. If the machine was cloned, restored from a backup, removed "
+                    + "from the cluster or given a new address, run 'quorumvip reset'."
         })
 public final class StartCommand implements Callable<Integer> {
     private static final Logger log = LoggerFactory.getLogger(StartCommand.class);

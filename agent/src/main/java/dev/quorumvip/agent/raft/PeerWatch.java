@@ -167,7 +167,7 @@ final class PeerWatch implements AutoCloseable {
             log.atWarn()
                     .addKeyValue("term", local.info().getCurrentTerm())
                     .addKeyValue("duration_ms", TimeUnit.NANOSECONDS.toMillis(stallNanos))
-                    .log("stepping down as Raft leader: no entry was committed in time");
+                    .log("stepping down as Raft leader: no Raft log entry was committed in time");
             var unused = changes.stepDown();
         }
     }

@@ -117,7 +117,9 @@ final class SnapshotFiles {
                 throw e;
             }
             if (!skipped) {
-                LOG.atWarn().addKeyValue("reason", e.getMessage()).log("a snapshot of the Raft log is skipped");
+                LOG.atWarn()
+                        .addKeyValue("reason", e.getMessage())
+                        .log("a snapshot of the Raft log is skipped: the disk is full or read-only. No data is lost");
             }
             skipped = true;
         }

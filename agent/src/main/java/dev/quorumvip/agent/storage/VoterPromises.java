@@ -24,7 +24,8 @@ public record VoterPromises(Map<Long, Long> closedThrough, long minVoterSetVersi
     public VoterPromises {
         closedThrough = Map.copyOf(closedThrough);
         if (minVoterSetVersion < 1 || maxPromiseNanos < 0) {
-            throw new IllegalArgumentException("voter-set version below 1, or negative promise");
+            throw new IllegalArgumentException(
+                    "the voter-set version must be at least 1, and the promise duration must not be negative");
         }
     }
 

@@ -526,7 +526,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
             if (valid) {
                 LOG.atInfo()
                         .addKeyValue("epoch", session.epoch())
-                        .log("the lease is valid: a majority of voters answers");
+                        .log("the lease is valid: a majority of voters answers this node");
             } else if (!stopping) {
                 parts.metrics().leaseExpired();
                 LOG.atWarn()

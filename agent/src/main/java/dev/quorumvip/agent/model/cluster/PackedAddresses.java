@@ -76,10 +76,10 @@ public final class PackedAddresses {
                 addresses.add(new VipAddress(InetAddress.getByAddress(ip.clone()), Byte.toUnsignedInt(in.get())));
             }
         } catch (BufferUnderflowException | UnknownHostException e) {
-            throw new IllegalArgumentException("the packed addresses are cut short", e);
+            throw new IllegalArgumentException("the VIP's encoded address list is truncated", e);
         }
         if (!in.slice(start, in.position() - start).equals(ByteBuffer.wrap(pack(addresses)))) {
-            throw new IllegalArgumentException("the packed addresses are not in their canonical form");
+            throw new IllegalArgumentException("the VIP's address list has a non-canonical encoding");
         }
         return addresses;
     }

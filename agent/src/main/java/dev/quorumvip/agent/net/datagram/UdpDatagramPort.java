@@ -292,7 +292,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
             try {
                 sockets.channel().send(ByteBuffer.wrap(sealer.unsealed()), from);
             } catch (IOException e) {
-                log.atDebug().addKeyValue("reason", e).log("cannot notify an agent that has a different secret");
+                log.atDebug().addKeyValue("reason", e).log("cannot report the secret mismatch to the other agent");
             }
         }
     }
@@ -339,7 +339,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
     private static void awaitEnd(Thread thread) {
         try {
             if (!thread.join(CLOSE_WITHIN)) {
-                log.atWarn().log("a datagram listener did not finish in time: closing the port anyway");
+                log.atWarn().log("the UDP receiver thread did not stop in time: closing the port anyway");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

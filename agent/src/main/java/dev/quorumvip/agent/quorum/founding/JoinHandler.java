@@ -195,9 +195,9 @@ public final class JoinHandler {
                         no(
                                 join,
                                 JoinVerdict.NOT_YET,
-                                "this machine was recently active under its former node id "
+                                "this machine recently ran an agent with node id "
                                         + join.former().orElseThrow()
-                                        + ": waiting until the cluster is sure that the former agent has stopped"));
+                                        + ". The join waits until the cluster confirms that the old agent stopped"));
             case UNKNOWN -> outbox.send(join.address(), new Message.Beacon(clusterId, voters.get()));
         }
     }
