@@ -87,7 +87,7 @@ final class BoundVip implements AutoCloseable {
                     .addKeyValue("interface", bind.interfaceName())
                     .addKeyValue("kernel_fence", fence.isPresent())
                     .addKeyValue("lease_ms", timing.lease().leaseDuration().toMillis())
-                    .log("this process holds the VIP itself while this node is the leader");
+                    .log("--bind is set: this process will hold the VIP whenever this node is the leader");
         } catch (IOException e) {
             close();
             throw new ElectStartException("this machine cannot hold the VIP: " + e.getMessage(), e);
@@ -173,8 +173,8 @@ final class BoundVip implements AutoCloseable {
                     .findFirst()
                     .orElse(bind.interfaceName());
             String ip = IpText.of(own.get().ip());
-            throw new ElectStartException("'ip' is " + ip + ", which seems to be this machine's own address: " + name
-                    + " has no other address of that IP version. Choose a virtual IP that does not belong to any "
+            throw new ElectStartException("'ip' is " + ip + ", the only address of its IP version on " + name
+                    + ". It seems to be this machine's own address. Choose a virtual IP that does not belong to any "
                     + "machine. If vip-manager left the address behind, remove it: ip address del " + ip + "/"
                     + own.get().prefixLength() + " dev " + name);
         }

@@ -72,8 +72,8 @@ final class RaftDirectory {
             requireRoom();
             long newest = incarnations().stream().reduce(0L, Math::max);
             if (newest > incarnation) {
-                throw new ConsensusFailure(directory + " already has Raft incarnation " + newest + ", so " + incarnation
-                        + " must not be used again: " + WIPE);
+                throw new ConsensusFailure(directory + " already has Raft incarnation " + newest
+                        + ", so the agent must not reuse the older log of incarnation " + incarnation + ": " + WIPE);
             }
             if (hasStartedBefore()) {
                 requireLog();

@@ -29,7 +29,7 @@ public final class NoNeedlessLookups extends InetAddressResolverProvider {
             @Override
             public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {
                 if (isForTheNameOfTheJvm()) {
-                    throw new UnknownHostException(host + " is not looked up just to name the JVM");
+                    throw new UnknownHostException(host + " is not looked up for the JVM's name");
                 }
                 return ofTheJdk.lookupByName(host, policy);
             }

@@ -172,7 +172,7 @@ abstract class AgentControlPlane implements ControlPlane {
                 new ConflictException(
                         "ownerGeneration",
                         ProblemReason.STALE,
-                        "a newer version of virtual IP '" + name + "' was set by its owner" + generation(name));
+                        "outdated request: the owner of '" + name + "' has set a newer version" + generation(name));
             default -> {
                 String addresses = definition.addresses().stream()
                         .map(address -> IpText.of(address.ip()))

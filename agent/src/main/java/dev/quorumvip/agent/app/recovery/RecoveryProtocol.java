@@ -340,7 +340,7 @@ public final class RecoveryProtocol {
             return refuse(
                     ProblemReason.CONFLICT,
                     "the agent at " + known.successor().founder() + " ran the recovery, but does not answer now. "
-                            + "Start that agent. Alternatively, stop this agent, run 'quorumvip reset', and join "
+                            + "Start it. Or, on this machine, stop the agent, run 'quorumvip reset', and join "
                             + "another member");
         }
         write(known.withNext(Optional.of(new NextNode(self.value(), false, 0, definitions))));

@@ -24,7 +24,9 @@ record InterfaceChecks(HostFiles host, String iface) {
         Optional<Integer> flags = flags(iface);
         if (flags.isEmpty()) {
             return Finding.warn(
-                    what, "exists, but /sys shows another network namespace", "mount /sys in this namespace");
+                    what,
+                    "exists, but cannot be checked, because /sys was mounted in another network namespace",
+                    "mount /sys in this namespace");
         }
         if ((flags.get() & IFF_UP) == 0) {
             return Finding.fail(what, "is down", "ip link set " + iface + " up");
@@ -51,7 +53,7 @@ record InterfaceChecks(HostFiles host, String iface) {
                 .filter(other -> effective(other, "arp_ignore") == 0)
                 .toList();
         if (talkative.isEmpty()) {
-            return Finding.ok("arp_ignore", "only " + iface + " answers ARP for its VIPs");
+            return Finding.ok("arp_ignore", "no other interface answers ARP for the VIPs on " + iface);
         }
         return Finding.warn(
                 "arp_ignore",

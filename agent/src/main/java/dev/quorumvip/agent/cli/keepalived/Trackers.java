@@ -203,7 +203,8 @@ final class Trackers {
                 || !definition.all("quorum_max", "full_command", "param_match").isEmpty()) {
             tracker.line()
                     .explain(
-                            "not imported, because the block tests more than a process name. Write a health check with pgrep");
+                            "not imported: the import supports vrrp_track_process only with a plain process name. "
+                                    + "Write a health check with pgrep");
             return Optional.empty();
         }
         quorum.ifPresent(line -> line.translated(0, 2));

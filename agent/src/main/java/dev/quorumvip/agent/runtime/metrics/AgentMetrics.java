@@ -82,7 +82,7 @@ public final class AgentMetrics {
                 "Time from sending a renewal to its acknowledgement by a majority",
                 ROUND_TRIP);
         leaseMargin = meters.timer("quorumvip.lease.margin", "Remaining lease time at each renewal", MARGIN);
-        fsync = meters.timer("quorumvip.disk.fsync", "Time to write a lease promise to disk", FSYNC);
+        fsync = meters.timer("quorumvip.disk.fsync", "Disk latency: time to write a lease promise to disk", FSYNC);
         // Counters to alert on begin at 0, because Prometheus sees no increase in the first sample of a series.
         eventsDropped = meters.counter("quorumvip.events.dropped", "Events dropped because the queue was full");
         leaseExpiries = meters.counter("quorumvip.lease.expiries", "Times that this node's lease has expired");
@@ -117,12 +117,12 @@ public final class AgentMetrics {
                 registry,
                 "vip",
                 "quorumvip.vip.last.outage.seconds",
-                "Duration of the last change of holder, from detecting the cause to announcing the virtual IP");
+                "Duration of the last move, from detecting the need to move until the new holder announced the VIP");
         lastClientOutage = new LabelledGauges(
                 registry,
                 "vip",
                 "quorumvip.vip.last.client.outage.seconds",
-                "Outage for clients during the last change of holder, including the time to detect the cause");
+                "Outage for clients during the last move, including the time to detect that the VIP had to move");
         meters.gauge("quorumvip.build.info", "1, with the agent's version as a label", () -> 1, "version", version);
         new JvmMemoryMetrics().bindTo(registry);
     }
@@ -277,7 +277,7 @@ public final class AgentMetrics {
         lastOutage.set(vip, span.toNanos() / 1e9);
         meters.timer(
                         "quorumvip.vip.outage",
-                        "Time from the detection of the cause to the new holder's announcement",
+                        "Time from detecting that a VIP must move until the new holder announces it",
                         OUTAGE,
                         "reason",
                         reason)
@@ -359,7 +359,8 @@ public final class AgentMetrics {
 
     /** A voter has refused a renewal of this node. {@code reason} is one of a fixed set. */
     public void renewalRefused(String reason) {
-        meters.count("quorumvip.renewal.refusals", "This node's renewals that voters refused", "reason", reason);
+        meters.count(
+                "quorumvip.renewal.refusals", "Number of this node's renewals that voters refused", "reason", reason);
     }
 
     /** This node, as a voter, has refused a renewal. {@code reason} is one of a fixed set. */

@@ -15,7 +15,7 @@ public final class ElectMetrics {
     public ElectMetrics(PrometheusMeterRegistry registry, String version, DoubleSupplier sinceRenewal) {
         meters = new Meters(registry);
         leader = meters.gauge("quorumvip.elect.leader", "1 while this node is the leader");
-        bound = meters.gauge("quorumvip.elect.bound", "1 while this node has the VIP on its interface, with --bind");
+        bound = meters.gauge("quorumvip.elect.bound", "1 while the VIP is on this node's interface (--bind only)");
         session = meters.gauge("quorumvip.elect.session", "1 while this node considers its Consul session valid");
         meters.gauge(
                 "quorumvip.elect.renewal.age.seconds",
