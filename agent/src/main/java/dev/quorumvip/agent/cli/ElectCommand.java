@@ -29,8 +29,9 @@ import picocli.CommandLine.Spec;
             "Use a Consul lock to elect the machine that holds a VIP. By default, vip-manager"
                     + " adds the VIP to the elected machine. With --bind, this command adds the VIP "
                     + "itself. The command does not need a quorum-vip cluster.",
-            "Command-line options override Consul's environment variables, which override "
-                    + "vip-manager's configuration file. The variables are CONSUL_HTTP_ADDR, CONSUL_HTTP_TOKEN, "
+            "The order of precedence, from highest to lowest, is: command-line options, Consul's environment "
+                    + "variables, vip-manager's configuration file. "
+                    + "The variables are CONSUL_HTTP_ADDR, CONSUL_HTTP_TOKEN, "
                     + "CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP_SSL, CONSUL_HTTP_SSL_VERIFY, CONSUL_CACERT, "
                     + "CONSUL_CAPATH, CONSUL_CLIENT_CERT, CONSUL_CLIENT_KEY, CONSUL_TLS_SERVER_NAME and "
                     + "CONSUL_NAMESPACE. Durations use Go syntax, such as 10s, 1m30s or 500ms."

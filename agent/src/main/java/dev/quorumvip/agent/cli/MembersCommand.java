@@ -48,8 +48,8 @@ final class MembersCommand extends PrintingCommand {
                 .secret()
                 .filter(text -> text.matches("[!-~]+"))
                 .orElseThrow(() -> new CommandFailedException(
-                        "this machine has no cluster secret in text form. Copy the secret file "
-                                + "and the configuration file to the other machine instead"));
+                        "this machine's cluster secret is missing, or is not printable ASCII without spaces. "
+                                + "Copy the secret file and the configuration file to the other machine instead"));
         ClusterStanding standing = connection.client().get("/v1/cluster", ClusterStanding.class);
         print(InitCommand.joining(ClusterAddress.parse(standing.node().clusterAddress()), secret));
     }

@@ -109,7 +109,7 @@ final class GroupChanges implements AutoCloseable {
         RaftPeer to = local.peerOf(node).orElse(null);
         if (to == null) {
             return CompletableFuture.failedFuture(
-                    new RaftChangeException(Reason.REFUSED, "node " + node + " has no peer in the Raft group", null));
+                    new RaftChangeException(Reason.REFUSED, "node " + node + " is not in the Raft group", null));
         }
         long begun = System.nanoTime();
         CompletableFuture<Void> done = run(() -> local.server().transferLeadershipAsync(transfer(to.getId())));
@@ -131,7 +131,7 @@ final class GroupChanges implements AutoCloseable {
         if (local.info().isLeader()) {
             log.atWarn()
                     .addKeyValue("reason", failure.getMessage())
-                    .log("leadership transfer failed: stepping down, so that the cluster accepts proposals again");
+                    .log("leadership transfer failed: stepping down, so that the cluster accepts writes again");
             var unused = stepDown();
         }
     }

@@ -67,7 +67,8 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
                     .addKeyValue("reason", e.getMessage())
                     .addKeyValue("promise_ms", fence.plan.promise().toMillis())
                     .log(
-                            "the kernel fence cannot be armed: failover takes longer, and containers behind DNAT are not fenced");
+                            "the kernel fence cannot be armed: failover takes longer, and containers behind DNAT "
+                                    + "may still answer for a VIP that this node no longer holds");
             return fence;
         }
     }
@@ -82,7 +83,7 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
         } catch (NetlinkException e) {
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())
-                    .log("cannot warm up the kernel fence: the first handover will be slower");
+                    .log("cannot preload the kernel fence's code: the first handover will be slower");
             return Optional.empty();
         }
     }
@@ -109,17 +110,18 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
     /** The layers of the fence; the fastest comes first. */
     public List<FenceLayer> layers() {
         return List.of(
-                new FenceLayer("timer", true, "the agent removes the address at the lease's deadline"),
+                new FenceLayer("timer", true, "the agent removes the address when the lease expires"),
                 gap.map(gap -> new FenceLayer("nftables", false, gap))
                         .orElseGet(
                                 () -> new FenceLayer(
                                         "nftables",
                                         true,
-                                        "the kernel drops the address's traffic after the lease's deadline, even if the agent is dead or stopped")),
+                                        "the kernel drops the address's traffic after the lease expires, "
+                                                + "even if the agent is dead or stopped")),
                 new FenceLayer(
                         "address-lifetime",
                         true,
-                        "the kernel removes the address " + plan.lifetime().toMillis() + " to "
+                        "the kernel removes the address between " + plan.lifetime().toMillis() + " and "
                                 + FencePlan.offWithin(plan.lifetime()).toMillis()
                                 + " ms after the last renewal, even if the agent is dead or stopped"),
                 new FenceLayer("start", true, "the agent removes leftover addresses at startup"));

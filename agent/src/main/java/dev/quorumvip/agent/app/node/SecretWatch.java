@@ -37,7 +37,8 @@ final class SecretWatch implements AutoCloseable {
                     known = now;
                     changed.accept(now);
                     LOG.info(
-                            "the cluster secret file has changed: both secrets are accepted until this agent is restarted");
+                            "the cluster secret file has a new secret: both secrets are accepted, old and new, "
+                                    + "until this agent is restarted");
                 }
             }
         } catch (InterruptedException e) {

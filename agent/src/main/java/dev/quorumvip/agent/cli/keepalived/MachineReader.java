@@ -160,7 +160,7 @@ final class MachineReader {
         member.hooks.forEach((kind, line) -> {
             if (all.hooks.putIfAbsent(kind, line) != null) {
                 line.explain("this program is not run: " + group
-                        + " becomes one virtual IP, which can have only one program for '" + kind + "'");
+                        + " is imported as one virtual IP, and a virtual IP can have only one '" + kind + "' program");
             }
         });
     }
@@ -171,7 +171,7 @@ final class MachineReader {
                 trackers.stream().filter(later::tracksTheSameAs).findFirst();
         if (earlier.isPresent()) {
             Tracker dropped = earlier.get().weight() == 0 ? later : earlier.get();
-            dropped.line().explain("another line of the group already tracks the same item");
+            dropped.line().explain("this is already tracked elsewhere in the same sync group");
             trackers.add(later);
             trackers.remove(dropped);
         } else {

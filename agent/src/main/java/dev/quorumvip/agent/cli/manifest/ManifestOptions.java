@@ -84,9 +84,10 @@ final class ManifestOptions {
     @Option(
             names = "--health-check-ca",
             paramLabel = "FILE",
-            description = "The PEM file with the CA certificate of the API server. Use this option only with your "
-                    + "own CA, because kubeadm's CA does not exist until you run 'kubeadm init'. The API server's "
-                    + "certificate must be valid for the name 'kubernetes'. Default: the certificate is not verified")
+            description = "The PEM file with the CA certificate of the API server. Use this option only if you "
+                    + "provide your own CA. Otherwise, the CA does not exist until you run 'kubeadm init'. "
+                    + "The API server's certificate must be valid for the name 'kubernetes'. "
+                    + "Default: the certificate is not verified")
     @Nullable
     String healthCheckCa;
 

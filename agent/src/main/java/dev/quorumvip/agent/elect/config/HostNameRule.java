@@ -31,7 +31,7 @@ record HostNameRule(ElectSettingReader reader, boolean besideVipManager) {
             reader.warning(
                     "hostname",
                     source,
-                    "'" + chosen + "' will be written to the key, but vip-manager on this machine expects '"
+                    "'" + chosen + "' will be written to the Consul key, but vip-manager on this machine expects '"
                             + compared + "'" + (trigger.isPresent() ? " (its trigger-value)" : " (the host name)")
                             + ". vip-manager would never take the VIP. Set trigger-value: " + chosen
                             + " in vip-manager.yml, or give --hostname=" + compared);

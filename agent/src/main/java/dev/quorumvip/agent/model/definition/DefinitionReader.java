@@ -174,8 +174,9 @@ public final class DefinitionReader {
         fields.check(
                 PackedAddresses.pack(addresses).length <= PackedAddresses.MOST_BYTES,
                 "addresses",
-                "the IPv6 addresses do not fit in one datagram, because they differ too much to be compressed. Sort "
-                        + "the addresses by subnet, or split them between two virtual IPs");
+                "a virtual IP's addresses must fit in one datagram between agents, but these IPv6 addresses differ "
+                        + "too much to be compressed. "
+                        + "Sort the addresses by subnet, or split them between two virtual IPs");
         return addresses;
     }
 

@@ -253,7 +253,7 @@ final class FieldReader {
     private NodeId ascending(SortedMap<NodeId, ClusterAddress> before) throws PacketFormatException {
         NodeId voter = node("voter");
         if (!before.isEmpty() && voter.compareTo(before.lastKey()) <= 0) {
-            throw new PacketFormatException("voter " + voter + " is out of order", lastField);
+            throw new PacketFormatException("voter " + voter + " is not listed in ascending ID order", lastField);
         }
         return voter;
     }
@@ -315,7 +315,7 @@ final class FieldReader {
                 .mapToObj(i -> addresses.get(i).ip())
                 .toList();
         if (added.size() != Long.bitCount(mask) || added.size() == addresses.size()) {
-            throw new PacketFormatException("the added addresses are not a proper subset of all addresses", lastField);
+            throw new PacketFormatException("the message marks all addresses, or an unlisted one, as added", lastField);
         }
         return new Message.Amended(revision, added, code(WireCodes.CONFLICT_POLICY));
     }

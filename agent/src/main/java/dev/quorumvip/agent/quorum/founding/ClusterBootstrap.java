@@ -105,13 +105,13 @@ public final class ClusterBootstrap {
     /** Why this node is not in a cluster yet, as a text for users. */
     public String waitingFor() {
         if (state == MembershipState.UNFORMED) {
-            return "waits for an instruction to found or join a cluster (POST /v1/cluster)";
+            return "waits for an instruction to create or join a cluster (POST /v1/cluster)";
         }
         if (state == MembershipState.FORMING) {
             return "waits for a majority of the initial peers";
         }
         return contacts.isEmpty()
-                ? "checks whether a cluster already knows this address"
+                ? "checks whether its address already belongs to a member of a cluster"
                 : "asks " + contacts + " for admission" + (lastAnswer.isEmpty() ? "" : "; last answer: " + lastAnswer);
     }
 
