@@ -61,7 +61,8 @@ final class PoolStatuses {
                 : Word.yes(
                         "Overlap",
                         "this pool overlaps with " + String.join(", ", use.overlapping())
-                                + ". The pool with the smaller range assigns the shared addresses. If the ranges have the same size, both pools assign them");
+                                + ". The pool with the smaller range assigns the overlapping addresses. "
+                                + "If the ranges have the same size, both pools assign them");
     }
 
     private static Word available(PoolUse use) {

@@ -333,8 +333,8 @@ public final class Agent implements AutoCloseable {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (ExecutionException | TimeoutException e) {
-                LOG.warn(
-                        "the cluster did not confirm the release in time: the VIPs will move when this node's session expires");
+                LOG.warn("the cluster did not confirm the release of this node's VIPs in time: "
+                        + "the VIPs will move when this node's session expires");
             }
         }
         residence = null;

@@ -56,12 +56,13 @@ record KernelChecks(HostFiles host) {
         int major = Integer.parseInt(matcher.group(1));
         int minor = Integer.parseInt(matcher.group(2));
         if (major > 5 || (major == 5 && minor >= 18)) {
-            return Finding.ok("kernel", "Linux " + release + " can mark the agent's addresses");
+            return Finding.ok("kernel", "Linux " + release + " can tag the addresses that the agent adds");
         }
         return Finding.warn(
                 "kernel",
                 "Linux " + release
-                        + " cannot mark the agent's addresses. The agent relies on its data directory to find leftover addresses",
+                        + " cannot tag the addresses that the agent adds. "
+                        + "The agent relies on its data directory to find leftover addresses",
                 "use Linux 5.18 or newer");
     }
 
@@ -81,8 +82,8 @@ record KernelChecks(HostFiles host) {
                 ? Finding.ok("nf_tables", "can be loaded")
                 : Finding.warn(
                         "nf_tables",
-                        "not found. Without nftables, the fence relies on address lifetimes, which have a resolution "
-                                + "of one second",
+                        "not found. Without nftables, the kernel stops serving a hung agent's VIPs only when their "
+                                + "address lifetimes expire. These lifetimes are counted in whole seconds",
                         "modprobe nf_tables, or use a kernel with CONFIG_NF_TABLES");
     }
 
@@ -98,7 +99,8 @@ record KernelChecks(HostFiles host) {
         return FALLBACK_CLOCKS.contains(name.get())
                 ? Finding.warn(
                         "clocksource",
-                        name.get() + " is a fallback: the CPU's counter is missing or unstable",
+                        name.get() + " is a fallback clock source. "
+                                + "The kernel uses it when the CPU's counter is missing or unstable",
                         "look for 'clocksource' in dmesg. In a virtual machine, choose the hypervisor's clock")
                 : Finding.ok("clocksource", name.get());
     }

@@ -97,7 +97,7 @@ final class KnownLock {
             return "the key is gone: a check failed, the session ended, or another client deleted the key";
         }
         if (isOurs()) {
-            return "another client wrote a different value to the key";
+            return "another Consul client wrote a different value to the lock's key";
         }
         return entry.get().session().isEmpty()
                 ? "another program released the lock"

@@ -80,7 +80,8 @@ public final class NetlinkChannel implements AutoCloseable {
                     return parsed;
                 }
             }
-            throw new NetlinkException(Errno.EINTR, what, "the table changed in each of " + MAX_DUMPS + " dumps");
+            throw new NetlinkException(
+                    Errno.EINTR, what, "the kernel's list changed during all " + MAX_DUMPS + " attempts to read it");
         } catch (PacketFormatException e) {
             throw new NetlinkException(what, e);
         }

@@ -298,7 +298,8 @@ public final class SessionClient {
         if (lease.doomed() && !lease.validAt(loop.now())) {
             end("a majority of voters closed this session: opening a new session");
         } else if (lease.stuckAt(loop.now())) {
-            end("a voter closed this session, and too few other voters answer: opening a new session");
+            end("a voter closed this session, and the other voters that answer are not a majority: "
+                    + "opening a new session");
         } else {
             renew(liveLeader);
         }

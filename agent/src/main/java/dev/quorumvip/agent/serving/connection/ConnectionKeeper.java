@@ -235,7 +235,7 @@ public final class ConnectionKeeper {
             case COMPLETE -> mailer.send(from, new ListStored(page.list(), page.version()));
             case NO_ROOM ->
                 warn(
-                        "this node has no room to store all connections of the other nodes: after a failover, some "
+                        "the other nodes' connection lists exceed this node's storage limit: after a failover, some "
                                 + "clients will notice the broken connection only when they send data",
                         ListStore.MOST_PAGES + " datagrams are stored");
             case INCOMPLETE -> {}

@@ -399,7 +399,9 @@ public final class AddressKeeper {
         try {
             addresses.list().forEach(address -> there.add(address.place()));
         } catch (IOException e) {
-            LOG.atWarn().setCause(e).log("cannot list addresses: relying on the kernel's notification");
+            LOG.atWarn()
+                    .setCause(e)
+                    .log("cannot list addresses: assuming that the kernel has reported every removed address");
             there.addAll(Binding.addresses(holdings.all()));
             there.removeAll(believedGone);
         }
