@@ -187,7 +187,7 @@ final class SessionOpener {
             LOG.atWarn()
                     .addKeyValue("reason", unseen.get())
                     .log("Health check verification failed: this token cannot see the check. "
-                            + "Consul still ends the session if the check fails");
+                            + "The elector continues, because Consul still ends the session if the check fails");
         }
         toldUnseen = unseen.isPresent();
     }
@@ -252,7 +252,7 @@ final class SessionOpener {
         try {
             if (closed) {
                 throw new ConsulException(
-                        ConsulTrouble.CHECK_MISSING, "the checks were removed because the elector is stopping");
+                        ConsulTrouble.CHECK_MISSING, "the elector is stopping and has removed its checks from Consul");
             }
             consul.register(agent, own);
         } finally {
@@ -274,7 +274,7 @@ final class SessionOpener {
         try {
             pass(agent);
         } catch (ConsulException e) {
-            LOG.atDebug().addKeyValue("reason", e.text()).log("cannot report to the liveness check");
+            LOG.atDebug().addKeyValue("reason", e.text()).log("cannot update the liveness check in Consul");
         }
     }
 

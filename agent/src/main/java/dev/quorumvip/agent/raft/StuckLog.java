@@ -48,7 +48,7 @@ final class StuckLog {
             if (!warned && now - stuckSince > WRITE_MAX.toNanos()) {
                 warned = true;
                 log.warn("the disk cannot be written, and the cluster commits nothing: VIPs stay on their holders and "
-                        + "cannot move");
+                        + "cannot move until you repair the voters' disks");
             }
         }
         return now - behindSince > WRITE_MAX.toNanos();

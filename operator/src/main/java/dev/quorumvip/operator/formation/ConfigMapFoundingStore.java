@@ -110,7 +110,8 @@ public record ConfigMapFoundingStore(KubernetesClient client, String namespace) 
                 .addToLabels("app.kubernetes.io/name", "quorum-vip")
                 .addToAnnotations(
                         "quorumvip.io/about",
-                        "Records the founders of the agents' cluster. Delete this ConfigMap only if that cluster is permanently gone from every node.")
+                        "Records which agents founded the quorum-vip cluster. Delete this ConfigMap only if that "
+                                + "cluster has been permanently removed from all nodes.")
                 .endMetadata()
                 .addToData(FOUNDERS, String.join(",", founding.founders()));
         founding.clusterId().ifPresent(id -> map.addToData(CLUSTER, id));

@@ -54,20 +54,22 @@ public final class RecoveryPlans {
         List<String> warnings = new ArrayList<>();
         peers(members, peer -> !peer.answers())
                 .ifPresent(silent -> warnings.add("make sure that these machines are switched off: " + silent
-                        + ". A machine that is running but unreachable can keep its addresses until "
-                        + "it learns of the recovery. An address can then be on two machines. The new "
+                        + ". A machine that is running but unreachable can keep its virtual IPs until "
+                        + "it is notified of the recovery. A virtual IP can then be on two machines. The new "
                         + "cluster probes each address before using it, but a probe cannot cross a "
                         + "network partition"));
         warnings.add(
                 own.members().isEmpty()
                         ? "this node has no definitions, so the new cluster starts without virtual IPs: run the recovery on another surviving member, or apply a backup afterwards"
-                        : "changes that did not reach this node are lost: 'quorumvip vip list -o yaml' shows the definitions on this node");
+                        : "changes that were not replicated to this node are lost. To see the definitions that the "
+                                + "recovery keeps, run 'quorumvip vip list -o yaml' on this node");
         peers(members, Peer::newer)
                 .ifPresent(newer ->
                         warnings.add("newer definitions are on " + newer + ": run the recovery there instead"));
         vips(own, definition -> definition.conflictPolicy() == ConflictPolicy.REPORT)
                 .ifPresent(vips -> warnings.add(
-                        "because of their conflict policy, these virtual IPs are claimed even if another machine answers the probe: "
+                        "these virtual IPs have 'conflictPolicy: report', so the new cluster binds them even if "
+                                + "another machine already uses their addresses: "
                                 + vips));
         vips(own, VipDefinition::paused)
                 .ifPresent(vips -> warnings.add(

@@ -60,8 +60,8 @@ record TranslationChecks(HostFiles host) {
             return Finding.warn(
                     RULES,
                     "translate " + text(open)
-                            + " without a fence. If a listed address is a VIP, this machine serves the VIP even when "
-                            + "another machine holds it",
+                            + ". The kernel fence does not cover these addresses. If one is a VIP, this machine "
+                            + "serves the VIP even when another machine holds it",
                     "start the agent with the kernel fence. Alternatively, publish "
                             + "the port on all addresses instead of on the VIP");
         }

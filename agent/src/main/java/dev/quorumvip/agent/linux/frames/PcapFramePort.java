@@ -111,7 +111,7 @@ final class PcapFramePort implements FramePort {
         try {
             listener.onFrame(frame);
         } catch (RuntimeException e) {
-            log.atError().setCause(e).addKeyValue("interface", interfaceName).log("the listener failed on a frame");
+            log.atError().setCause(e).addKeyValue("interface", interfaceName).log("cannot process a received frame");
         }
     }
 

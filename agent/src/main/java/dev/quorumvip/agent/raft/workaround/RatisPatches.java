@@ -79,7 +79,7 @@ public final class RatisPatches {
     private static ConsensusFailure missing(String field, Exception cause) {
         return new ConsensusFailure(
                 "cannot install a work-around for a safety problem in Apache Ratis (field " + field + ": " + cause
-                        + "): use the libraries of this release. Also use Java 25, or start Java with "
+                        + "): use the libraries of this release. If Java is newer than version 25, also start it with "
                         + "--enable-final-field-mutation=ALL-UNNAMED",
                 cause);
     }

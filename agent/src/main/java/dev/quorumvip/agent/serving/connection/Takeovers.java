@@ -216,7 +216,7 @@ final class Takeovers {
                 LOG.atInfo()
                         .addKeyValue("address", IpText.of(ip))
                         .addKeyValue("connections", takeover.unlogged)
-                        .log("resetting connections of the former holder");
+                        .log("resetting connections that were open on the VIP's former holder");
                 takeover.unlogged = 0;
             }
         });

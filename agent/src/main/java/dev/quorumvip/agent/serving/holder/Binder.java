@@ -48,7 +48,7 @@ record Binder(
 
     private static final String HELD_UP = "this process was paused while it added or extended the address";
     private static final String NO_GATES =
-            "either another program removed the kernel fence, or this process was paused while it opened the fence";
+            "either another program removed the kernel fence, or this process was paused while it updated the fence";
 
     /** Whether the newest confirmed renewal round is recent enough to bind new addresses. */
     boolean mayBind(SessionLease lease) {
@@ -150,7 +150,7 @@ record Binder(
                     .addKeyValue("vip", next.vip().vip())
                     .addKeyValue("address", IpText.of(address.ip()))
                     .addKeyValue("reason", why.getMessage())
-                    .log("cannot bind an address that was added to the VIP: serving the VIP without that address");
+                    .log("cannot bind a new address of the VIP: this node still serves the VIP's other addresses");
         });
         if (!refused.isEmpty()) {
             listener.cannotAdd(next.vip(), ips(refused.keySet()));
@@ -229,7 +229,7 @@ record Binder(
             return open;
         } catch (IOException e) {
             LOG.atError().addKeyValue("vip", names(all)).setCause(e).log("cannot open the kernel fence");
-            giveBack(all, "the kernel fence could not be opened for the VIP");
+            giveBack(all, "the kernel fence could not be set to allow the VIP's traffic");
             return true;
         }
     }
@@ -281,8 +281,9 @@ record Binder(
             LOG.atError()
                     .addKeyValue("vip", names(some))
                     .setCause(e)
-                    .log("cannot keep the VIP without a quorum, because the kernel fence cannot be removed");
-            letGo(some, "the kernel fence could not be removed for the VIP");
+                    .log("cannot keep the VIP without a quorum: the kernel fence blocks the VIP after the lease ends, "
+                            + "and the fence cannot be removed");
+            letGo(some, "the VIP could not be exempted from the kernel fence");
             return;
         }
         some.forEach(h -> holdings.kept(h, true));

@@ -77,7 +77,7 @@ public final class HookRunner implements AutoCloseable {
             LOG.atInfo()
                     .addKeyValue("vip", call.vip())
                     .addKeyValue("state", turn.next.state())
-                    .log("skipped a hook, because the state changed again while the previous hook was still running");
+                    .log("skipped a hook, because the VIP's state changed again before the previous hook finished");
         }
         turn.next = call;
         if (turn.running == null) {
@@ -139,8 +139,8 @@ public final class HookRunner implements AutoCloseable {
                 .addKeyValue("reason", reason)
                 .log(well ? "a hook has run" : "a hook has failed");
         if (!well) {
-            String cause = "a hook of " + call.vip() + " has failed: " + command.getFirst() + " for " + call.state()
-                    + ": " + reason;
+            String cause = "a hook of " + call.vip() + " has failed: " + command.getFirst() + " for state "
+                    + call.state() + ": " + reason;
             findings.raise(
                     key(call.vip()),
                     Finding.of(

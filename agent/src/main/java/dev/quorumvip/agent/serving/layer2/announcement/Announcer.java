@@ -101,7 +101,7 @@ public final class Announcer implements Advertiser, AutoCloseable {
             } catch (FramePortException e) {
                 LOG.atDebug()
                         .addKeyValue("reason", e.getMessage())
-                        .log("cannot set the packet filter: the agent will reopen the interface when needed");
+                        .log("cannot set the packet capture filter: the agent will reopen the interface on next use");
                 forget(each.getKey());
             }
         }
