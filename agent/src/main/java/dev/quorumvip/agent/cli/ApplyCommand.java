@@ -96,7 +96,8 @@ final class ApplyCommand extends PrintingCommand {
             }
             if (!plan.sharingAnAddress().isEmpty()) {
                 throw new CommandFailedException("nothing was changed: " + String.join(", ", plan.sharingAnAddress())
-                        + " share an address, and the agent is too old to change them together. Upgrade the agent");
+                        + " share an address, and the agent is too old to change these virtual IPs in one step. "
+                        + "Upgrade the agent");
             }
         }
         return warnings;

@@ -98,8 +98,8 @@ final class VipSetOptions {
             names = "--failover-profile",
             paramLabel = "PROFILE",
             description = "The failover profile that the virtual IP requires: fast, balanced or conservative. Only "
-                    + "nodes with this profile can hold the virtual IP. The command fails if the agent that it "
-                    + "calls has a different profile. The option does not change the agents' timing.")
+                    + "nodes with this profile can hold the virtual IP. The agent that receives this command "
+                    + "must also have this profile. The option does not change the agents' timing.")
     private @Nullable String failoverProfile;
 
     @Option(

@@ -34,7 +34,7 @@ record VoteWait(AgentClient agent, String idOrName) {
         }
         if (isNeeded(status)) {
             return Optional.of("WARNING  the cluster has no quorum without " + idOrName
-                    + ". Only a member that is running and not drained can take over the vote. The takeover also "
+                    + ". Only a running member that is not drained can replace it as a voter. Replacing a voter also "
                     + "requires version 0.3.0 or later on all members");
         }
         return Optional.ofNullable(status.failureTolerance())

@@ -126,7 +126,7 @@ public record FormationPlanner(int foundersWanted) {
                     .toList();
             return steps.isEmpty()
                     ? List.of(new FormationStep.Wait("the founders " + founders
-                            + " have already been told to found the cluster, or cannot be reached"))
+                            + " are unreachable, or have already been told to create the cluster"))
                     : steps;
         }
         if (agents.isEmpty()) {

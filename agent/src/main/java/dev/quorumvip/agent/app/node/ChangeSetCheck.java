@@ -68,7 +68,8 @@ final class ChangeSetCheck {
                 new ConflictException(
                         vip + ".owner",
                         ProblemReason.OWNED,
-                        "the virtual IP belongs to an owner: make the change through the owner, or use 'vip set --take-over'");
+                        "the virtual IP belongs to an owner, such as a VirtualIP in Kubernetes: make the change "
+                                + "through the owner, or use 'vip set --take-over'");
             default ->
                 new ConflictException(
                         vip + ".address",

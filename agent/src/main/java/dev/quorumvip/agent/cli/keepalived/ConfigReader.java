@@ -162,7 +162,7 @@ final class ConfigReader {
                     place,
                     Words.split(condition.group(), "").stream().map(Word::text).toList(),
                     false);
-            skipped.explain("this line is for another machine. To import that machine too, add NAME=" + file);
+            skipped.explain("this line is for another machine. To import it, add the argument NAME=" + file);
             notes.leftOut(skipped, machine);
         }
     }
@@ -213,7 +213,7 @@ final class ConfigReader {
         if (files.isEmpty()) {
             notes.add(place, "include", "no file on this machine matches " + pattern);
         } else if (pattern.startsWith("/") && machines.size() > 1) {
-            notes.add(place, "include", pattern + " was read from the local disk and used for " + machine);
+            notes.add(place, "include", pattern + " was read from the local disk for the configuration of " + machine);
         }
         for (Path file : files) {
             read(file, depth + 1);

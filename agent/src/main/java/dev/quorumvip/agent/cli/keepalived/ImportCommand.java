@@ -33,8 +33,8 @@ public final class ImportCommand implements Callable<Integer> {
             paramLabel = "[NAME=]FILE",
             arity = "1..*",
             description = "The keepalived.conf of each machine. NAME is the node name of the machine that the file "
-                    + "comes from. The default NAME is the name of the local machine. If you give several files, a "
-                    + "machine can hold only the virtual IPs of the VRRP instances in its own file.")
+                    + "comes from. The default NAME is the name of the local machine. If you give several files, "
+                    + "each virtual IP is restricted to the machines whose files define it.")
     private List<String> files = List.of();
 
     @Option(
@@ -74,7 +74,7 @@ public final class ImportCommand implements Callable<Integer> {
             if (named.put(name, Path.of(hasName ? given.substring(equals + 1) : given)) != null) {
                 throw new ParameterException(
                         spec.commandLine(),
-                        "two files belong to " + name + ": give each machine's name, as in a=" + given);
+                        "two files belong to " + name + ": give each file its own node name, such as a=" + given);
             }
         }
         return named;

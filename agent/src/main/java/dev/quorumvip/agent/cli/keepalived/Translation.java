@@ -50,7 +50,7 @@ final class Translation {
             notes.add(
                     vip.at,
                     vip.at.word(1) + " is renamed to " + name
-                            + ", because that instance has the same address and was imported first");
+                            + ", because an instance with the same address was already imported under that name");
         }
         if (vips.computeIfAbsent(name, first -> new LinkedHashMap<>()).putIfAbsent(machine, vip) != null) {
             notes.warn(
@@ -119,8 +119,8 @@ final class Translation {
             notes.add(
                     first.at,
                     name + " is on " + String.join(" and ", devices)
-                            + ". Each address is added to the interface in its subnet. Every machine needs an "
-                            + "interface in that subnet");
+                            + ". Each address is added to the interface that is in the same subnet. Every "
+                            + "machine needs such an interface");
         }
     }
 
@@ -146,8 +146,8 @@ final class Translation {
                         vip.at,
                         "the priority of " + name + " on " + machine + " ranges from " + vip.worstPriority() + " to "
                                 + vip.bestPriority()
-                                + ". keepalived limits priorities to the range from 1 to 254, but quorum-vip does "
-                                + "not. Machines with equal priorities in keepalived can therefore have different "
+                                + ". keepalived clamps priorities to the range 1 to 254, but quorum-vip does not. "
+                                + "Machines that tie at 1 or 254 in keepalived can therefore have different "
                                 + "priorities in quorum-vip");
             }
         });
@@ -210,7 +210,8 @@ final class Translation {
             if (kind.equals("notify") && !before.equals("INSTANCE " + name)) {
                 notes.add(
                         line,
-                        "the program's first arguments are now 'INSTANCE " + name + "' instead of '" + before + "'");
+                        "the notify script's first arguments are now 'INSTANCE " + name + "' instead of '" + before
+                                + "'");
             }
         });
         return programs;

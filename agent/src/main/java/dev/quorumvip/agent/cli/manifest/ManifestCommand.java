@@ -113,7 +113,7 @@ public final class ManifestCommand implements Runnable {
                 problems.warn(
                         "--peers",
                         "the virtual IP is served only when a majority of these machines run their agents. A "
-                                + "machine's agent does not start until you run 'kubeadm join' there. See "
+                                + "machine starts its agent only after you run 'kubeadm join' on that machine. See "
                                 + "docs/CONTROL-PLANE.md");
             }
             warnWithoutTls(problems);

@@ -142,7 +142,7 @@ public final class ElectConfigLoader {
             reader.problem(
                     VipManagerFile.DCS_TYPE,
                     file.source(VipManagerFile.DCS_TYPE),
-                    (type.isEmpty() ? "is missing, so vip-manager uses etcd" : "is '" + type + "'")
+                    (type.isEmpty() ? "is missing, and vip-manager's default is etcd" : "is '" + type + "'")
                             + ": only consul is supported");
         }
     }

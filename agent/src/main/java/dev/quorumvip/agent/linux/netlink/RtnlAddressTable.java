@@ -153,7 +153,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
         Duration lifetime = AddressTable.wholeSeconds(validLifetime);
         List<NetlinkChannel.Change> corrections =
                 precedence.corrections(AddressMessage.list(channel), Set.copyOf(all), lifetime);
-        throwAny(channel.changeAll(corrections, number -> "order a VIP after the machine's own addresses"));
+        throwAny(channel.changeAll(corrections, number -> "move a VIP to the end of the address list"));
         return !corrections.isEmpty();
     }
 
