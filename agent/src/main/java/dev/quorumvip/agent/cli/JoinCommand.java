@@ -93,7 +93,8 @@ final class JoinCommand extends PrintingCommand {
             Optional<String> refusal = admission.refusal();
             if (refusal.isPresent() && undo.run()) {
                 throw new CommandFailedException(
-                        refusal.get() + ".\nThe agent was stopped and its files restored. Run 'quorumvip join' again.");
+                        refusal.get() + ".\nThe agent was stopped and its previous files were restored. "
+                                + "Run 'quorumvip join' again.");
             }
             print("Testing the cluster port in both directions ...");
             Optional<FailureTolerance> tolerance = admission.await();

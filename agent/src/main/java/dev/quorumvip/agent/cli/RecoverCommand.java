@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:The recovery succeeded. With --dry-run, a recovery is possible.",
+            "0:The recovery succeeded, or --dry-run found that a recovery is possible.",
             "1:The recovery was refused, was cancelled or failed.",
             "2:The command line is invalid, or --yes is required because there is no terminal."
         })
@@ -147,7 +147,8 @@ final class RecoverCommand extends PrintingCommand {
                     "nothing was changed: there is no terminal for the confirmation. Add --yes to skip the confirmation");
         }
         if (!asking.agrees(
-                "The machines that do not answer must be switched off. Recover the cluster on this machine?")) {
+                "Continue only if every machine that does not answer is switched off. "
+                        + "Recover the cluster on this machine?")) {
             throw new CommandFailedException("nothing was changed");
         }
     }

@@ -38,7 +38,7 @@ public final class Errno {
                 }
             }
         } catch (IllegalAccessException e) {
-            throw new IllegalStateException("a class may read its own constants", e);
+            throw new IllegalStateException("cannot read the errno constants", e);
         }
         return "errno " + errno;
     }

@@ -186,8 +186,8 @@ public final class SecretKeeper extends Loop {
         String key = operator.get(AGENTS_KEY);
         if (certificate == null || key == null) {
             throw new KubernetesClientException(
-                    "the agents' certificate is missing, and the operator's TLS Secret has no copy. Delete the operator's"
-                            + " TLS Secret too, so that both Secrets are recreated");
+                    "the agents' TLS Secret is missing, and the operator's TLS Secret has no copy of their "
+                            + "certificate. Delete the operator's TLS Secret too, so that both Secrets are recreated");
         }
         return Map.of(CERTIFICATE, certificate, KEY, key, AUTHORITIES, operator.getOrDefault(AUTHORITIES, ""));
     }

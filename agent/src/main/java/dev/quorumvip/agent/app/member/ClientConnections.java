@@ -154,7 +154,7 @@ final class ClientConnections {
                     parts.clock(),
                     e -> LOG.atError()
                             .setCause(e)
-                            .log("connections are no longer reset when a VIP moves: restart the agent"),
+                            .log("the agent can no longer reset connections when a VIP moves: restart the agent"),
                     work -> Thread.ofPlatform().daemon().unstarted(work));
             this.keeper = new ConnectionKeeper(parts.address(), loop, kernel, this);
             this.heldChanged = parts.loop().signal(this::passHeld);

@@ -131,8 +131,8 @@ public final class OtherAgents {
         if (!waiting.isEmpty()) {
             LOG.atInfo()
                     .addKeyValue("address", waiting.keySet())
-                    .log("waiting to see whether the listed addresses expire. If they do not, they belong to another "
-                            + "running agent");
+                    .log("waiting for possible leftover addresses to expire. An address that does not expire belongs "
+                            + "to another running agent");
         }
         // The kernel rounds a remaining lifetime up.
         long polls = FencePlan.offWithin(longest).dividedBy(POLL) + 1;

@@ -100,7 +100,7 @@ final class InstanceReader {
             }
         }
         if (line.reasons().isEmpty()) {
-            line.explain("the address is bound without a label, a scope or other options");
+            line.explain("the address is imported, but its label, scope and other options are not");
         }
     }
 
@@ -121,7 +121,7 @@ final class InstanceReader {
             if (taken.add(address.key())) {
                 return vip.addresses.add(address);
             }
-            line.explain("an earlier line has this address");
+            line.explain("this address is a duplicate, and is imported only once");
         } catch (VipAddressException e) {
             line.explain("is not imported");
             notes.warn(line, "cannot be a virtual IP: " + e.getMessage());
@@ -186,7 +186,7 @@ final class InstanceReader {
             if (startsAsMaster) {
                 delay.explain(ignored);
             } else if (strict || preemption.containsValue("never")) {
-                delay.explain("keepalived ignores this setting with nopreempt, and in strict mode");
+                delay.explain("keepalived ignores this setting if either nopreempt or strict mode is on");
             } else {
                 numbers.seconds(delay, Duration.ofMillis(100), Duration.ofHours(24))
                         .ifPresent(time -> {
@@ -209,8 +209,8 @@ final class InstanceReader {
     private boolean isStrict(Directive instance) {
         Optional<Directive> line = instance.last("strict_mode").or(() -> globals.last("vrrp_strict"));
         line.ifPresent(
-                strict -> strict.explain("only the effect of strict mode on preemption is imported. In quorum-vip, "
-                        + "the holder always accepts traffic for the addresses"));
+                strict -> strict.explain("the import uses strict mode only to choose the preemption mode. In "
+                        + "quorum-vip, the holder always accepts traffic for the addresses"));
         return line.map(strict -> ScalarText.truth(strict.word(1)).orElse(true)).orElse(false);
     }
 
@@ -258,7 +258,8 @@ final class InstanceReader {
                     route.explain("a gateway has no options");
                     notes.add(
                             route,
-                            "this router becomes the gateway for the virtual IP only. The machine's other traffic keeps its routes");
+                            "this route's gateway is used only for traffic from the virtual IP. The machine's other "
+                                    + "traffic keeps its routes");
                 } else {
                     route.explain(Counterparts.ROUTES);
                 }

@@ -258,7 +258,7 @@ public final class EligibilityReporter {
         LOG.atInfo()
                 .addKeyValue("vip", now.stream().sorted().limit(SHOWN).collect(Collectors.joining(" ")))
                 .addKeyValue("vips", now.size())
-                .log("VIPs whose interface is missing or unusable on this node");
+                .log("the list of VIPs that have no usable interface on this node has changed");
         nowhere = now;
         return true;
     }

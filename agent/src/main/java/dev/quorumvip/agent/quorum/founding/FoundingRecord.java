@@ -29,7 +29,8 @@ public record FoundingRecord(Optional<Ballot> promised, Optional<AcceptedFounder
         if (accepted.isPresent()
                 && promised.filter(p -> p.compareTo(accepted.orElseThrow().ballot()) >= 0)
                         .isEmpty()) {
-            throw new IllegalArgumentException("accepted " + accepted + " without having promised its ballot");
+            throw new IllegalArgumentException(
+                    "the accepted proposal " + accepted + " has a ballot that this node has not promised");
         }
     }
 

@@ -59,7 +59,7 @@ final class AddressOrder {
         lookedAt = clock.nanos();
         List<Binding> all = holdings.all();
         if (correct(all) && !binder.mayTouch(lease)) {
-            binder.letGo(all, "this process was paused while it corrected the order of addresses");
+            binder.letGo(all, "this process was paused while it reordered the interface's addresses");
         }
     }
 
@@ -68,7 +68,10 @@ final class AddressOrder {
         try {
             return addresses.keepBehindOwn(Binding.addresses(all), plan.lifetime());
         } catch (IOException e) {
-            LOG.atWarn().setCause(e).log("connections of this machine may use a VIP as their source address");
+            LOG.atWarn()
+                    .setCause(e)
+                    .log("cannot reorder the interface's addresses: outgoing connections might use a VIP as their "
+                            + "source address");
             return true;
         }
     }
