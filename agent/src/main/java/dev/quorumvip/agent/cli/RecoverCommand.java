@@ -146,9 +146,8 @@ final class RecoverCommand extends PrintingCommand {
             throw CommandFailedException.usage(
                     "nothing was changed: there is no terminal for the confirmation. Add --yes to skip the confirmation");
         }
-        if (!asking.agrees(
-                "Continue only if every machine that does not answer is switched off. "
-                        + "Recover the cluster on this machine?")) {
+        if (!asking.agrees("Continue only if every machine that does not answer is switched off. "
+                + "Recover the cluster on this machine?")) {
             throw new CommandFailedException("nothing was changed");
         }
     }

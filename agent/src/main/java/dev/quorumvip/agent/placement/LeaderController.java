@@ -294,9 +294,8 @@ public final class LeaderController implements SessionExpiry.Listener {
             LOG.atWarn()
                     .addKeyValue("node", reply.session().node())
                     .addKeyValue("voter", voter)
-                    .log(
-                            "this leader gets no renewals from a node: transferring leadership to a voter "
-                                    + "that receives the node's lease renewals");
+                    .log("this leader gets no renewals from a node: transferring leadership to a voter "
+                            + "that receives the node's lease renewals");
             // If leadership comes back soon, that voter was no better.
             successors.passOver(voter, loop.now());
             membership.transferLeadership(voter);

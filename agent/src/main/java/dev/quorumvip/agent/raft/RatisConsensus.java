@@ -214,7 +214,7 @@ public final class RatisConsensus implements Consensus {
         NodeId leader = leadership().leader();
         try {
             if (timeouts.startElection()) {
-                log.atInfo().addKeyValue("leader", leader).log("no Raft leader heartbeat: starting an election");
+                log.atInfo().addKeyValue("leader", leader).log("the leader is silent: asking the others for votes");
             }
         } finally {
             startsElection.set(false);

@@ -66,9 +66,8 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())
                     .addKeyValue("promise_ms", fence.plan.promise().toMillis())
-                    .log(
-                            "the kernel fence cannot be armed: failover takes longer, and containers behind DNAT "
-                                    + "may still answer for a VIP that this node no longer holds");
+                    .log("the kernel fence cannot be armed: failover takes longer, and containers behind DNAT "
+                            + "may still answer for a VIP that this node no longer holds");
             return fence;
         }
     }
@@ -112,16 +111,16 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
         return List.of(
                 new FenceLayer("timer", true, "the agent removes the address when the lease expires"),
                 gap.map(gap -> new FenceLayer("nftables", false, gap))
-                        .orElseGet(
-                                () -> new FenceLayer(
-                                        "nftables",
-                                        true,
-                                        "the kernel drops the address's traffic after the lease expires, "
-                                                + "even if the agent is dead or stopped")),
+                        .orElseGet(() -> new FenceLayer(
+                                "nftables",
+                                true,
+                                "the kernel drops the address's traffic after the lease expires, "
+                                        + "even if the agent is dead or stopped")),
                 new FenceLayer(
                         "address-lifetime",
                         true,
-                        "the kernel removes the address between " + plan.lifetime().toMillis() + " and "
+                        "the kernel removes the address between "
+                                + plan.lifetime().toMillis() + " and "
                                 + FencePlan.offWithin(plan.lifetime()).toMillis()
                                 + " ms after the last renewal, even if the agent is dead or stopped"),
                 new FenceLayer("start", true, "the agent removes leftover addresses at startup"));

@@ -36,9 +36,8 @@ final class SecretWatch implements AutoCloseable {
                 if (!now.equals(known)) {
                     known = now;
                     changed.accept(now);
-                    LOG.info(
-                            "the cluster secret file has a new secret: both secrets are accepted, old and new, "
-                                    + "until this agent is restarted");
+                    LOG.info("the cluster secret file has a new secret: both secrets are accepted, old and new, "
+                            + "until this agent is restarted");
                 }
             }
         } catch (InterruptedException e) {

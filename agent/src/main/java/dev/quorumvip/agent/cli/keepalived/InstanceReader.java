@@ -208,9 +208,8 @@ final class InstanceReader {
 
     private boolean isStrict(Directive instance) {
         Optional<Directive> line = instance.last("strict_mode").or(() -> globals.last("vrrp_strict"));
-        line.ifPresent(
-                strict -> strict.explain("the import uses strict mode only to choose the preemption mode. In "
-                        + "quorum-vip, the holder always accepts traffic for the addresses"));
+        line.ifPresent(strict -> strict.explain("the import uses strict mode only to choose the preemption mode. In "
+                + "quorum-vip, the holder always accepts traffic for the addresses"));
         return line.map(strict -> ScalarText.truth(strict.word(1)).orElse(true)).orElse(false);
     }
 

@@ -202,9 +202,8 @@ final class Trackers {
                 || quorum.filter(line -> !line.word(1).equals("1")).isPresent()
                 || !definition.all("quorum_max", "full_command", "param_match").isEmpty()) {
             tracker.line()
-                    .explain(
-                            "not imported: the import supports vrrp_track_process only with a plain process name. "
-                                    + "Write a health check with pgrep");
+                    .explain("not imported: the import supports vrrp_track_process only with a plain process name. "
+                            + "Write a health check with pgrep");
             return Optional.empty();
         }
         quorum.ifPresent(line -> line.translated(0, 2));
