@@ -125,7 +125,7 @@ final class MachineReader {
         List<Tracking> members = new ArrayList<>();
         for (Directive list : group.all("group")) {
             for (Directive line : list.block()) {
-                line.explain("the instance was not imported, or belongs to another group");
+                line.explain("this VRRP instance was not imported, or is already in another sync group");
                 for (int i = 0; i < line.words().size(); i++) {
                     Tracking member = instances.remove(line.word(i));
                     if (member != null) {
