@@ -30,10 +30,11 @@ record CommandLines(String name, List<String> program, List<List<String>> comman
             List.of("Quorum", "status"),
             List.of("web", "vip", "list"),
             List.of("n1", "members", "list"),
+            // Only a voter has events, and a drain can make any voter a spare.
+            List.of("", "events"),
             List.of("", "node", "drain", "n4"),
             List.of("", "node", "undrain", "n4"),
             List.of("", "health"),
-            List.of("", "events"),
             List.of("", "vip", "move", "web", "--to", "n2"));
 
     /** The release's own. */
