@@ -210,9 +210,9 @@ final class NodeDirectory {
         if (!config.awaitFounding()
                 && told.filter(before -> !agrees(config, before)).isPresent()) {
             throw new AgentStartException(
-                    "this node was told earlier to create or join a cluster (POST /v1/cluster), and the configuration "
-                            + "conflicts with that request: start the agent with --await-founding, or empty its data "
-                            + "directory");
+                    "this node has a pending request to create or join a cluster (POST /v1/cluster) that does not "
+                            + "match --initial-peers or --join. To keep the request, start the agent with "
+                            + "--await-founding instead. To discard the request, empty its data directory");
         }
     }
 
