@@ -102,11 +102,8 @@ final class FootprintRun {
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < starts; i++) {
             long began = System.nanoTime();
-            Command.Outcome outcome = node.namespace().attempt(command, READY);
+            Command.run(node.namespace().inside(command));
             millis.add((System.nanoTime() - began) / 1e6);
-            if (outcome.exitCode() != 0) {
-                throw new IllegalStateException("'status' failed on " + node + ":\n" + outcome.output());
-            }
         }
         return millis;
     }
