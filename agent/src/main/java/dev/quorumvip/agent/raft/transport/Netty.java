@@ -23,7 +23,7 @@ final class Netty {
     static final int MESSAGE_BYTES_MAX = 2 << 20;
 
     /** A fixed HTTP/2 window. By default gRPC sends pings to tune it. */
-    static final int WINDOW_BYTES = 1 << 20;
+    private static final int WINDOW_BYTES = 1 << 20;
 
     /** For the TLS handshake and the HTTP/2 preface together. */
     static final Duration HANDSHAKE = Duration.ofSeconds(5);
