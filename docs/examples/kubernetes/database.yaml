@@ -1,4 +1,4 @@
-# Follows the primary of a Patroni cluster on the nodes' own network. ../patroni says what happens when.
+# Follows the primary of a Patroni cluster that uses the host network. ../patroni/README.md explains the timing.
 apiVersion: quorumvip.io/v1alpha1
 kind: VirtualIP
 metadata:

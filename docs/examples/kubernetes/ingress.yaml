@@ -1,5 +1,5 @@
-# The front door of an ingress controller that runs on some nodes with hostNetwork: IPv4 and IPv6 on the same node, which must
-# have the label and answer for itself.
+# IPv4 and IPv6 addresses for an ingress controller that runs with hostNetwork. Both addresses stay on one node. That node
+# must have the label and pass the health check.
 apiVersion: quorumvip.io/v1alpha1
 kind: VirtualIP
 metadata:

@@ -1,4 +1,4 @@
-# On node-a while that is well. After it was away it takes the address back when it has been well for half a minute.
+# Prefers node-a. After a failure, the address returns when node-a has been available for 30 s.
 apiVersion: quorumvip.io/v1alpha1
 kind: VirtualIP
 metadata:
@@ -12,6 +12,6 @@ spec:
   preemption:
     policy: Delayed
     delay: 30s
-  # Not accepted where the agents run another timing.
+  # The VirtualIP is not accepted if the agents use a different failover profile.
   failover:
     profile: Balanced

@@ -1,4 +1,4 @@
-# Addresses for Services, and a Service that is given one of them.
+# A pool of addresses, and a Service that receives one of them.
 apiVersion: quorumvip.io/v1alpha1
 kind: VirtualIPPool
 metadata:
@@ -14,7 +14,7 @@ metadata:
 spec:
   type: LoadBalancer
   loadBalancerClass: quorumvip.io/vip
-  externalTrafficPolicy: Local # only nodes with a Pod of it are given the address, and clients' addresses are seen
+  externalTrafficPolicy: Local # keeps the address on nodes with a Pod, and preserves client IP addresses
   selector: {app: web}
   ports:
     - port: 80

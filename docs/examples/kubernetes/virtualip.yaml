@@ -1,4 +1,4 @@
-# The smallest there is: one address, on any node.
+# A minimal VirtualIP: one address, on any node.
 apiVersion: quorumvip.io/v1alpha1
 kind: VirtualIP
 metadata:

@@ -1,4 +1,4 @@
-# A VIP that is where Patroni's primary is: quorumvip vip set db --file vip.yaml
+# A VIP that follows Patroni's primary. Apply it with: quorumvip vip set db --file vip.yaml
 address: 192.0.2.7/24
 healthChecks:
   - name: primary
