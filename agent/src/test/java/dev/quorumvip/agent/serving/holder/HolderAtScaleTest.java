@@ -33,7 +33,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -258,8 +257,8 @@ class HolderAtScaleTest {
     private void awaitAllHeard(Announcer announcer, int many) throws InterruptedException {
         long patience = System.nanoTime() + millis(10_000);
         while (heard.size() < many && System.nanoTime() - patience < 0) {
-            OptionalLong next = announcer.tick();
-            long wait = next.orElseThrow() - System.nanoTime();
+            // Nothing is due once all are sent, but the far end may still be reading them.
+            long wait = announcer.tick().orElse(patience) - System.nanoTime();
             if (wait > 0) {
                 Thread.sleep(Duration.ofNanos(Math.min(wait, millis(1))));
             }
