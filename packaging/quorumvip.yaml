@@ -4,14 +4,14 @@
 # variables in /etc/quorumvip/quorumvip.env, which override this file.
 data-dir: /var/lib/quorumvip
 
-# Without 'init' and 'join': the addresses of an odd number of machines that create the cluster together, this one included.
+# If you do not use 'init' and 'join', list an odd number of machines that create the cluster, including this one.
 #initial-peers: [192.0.2.11:8800, 192.0.2.12:8800, 192.0.2.13:8800]
 
 # The interface that virtual IPs are bound to: 'auto' is the one with this machine's cluster address.
 iface: auto
 
 # The same file on all machines: head -c 32 /dev/urandom | base64 > /etc/quorumvip/cluster.secret
-# Readable by the user quorumvip alone: chown quorumvip: and chmod 0600.
+# Only the user quorumvip may read it: run chown quorumvip: and chmod 0600.
 cluster-secret-file: /etc/quorumvip/cluster.secret
 
 # How soon a dead machine's virtual IPs move: fast, balanced or conservative.

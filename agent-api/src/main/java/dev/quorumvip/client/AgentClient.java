@@ -41,8 +41,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AgentClient implements AutoCloseable {
     private static final byte[] NOTHING = {};
-    private static final String UNTIL_A_MAJORITY_IS_BACK =
-            "; nothing can be changed until a majority of the voters is back";
 
     private final Endpoint endpoint;
     private final Duration timeout;
@@ -288,10 +286,16 @@ public final class AgentClient implements AutoCloseable {
             // Agents give this reason also where a majority lives: a spare that is asked for events, a node that
             // starts.
             case NO_QUORUM ->
-                where + said.detail() + (said.detail().contains("majority") ? UNTIL_A_MAJORITY_IS_BACK : "");
+                where + said.detail() + (said.detail().contains("majority") ? withoutMajority(said.detail()) : "");
             case BUSY -> where + said.detail() + " in a second";
             default -> where + said.detail();
         };
+    }
+
+    private static String withoutMajority(String detail) {
+        return detail.contains("may still take effect")
+                ? ". Check the result when a majority is back"
+                : ". Changes are possible again when a majority is back";
     }
 
     private AgentCallException unreachable(String why) {

@@ -240,8 +240,8 @@ public final class TlsIdentity implements AutoCloseable {
         if (!isValid(next, now) && isValid(versions.newest.credentials(), now)) {
             throw new TlsFilesException(
                     TlsFilesException.Part.CERTIFICATE,
-                    files.certificate() + " is valid only from " + next.begins() + " to " + next.expires()
-                            + ". The current certificate is still valid and stays in use");
+                    files.certificate() + " is not valid now. It is valid only from " + next.begins() + " to "
+                            + next.expires());
         }
     }
 

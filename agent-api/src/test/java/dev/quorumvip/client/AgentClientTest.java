@@ -61,6 +61,18 @@ class AgentClientTest {
     }
 
     @Test
+    void aChangeThatMayStillTakeEffectIsNotCalledImpossible() {
+        String detail = "no majority answered; the change may still take effect";
+        answer(
+                503,
+                "application/problem+json",
+                STALE.replace("CONFLICT", "NO_QUORUM").replace("there is a newer one", detail));
+
+        assertThat(failure(() -> client.post("/v1/rebalance")))
+                .hasMessageEndingWith(detail + ". Check the result when a majority is back");
+    }
+
+    @Test
     void aReasonOfANewerAgentIsUnrecognisedAndNoFailure() {
         answer(503, "application/problem+json", STALE.replace("CONFLICT", "MOON_PHASE"));
 

@@ -217,7 +217,7 @@ class TlsIdentityTest {
 
         identity.look();
         identity.look();
-        assertThat(told).singleElement().asString().contains("is still valid and stays in use");
+        assertThat(told).singleElement().asString().contains("is not valid now. It is valid only from");
 
         now = now.plus(Duration.ofHours(3));
         identity.look();

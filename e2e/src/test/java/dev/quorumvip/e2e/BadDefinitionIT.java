@@ -121,7 +121,7 @@ class BadDefinitionIT extends SharedClusterFixture {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --priority n1=1001                 | priorities.n1: 'priorities.n1' is 1001, but must be 0 to 1000
+            --priority n1=1001                 | error: 'priorities.n1' is 1001, but must be 0 to 1000
             --preempt often                    | preemption.delay: 'often' is not a duration
             --interface a/b                    | interface: the interface must be a Linux interface name
             --check db=tcp://127.0.0.1:70000   | 65535

@@ -79,7 +79,7 @@ class ClusterPortLimitsIT extends ClusterFixture {
         assertThat(rest(node(1)).putVip(cidr()).status()).isEqualTo(202);
         assertThat(cluster.agent(node(1)).output().lines())
                 .noneMatch(line -> line.contains("Exception") || line.contains(" ERROR "))
-                .filteredOn(line -> line.contains("refused a client of the cluster port"))
+                .filteredOn(line -> line.contains("refused a connection to the cluster port"))
                 .hasSizeBetween(1, 1 + (int) took.toMinutes())
                 .first()
                 .asString()

@@ -86,8 +86,7 @@ class KeepIT extends SharedClusterFixture {
         assertThat(rest(holder).metric("quorumvip_vip_kept_without_quorum", "vip=\"kept\""))
                 .isEqualTo(1.0);
         assertThat(cluster.cli(holder, "status").output()).contains("kept by this node, without a quorum");
-        assertThat(Files.readString(cluster.log(holder)))
-                .contains("no majority of the voters answers: keeping the VIP");
+        assertThat(Files.readString(cluster.log(holder))).contains("this node has no quorum, but keeps the VIP");
         Node other = allBut(holder).getFirst();
         assertThat(keptIn(rest(other).status()).path("keptWithoutQuorum").asBoolean())
                 .isFalse();

@@ -125,7 +125,7 @@ class KubernetesQuorumIT extends KubernetesFixture {
         awaitCondition(NAME, ConditionType.QUORUM_AVAILABLE, "False QuorumLost", SOON);
         requestRecovery(lost);
 
-        awaitEvent("Recovered", "recovered on " + survivor);
+        awaitEvent("Recovered", "recovered on node " + survivor);
         assertThat(awaitServed(Instant.now(), READY)).isEqualTo(survivor);
         awaitReadyOn(NAME, survivor, READY);
 

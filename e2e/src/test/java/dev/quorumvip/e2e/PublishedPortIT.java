@@ -217,13 +217,14 @@ class PublishedPortIT extends ClusterFixture {
                         + nft(member, "list", "table", "ip6", "quorumvip_8800").output());
         assertThat(cluster.cli(member, "clear")).matches(Command.Outcome::succeeded);
         assertThat(cluster.cli(member, "doctor").output())
-                .containsPattern("WARN +NAT rules +translate .*" + VIP + " \\(table ip docker, chain published");
+                .containsPattern("WARN +NAT rules +this machine has NAT rules for .*" + VIP
+                        + " \\(table ip docker, chain published");
         List<Flow> flows = List.of(PublishedService.pinnedFlow(member, Kind.NEW_UDP, VIP, NAMED_PORT));
         awaitServedBy(member, ask(network.observer(), flows));
 
         assertThat(nft(member, "-f", saved.toString())).matches(Command.Outcome::succeeded, "a saved ruleset loads");
         awaitSilent(member);
-        assertThat(cluster.cli(member, "doctor").output()).containsPattern("OK +NAT rules +are fenced");
+        assertThat(cluster.cli(member, "doctor").output()).containsPattern("OK +NAT rules +the kernel fence covers");
         Fault.TERMINATE.mend(cluster, member);
         awaitAllReady();
     }

@@ -54,8 +54,11 @@ class ReloadIT extends ClusterFixture {
         awaitHealth(other, "PASSING");
 
         reload(holder, "labels: {zone: b}\nlog-level: loud\n", "not reloaded: log-level");
-        reload(holder, COMMAND, "this node holds default, whose nodeSelector");
-        reload(holder, LABEL, "this node holds default, whose health check up");
+        reload(holder, COMMAND, "this node holds virtual IP default, whose nodeSelector");
+        reload(
+                holder,
+                LABEL,
+                "this node holds virtual IP default, and 'allowed-check-commands' no longer allows its health check 'up'");
 
         reload(holder, LABEL + COMMAND + hook + "max-voters: 3\nlog-format: json\n", "restart: max-voters, log-format");
 

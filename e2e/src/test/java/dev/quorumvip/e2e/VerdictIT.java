@@ -37,16 +37,17 @@ class VerdictIT extends ClusterFixture {
             "n3", "hooks: {ghost: {master: [/bin/true]}}");
 
     private static final List<String> TROUBLES = List.of(
-            "web stays on n1 although a health check fails there: no other node can hold the VIP",
-            "health check 'port-8081' of db fails: connection refused",
+            "web stays on node n1 although a health check fails there: no other node can hold the virtual IP",
+            "health check 'port-8081' of virtual IP db fails: connection refused",
             "a hook of mail has failed",
-            "net.ipv6.conf.eth0.disable_ipv6 is 1: this node cannot bind the IPv6 addresses of six",
+            "net.ipv6.conf.eth0.disable_ipv6 is 1: this node cannot bind the IPv6 addresses of virtual IP six",
             "a hook refers to a virtual IP that does not exist: ghost",
-            "typo names a member that does not exist: n7 in priorities",
+            "typo refers to a node that is not a member: n7 is listed in 'priorities'",
             SYSCTL + " is 1",
-            "net.ipv4.conf.eth0.arp_ignore is 2: while this node holds far, it does not answer ARP requests",
-            "lost is on no machine: n1, n2, n3: does not match the nodeSelector",
-            "taken has an address conflict: " + TAKEN,
+            "net.ipv4.conf.eth0.arp_ignore is 2: this node does not answer ARP requests while it holds virtual IP far",
+            "lost is on no machine: nodes n1, n2, n3 do not match the nodeSelector",
+            "taken has an address conflict: node ",
+            "noticed that " + TAKEN + " is also in use by",
             "frozen is paused: there is no failover");
 
     private final List<ServerSocket> services = new ArrayList<>();
@@ -102,11 +103,12 @@ class VerdictIT extends ClusterFixture {
             browser.await(
                     "[...document.querySelectorAll('#vips li')].some(row => row.firstChild.textContent === 'web' && row.dataset.severity === 'CRITICAL')");
             assertThat(cluster.cli(asked, "events", "--vip", "web").output())
-                    .containsPattern("vip-stays +web +n1 +NO_SUCCESSOR +a health check fails there");
+                    .containsPattern(
+                            "vip-stays +web +n1 +NO_SUCCESSOR +the virtual IP stays on its node although a health check fails there");
 
             Outcome move = cluster.cli(asked, "vip", "move", "db", "--to", "n3");
             assertThat(move.exitCode()).isEqualTo(1);
-            assertThat(move.output()).contains("n3 cannot hold db now: a health check fails");
+            assertThat(move.output()).contains("node n3 cannot hold virtual IP db now: the node fails a health check");
 
             node(3).namespace().sysctl(SYSCTL + "=0");
             awaitTrue(

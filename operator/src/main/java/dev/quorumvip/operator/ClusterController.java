@@ -50,6 +50,8 @@ import org.slf4j.LoggerFactory;
 final class ClusterController extends Loop {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterController.class);
 
+    private static final String HALTED = "the operator cannot manage the cluster until the cause is fixed";
+
     private static final Duration TICK = Duration.ofMillis(500);
 
     /** Informers have read again by then what is in Kubernetes, when the API server is back: they ask each 1.6 s at least. */
@@ -234,16 +236,23 @@ final class ClusterController extends Loop {
             case FormationStep.Join(AgentPod agent, List<String> contacts) ->
                 tell(agent, "join", api -> api.join(contacts));
             case FormationStep.Report(AgentPod agent, String why) -> report(agent, why);
-            case FormationStep.Halt(String why) -> await(why);
-            case FormationStep.Wait(String why) -> await(why);
+            case FormationStep.Halt(String why) -> await(why, !isJustRecovered());
+            case FormationStep.Wait(String why) -> await(why, false);
         }
     }
 
+    /** After a recovery, agents need some time to leave the lost cluster. */
+    private boolean isJustRecovered() {
+        return recoveredAt
+                .filter(at -> nanos.getAsLong() - at < LEFT_WITHIN.toNanos())
+                .isPresent();
+    }
+
     private void report(AgentPod agent, String why) {
-        long now = nanos.getAsLong();
-        if (recoveredAt.filter(at -> now - at < LEFT_WITHIN.toNanos()).isPresent()) {
+        if (isJustRecovered()) {
             return;
         }
+        long now = nanos.getAsLong();
         Long before = reported.get(agent.node());
         if (before == null || now - before >= REPORT_AGAIN.toNanos()) {
             reported.put(agent.node(), now);
@@ -256,8 +265,12 @@ final class ClusterController extends Loop {
     }
 
     /** What was written down may be what is waited for: a person can take it away. */
-    private void await(String why) {
-        say(why);
+    private void await(String why, boolean warning) {
+        if (!warning) {
+            say(why);
+        } else if (isNews(HALTED + why)) {
+            LOG.atWarn().addKeyValue("reason", why).log(HALTED);
+        }
         known = null;
     }
 
@@ -313,9 +326,9 @@ final class ClusterController extends Loop {
                 if (!leftOut.isEmpty()) {
                     LOG.atWarn()
                             .addKeyValue("node", member)
-                            .addKeyValue("labels", leftOut)
-                            .log("the node has too many labels, so the labels in this log entry were not copied to "
-                                    + "the agents. Each is ignored until a nodeSelector uses it");
+                            .addKeyValue("labels", String.join(", ", leftOut))
+                            .log("the node has too many labels, so some were not copied to the agents. Labels that a "
+                                    + "nodeSelector uses have priority");
                 }
             }
             case MemberStep.Drain(String member, String why) -> {
@@ -379,9 +392,14 @@ final class ClusterController extends Loop {
     }
 
     private void say(String word) {
-        if (!word.equals(lastWord)) {
-            lastWord = word;
+        if (isNews(word)) {
             LOG.atInfo().addKeyValue("reason", word).log("waiting");
         }
+    }
+
+    private boolean isNews(String word) {
+        boolean news = !word.equals(lastWord);
+        lastWord = word;
+        return news;
     }
 }

@@ -6,6 +6,10 @@ import static dev.quorumvip.operator.Samples.told;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.crd.NodeExpression;
@@ -33,6 +37,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** The keeper, a turn at a time, with agents, nodes and what was written down in memory. */
 class ClusterControllerTest {
@@ -40,6 +45,7 @@ class ClusterControllerTest {
 
     private final FakeAgents agents = new FakeAgents(4);
     private final AtomicBoolean mandate = new AtomicBoolean(true);
+    private final AtomicBoolean recovers = new AtomicBoolean();
     private final AtomicLong nanos = new AtomicLong();
     private final Store store = new Store();
     private final QuorumWatch watch =
@@ -52,7 +58,7 @@ class ClusterControllerTest {
             agents,
             new Nodes(),
             store,
-            view -> false,
+            view -> recovers.getAndSet(false),
             new OperatorSettings(
                     "quorum-vip",
                     "test",
@@ -102,6 +108,31 @@ class ClusterControllerTest {
 
     private Stream<String> changes() {
         return agents.asked.stream().filter(ask -> ask.matches("(label|drain|remove|delete|found|join).*"));
+    }
+
+    @Test
+    void warnsOnceOfAgentsInAnotherClusterButNotRightAfterARecovery() {
+        store.known = new Founding(List.of(), Optional.of("recovered"));
+        watch.start();
+        awaitAnswers();
+        Logger log = (Logger) LoggerFactory.getLogger(ClusterController.class);
+        ListAppender<ILoggingEvent> lines = new ListAppender<>();
+        lines.start();
+        log.addAppender(lines);
+        try {
+            recovers.set(true);
+            keeper.tick();
+            assertThat(lines.list).extracting(ILoggingEvent::getLevel).doesNotContain(Level.WARN);
+            later(Duration.ofHours(1));
+            keeper.tick();
+            keeper.tick();
+            assertThat(lines.list)
+                    .filteredOn(line -> line.getLevel().equals(Level.WARN))
+                    .extracting(ILoggingEvent::getMessage)
+                    .containsExactly("the operator cannot manage the cluster until the cause is fixed");
+        } finally {
+            log.detachAppender(lines);
+        }
     }
 
     @Test

@@ -116,8 +116,9 @@ final class AgentService {
         }
         if (setting(ConfigKey.TLS_CERT_FILE).isPresent()) {
             throw CommandFailedException.usage(
-                    file + " sets tls-cert-file, but 'init' and 'join' do not support certificates. Set "
-                            + "'initial-peers' or 'join' in that file, then run 'systemctl enable --now quorumvip'");
+                    file + " sets tls-cert-file, but the commands 'init' and 'join' do not support certificates. "
+                            + "Add the setting 'initial-peers:' or 'join:' to that file, "
+                            + "then run 'systemctl enable --now quorumvip'");
         }
     }
 

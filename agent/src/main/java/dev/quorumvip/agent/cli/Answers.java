@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.api.MemberList;
+import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.client.AgentCallException;
@@ -9,11 +10,15 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 
 /** What an agent tells, as text for people. */
 final class Answers {
 
     static final String STATUS = "/v1/status";
+
+    /** Parts of REST requests that a command fills in. Their names mean nothing to its user. */
+    private static final Set<String> FILLED_IN = Set.of("to", "id", "set", "clusterId", "initialPeers");
 
     private Answers() {}
 
@@ -66,6 +71,18 @@ final class Answers {
             case UNREACHABLE, NOT_AN_AGENT -> " (--http, QUORUMVIP_HTTP)";
             case REFUSED, SILENT, INTERRUPTED -> "";
         };
-        return failure.getMessage() + hint;
+        return inWordsOfCommands(failure) + hint;
+    }
+
+    /** The client puts the REST field first. It stays only where it tells which part of a definition is meant. */
+    private static String inWordsOfCommands(AgentCallException failure) {
+        String message = String.valueOf(failure.getMessage());
+        String field = failure.field().orElse("");
+        boolean owned = failure.reason().filter(ProblemReason.OWNED::equals).isPresent();
+        boolean needless = owned || FILLED_IN.contains(field) || message.contains("'" + field + "'");
+        if (needless && message.startsWith(field + ": ")) {
+            message = message.substring(field.length() + 2);
+        }
+        return owned ? message.replace("takeOver=true", "--take-over") : message;
     }
 }

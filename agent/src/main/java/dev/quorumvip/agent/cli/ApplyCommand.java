@@ -40,8 +40,8 @@ final class ApplyCommand extends PrintingCommand {
 
     @Option(
             names = "--prune",
-            description = "Delete the virtual IPs that the files do not define. Virtual IPs that have"
-                    + " an owner, such as a VirtualIP in Kubernetes, are kept.")
+            description = "Delete the virtual IPs that the files do not define. A virtual IP is kept if another "
+                    + "program owns it, for example the Kubernetes operator.")
     private boolean prune;
 
     @Option(names = "--dry-run", description = "Validate and print the changes, but do not apply them.")
@@ -92,12 +92,14 @@ final class ApplyCommand extends PrintingCommand {
             }
         } catch (AgentCallException e) {
             if (!refusedFor(e, ProblemReason.UNKNOWN_PATH)) {
-                throw new CommandFailedException("nothing was changed: " + Answers.failure(e));
+                throw new CommandFailedException(
+                        "nothing was changed\n  " + Answers.failure(e).replace("\n", "\n  "));
             }
             if (!plan.sharingAnAddress().isEmpty()) {
-                throw new CommandFailedException("nothing was changed: " + String.join(", ", plan.sharingAnAddress())
-                        + " share an address, and the agent is too old to change these virtual IPs in one step. "
-                        + "Upgrade the agent");
+                throw new CommandFailedException(
+                        "nothing was changed: virtual IPs " + String.join(", ", plan.sharingAnAddress())
+                                + " share an address, and the agent is too old to change them in one step. "
+                                + "Upgrade the agent");
             }
         }
         return warnings;

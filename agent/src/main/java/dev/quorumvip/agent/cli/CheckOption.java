@@ -47,7 +47,8 @@ record CheckOption(Map<String, Object> json) {
                 // Falls through to the one message for every wrong form.
             }
             throw new TypeConversionException("'" + text
-                    + "' is not NAME=URL with a port. Examples: primary=http://127.0.0.1:8008/primary, "
+                    + "' is not a valid health check. A URL must include a port number. "
+                    + "Examples: primary=http://127.0.0.1:8008/primary, "
                     + "db=tcp://127.0.0.1:5432, web=listening:443, proxy=process:haproxy");
         }
 

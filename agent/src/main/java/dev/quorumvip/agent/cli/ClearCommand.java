@@ -53,9 +53,15 @@ final class ClearCommand extends PrintingCommand {
             NftSourceNat.open(table).close();
             removeTablesOfStoppedElectors();
         } catch (IOException e) {
-            throw new CommandFailedException(
-                    "the cleanup is incomplete: " + e.getMessage() + ". Make sure that you run the command as root");
+            throw new CommandFailedException(incomplete(e));
         }
+    }
+
+    static String incomplete(IOException failure) {
+        boolean denied = failure instanceof NetlinkException refusal
+                && (refusal.errno() == Errno.EPERM || refusal.errno() == Errno.EACCES);
+        return "the cleanup is incomplete: " + failure.getMessage()
+                + (denied ? ". Run the command as root, with CAP_NET_ADMIN" : "");
     }
 
     private static void removeTablesOfStoppedElectors() throws NetlinkException {

@@ -25,6 +25,6 @@ final class ConfigReport {
         warnings.forEach(warning -> log.atWarn()
                 .addKeyValue("key", warning.key())
                 .addKeyValue("source", warning.source().describe())
-                .log(warning.reason()));
+                .log(warning.sentence()));
     }
 }

@@ -26,8 +26,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "elect",
         description = {
-            "Use a Consul lock to elect the machine that holds a VIP. By default, vip-manager"
-                    + " adds the VIP to the elected machine. With --bind, this command adds the VIP "
+            "Use a Consul lock to elect the machine that holds a VIP. By default, the separate program "
+                    + "vip-manager adds the VIP to the elected machine. With --bind, this command adds the VIP "
                     + "itself. The command does not need a quorum-vip cluster.",
             "The order of precedence, from highest to lowest, is: command-line options, Consul's environment "
                     + "variables, vip-manager's configuration file. "
@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:The command was stopped, and released the lock and the session.",
+            "0:The command stopped cleanly, after releasing the lock and the session.",
             "1:The command failed, or the Consul key exists but is not a lock.",
             "2:The configuration is invalid. The output lists every problem."
         })

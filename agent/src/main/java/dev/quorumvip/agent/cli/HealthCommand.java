@@ -1,12 +1,12 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.app.findings.MachineFindings;
 import dev.quorumvip.api.CheckStatus;
 import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.VipHealthStatus;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
 import java.time.Instant;
-import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -43,7 +43,7 @@ final class HealthCommand extends PrintingCommand {
                         check.state(),
                         String.valueOf(check.passed()),
                         String.valueOf(check.failed()),
-                        Objects.requireNonNullElse(check.lastResult(), ""),
+                        MachineFindings.result(check),
                         Ago.text(check.since(), now));
             }
         }

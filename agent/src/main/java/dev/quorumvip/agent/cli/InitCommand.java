@@ -118,7 +118,7 @@ final class InitCommand extends PrintingCommand {
         member.client().post("/v1/cluster", ClusterRequest.found(List.of(own.toString())));
         if (!member.joined()) {
             throw new CommandFailedException(
-                    "the agent is running, but has not created a cluster within a minute: " + member.waitingFor());
+                    "the agent is running, but has not created a cluster within a minute." + member.waitingFor());
         }
     }
 

@@ -94,7 +94,7 @@ final class JoinCommand extends PrintingCommand {
             if (refusal.isPresent() && undo.run()) {
                 throw new CommandFailedException(
                         refusal.get() + ".\nThe agent was stopped and its previous files were restored. "
-                                + "Run 'quorumvip join' again.");
+                                + "After you fix the cause, run 'quorumvip join' again.");
             }
             print("Testing the cluster port in both directions ...");
             Optional<FailureTolerance> tolerance = admission.await();

@@ -81,9 +81,10 @@ final class NewMember implements AutoCloseable {
         });
     }
 
-    /** What it waits for, in its own words. */
+    /** What it waits for, in its own words, as further lines of an error. */
     String waitingFor() throws AgentCallException {
-        return String.join("; ", client.get(Answers.STATUS, NodeStatus.class).warnings());
+        List<String> warnings = client.get(Answers.STATUS, NodeStatus.class).warnings();
+        return warnings.isEmpty() ? "" : "\nThe agent reports:\n  " + String.join("\n  ", warnings);
     }
 
     private static boolean await(Answers.Question question) throws AgentCallException {

@@ -45,8 +45,8 @@ final class OwnAddresses {
                 .filter(own -> !own.getAddress().isLinkLocalAddress())
                 .toList();
         if (all.size() != 1) {
-            throw new CommandFailedException(
-                    "this machine has " + text(all) + ": choose its cluster address with --bind-cluster IP:PORT");
+            throw new CommandFailedException("cannot choose a cluster address, because this machine has " + text(all)
+                    + ". Specify one with --bind-cluster IP:PORT");
         }
         return all.getFirst().getAddress();
     }

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.storage.DataDirectory.Whereabouts;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.Endpoint;
@@ -48,15 +49,16 @@ final class ReaddressCommand extends PrintingCommand {
         List<ClusterAddress> others = answering(cluster, former);
         ClusterAddress own = own(former, others.getFirst());
         if (own.equals(former)) {
-            throw new CommandFailedException("this machine is already a member at " + former
-                    + ", and still has that address. Give the new address as an argument");
+            throw new CommandFailedException("the new address is the same as the current cluster address " + former
+                    + ". Give a different address as an argument");
         }
         service.startAt(own, others);
         try (NewMember member = new NewMember(service.agent(agent))) {
             if (!member.joined()) {
-                throw new CommandFailedException("the agent is running at " + own + ", but the members at " + others
-                        + " did not admit this machine within a minute. The agent keeps trying. "
-                        + member.waitingFor());
+                throw new CommandFailedException(
+                        "the agent is running at " + own + ", but the members at " + CommaList.of(others)
+                                + " did not admit this machine within a minute. The agent keeps trying."
+                                + member.waitingFor());
             }
             boolean replaced = member.replaced(former, cluster.voters().size());
             print("This machine is in the cluster at " + own + ":\n");
@@ -77,10 +79,10 @@ final class ReaddressCommand extends PrintingCommand {
                 .toList();
         int majority = cluster.voters().size() / 2 + 1;
         if (others.size() < majority) {
-            throw new CommandFailedException("nothing was changed: only " + others.size() + " of the voters "
-                    + cluster.voters()
-                    + " can be reached. Rejoining the cluster requires " + majority
-                    + " voters other than this machine. If other machines also have new addresses, restore their"
+            throw new CommandFailedException("nothing was changed: only " + others.size()
+                    + " of the other voters can be reached, but rejoining the cluster requires " + majority
+                    + ". The cluster's voters are at " + CommaList.of(cluster.voters())
+                    + ". If other machines also have new addresses, restore their"
                     + " former addresses first. Then readdress one machine at a time");
         }
         return others;

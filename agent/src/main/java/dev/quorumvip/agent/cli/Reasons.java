@@ -11,7 +11,7 @@ final class Reasons {
             case "SESSION_EXPIRED" -> "the holder was down, cut off or suspended";
             case "NODE_RESTARTED" -> "the agent was restarted";
             case "NODE_STOPPING" -> "the agent was stopped";
-            case "INTERFACE_LOST" -> "the link was down, cut off or losing packets";
+            case "INTERFACE_LOST" -> "the link was down, isolated or losing packets";
             case "BIND_FAILED" -> "the address could not be added to the interface";
             case "VIP_CHANGED" -> "the definition was changed";
             case "VIP_DELETED" -> "it was deleted";

@@ -26,8 +26,8 @@ import picocli.CommandLine.Option;
         description = {
             "Recover a cluster that has permanently lost the majority of its voters.",
             "First switch off the lost machines. Then run the command on one surviving machine whose agent is "
-                    + "running. That machine creates a new cluster with the same virtual IPs. The machine uses a "
-                    + "virtual IP only after checking that the address is free. If a majority of the voters still "
+                    + "running. That machine creates a new cluster with the same virtual IPs. It checks that each "
+                    + "address is free before using it. If a majority of the voters still "
                     + "answers, the command fails."
         },
         exitCodeListHeading = "%nExit codes:%n",
@@ -160,8 +160,11 @@ final class RecoverCommand extends PrintingCommand {
 
     private static void awaitMember(AgentClient agent, Recovered recovered) throws AgentCallException {
         if (!Answers.await(() -> isMember(agent, recovered), MEMBER_WITHIN, ASK_AGAIN)) {
-            throw new CommandFailedException("the agent is not a member of cluster " + recovered.clusterId()
-                    + " yet. The agent keeps trying, even after a restart. See 'quorumvip status' and the agent's log");
+            throw new CommandFailedException(
+                    "the recovery is not complete: this machine is not a member of the new cluster "
+                            + recovered.clusterId()
+                            + " yet. The agent continues the recovery, even after a restart. "
+                            + "See 'quorumvip status' and the agent's log");
         }
     }
 
@@ -173,7 +176,8 @@ final class RecoverCommand extends PrintingCommand {
             }
             if (standing.state() == MembershipState.REMOVED) {
                 throw new CommandFailedException(
-                        "a later recovery on another machine has replaced this recovery: see 'quorumvip status'");
+                        "another machine has also recovered the cluster, and its new cluster is now in use: see "
+                                + "'quorumvip status'");
             }
             return standing.state() == MembershipState.MEMBER
                     && standing.quorum().state() == QuorumState.CONFIRMED;

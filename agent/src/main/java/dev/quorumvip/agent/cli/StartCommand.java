@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:The agent was stopped, and released its VIPs.",
+            "0:The agent stopped cleanly, after releasing its VIPs.",
             "1:The agent could not start, or failed later.",
             "2:The configuration is invalid. The output lists every problem.",
             "78:The agent cannot run, and a restart will not help. If the machine is not set up, run 'quorumvip "

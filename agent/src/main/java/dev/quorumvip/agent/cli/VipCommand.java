@@ -38,7 +38,7 @@ final class VipCommand extends PrintingCommand {
             + "newest definitions that this node has. Other members may have newer definitions.";
     private static final String TAKE_OVER = "?takeOver=true";
     private static final String OWNED =
-            "Proceed even if the virtual IP has an owner, such as a VirtualIP in Kubernetes.";
+            "Proceed even if another program, such as the Kubernetes operator, owns the virtual IP.";
     private static final Duration ASK_AGAIN = Duration.ofMillis(20);
 
     private final Editor editor;
@@ -222,13 +222,20 @@ final class VipCommand extends PrintingCommand {
     private void changeAsIn(AgentClient client, String name, Path file, boolean takeOver) throws AgentCallException {
         try {
             put(client, name, DefinitionFiles.readOne(file), takeOver, "virtual IP " + name + " is changed");
-        } catch (AgentCallException | IOException e) {
-            throw new CommandFailedException(
-                    (e instanceof AgentCallException call ? Answers.failure(call) : e.getMessage())
-                            + "\nnothing was changed. Your edits were saved to a file. Correct the file, then run 'quorumvip vip set "
-                            + name + " --file " + file
-                            + "'");
+        } catch (IOException e) {
+            throw editFailed(String.valueOf(e.getMessage()), 400, name, file);
+        } catch (AgentCallException e) {
+            throw editFailed(Answers.failure(e), e.status().orElse(0), name, file);
         }
+    }
+
+    /** Only after HTTP status 4xx is it certain that nothing was changed, and only 400 blames the file. */
+    private static CommandFailedException editFailed(String why, int status, String name, Path file) {
+        return new CommandFailedException(why
+                + (status / 100 == 4 ? "\nNothing was changed." : "\nThe change was not confirmed.")
+                + " Your edits were saved to a file. "
+                + (status == 400 ? "Correct the file, then run" : "To try again, run")
+                + " 'quorumvip vip set " + name + " --file " + file + "'");
     }
 
     @Command(name = "show", description = "Show the definition and the holder of a virtual IP.")

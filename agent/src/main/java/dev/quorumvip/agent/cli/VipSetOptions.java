@@ -99,7 +99,7 @@ final class VipSetOptions {
             paramLabel = "PROFILE",
             description = "The failover profile that the virtual IP requires: fast, balanced or conservative. Only "
                     + "nodes with this profile can hold the virtual IP. The agent that receives this command "
-                    + "must also have this profile. The option does not change the agents' timing.")
+                    + "must also have this profile. To change an agent's profile, edit its configuration.")
     private @Nullable String failoverProfile;
 
     @Option(

@@ -33,9 +33,9 @@ record VoteWait(AgentClient agent, String idOrName) {
             return Optional.empty();
         }
         if (isNeeded(status)) {
-            return Optional.of("WARNING  the cluster has no quorum without " + idOrName
-                    + ". Only a running member that is not drained can replace it as a voter. Replacing a voter also "
-                    + "requires version 0.3.0 or later on all members");
+            return Optional.of("WARNING  do not switch off node " + idOrName
+                    + " yet: it is still a voter, and the cluster would lose its quorum. Start or undrain another"
+                    + " member to replace it. All members must run version 0.3.0 or later");
         }
         return Optional.ofNullable(status.failureTolerance())
                 .filter(tolerance -> tolerance.failures() == 0)

@@ -15,6 +15,7 @@ import dev.quorumvip.agent.linux.netlink.RtnlRouteTable;
 import dev.quorumvip.agent.linux.nftables.AgentTables;
 import dev.quorumvip.agent.linux.nftables.NftFence;
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.Link;
@@ -27,6 +28,7 @@ import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
 import dev.quorumvip.api.DurationText;
 import dev.quorumvip.api.IpText;
 import java.io.IOException;
+import java.net.Inet4Address;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -140,12 +142,15 @@ final class BoundVip implements AutoCloseable {
             } catch (NetlinkException e) {
                 if (bind.kernelFence() == KernelFenceMode.REQUIRED) {
                     throw new ElectStartException(
-                            "the kernel fence is required (--kernel-fence) and cannot be armed: " + e.getMessage()
+                            "--kernel-fence requires " + VipHold.FENCE + ", but the fence cannot be armed: "
+                                    + e.getMessage()
                                     + ". The fence needs CAP_NET_ADMIN. The kernel needs nft_fib, and"
                                     + " nf_tables for the arp, ip and ip6 families",
                             e);
                 }
-                LOG.atWarn().addKeyValue("reason", e.getMessage()).log("the kernel fence cannot be armed");
+                LOG.atWarn()
+                        .addKeyValue("reason", e.getMessage())
+                        .log(VipHold.FENCE + " cannot be armed, so the elector tries to run without it");
             }
         }
         NftFence.removeLeftover(table);
@@ -157,10 +162,10 @@ final class BoundVip implements AutoCloseable {
             return HoldTiming.byKernelFence(config.lockDelay(), config.ttl());
         }
         return HoldTiming.byAddressLifetime(config.lockDelay(), config.ttl())
-                .orElseThrow(() -> new ElectStartException("without the kernel fence, a lock delay of "
-                        + DurationText.of(config.lockDelay())
-                        + " is too short, because the kernel may keep an expired address for more than a second. Set "
-                        + "--lock-delay=3s or more on every machine"));
+                .orElseThrow(() -> new ElectStartException("a lock delay of " + DurationText.of(config.lockDelay())
+                        + " is too short without " + VipHold.FENCE
+                        + ". The kernel may keep an expired address for more than a second, so two machines "
+                        + "could hold the VIP. Set --lock-delay=3s or more on every machine"));
     }
 
     /** If the VIP is the machine's own address, removing it would make the machine unreachable. */
@@ -173,8 +178,10 @@ final class BoundVip implements AutoCloseable {
                     .findFirst()
                     .orElse(bind.interfaceName());
             String ip = IpText.of(own.get().ip());
-            throw new ElectStartException("'ip' is " + ip + ", the only address of its IP version on " + name
-                    + ". It seems to be this machine's own address. Choose a virtual IP that does not belong to any "
+            String version = own.get().ip() instanceof Inet4Address ? "IPv4" : "IPv6";
+            throw new ElectStartException("the virtual IP " + ip + " (setting 'ip') seems to be this machine's own "
+                    + "address, because interface " + name + " has no other " + version
+                    + " address. Choose a virtual IP that does not belong to any "
                     + "machine. If vip-manager left the address behind, remove it: ip address del " + ip + "/"
                     + own.get().prefixLength() + " dev " + name);
         }
@@ -184,9 +191,9 @@ final class BoundVip implements AutoCloseable {
         List<AddressOnLink> left = VipHold.clearLeftover(addresses, bind.vip());
         if (!left.isEmpty()) {
             LOG.atWarn()
-                    .addKeyValue("address", left)
-                    .log(
-                            "the VIP was already on this machine, and was removed. Do not run vip-manager together with --bind");
+                    .addKeyValue("address", CommaList.of(left))
+                    .log("the VIP was already on this machine, and was removed. When you use --bind, "
+                            + "vip-manager must not be running");
         }
     }
 

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.elect.election.ElectionRules;
 import dev.quorumvip.agent.elect.hold.VipHold;
 import dev.quorumvip.agent.linux.clock.MonotonicRawClock;
 import dev.quorumvip.agent.model.AgentVersion;
+import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.net.rest.RestServer;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import dev.quorumvip.agent.runtime.metrics.ElectMetrics;
@@ -132,7 +133,7 @@ public final class ElectLifecycle {
         LOG.atInfo()
                 .addKeyValue("key", config.key())
                 .addKeyValue("hostname", config.hostname())
-                .addKeyValue("endpoints", config.endpoints())
+                .addKeyValue("endpoints", CommaList.of(config.endpoints()))
                 .addKeyValue("check", config.checkId().orElse(""))
                 .addKeyValue("ttl_ms", config.ttl().toMillis())
                 .addKeyValue("lock_delay_ms", config.lockDelay().toMillis())

@@ -73,8 +73,9 @@ final class ElectionLog {
         LOG.atError()
                 .addKeyValue("key", config.key())
                 .log("trigger-key pre-flight check failed: " + notALock(flags)
-                        + ": Existing key does not match lock use. Delete it with 'consul kv delete " + config.key()
-                        + "' and start again, or set another trigger-key");
+                        + ". Delete the key with 'consul kv delete " + config.key()
+                        + "' and start again, or set 'trigger-key' to another key. "
+                        + "Consul calls this error 'Existing key does not match lock use'");
     }
 
     /** The key was replaced by one that is not a lock. The program waits until it is deleted. */
@@ -82,8 +83,8 @@ final class ElectionLog {
         LOG.atError()
                 .addKeyValue("key", config.key())
                 .log(notALock(flags)
-                        + ": no node can become the leader while this key exists. Delete the key with 'consul kv delete "
-                        + config.key() + "'. The elector waits until the key is deleted");
+                        + ". No node can become the leader until you delete the key with 'consul kv delete "
+                        + config.key() + "'. The elector keeps waiting");
     }
 
     private String notALock(long flags) {
@@ -94,7 +95,8 @@ final class ElectionLog {
     void tooSlow() {
         LOG.atWarn()
                 .addKeyValue("key", config.key())
-                .log("Consul confirms the lock too late to bind the VIP: releasing the lock");
+                .log("Consul confirms the lock too late to bind the VIP. This node therefore releases the lock. "
+                        + "If all nodes log this line, raise --lock-delay to give Consul more time to answer");
     }
 
     void holder(String holder) {

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.elect.consul.ConsulException;
 import dev.quorumvip.agent.elect.consul.ConsulTrouble;
 import dev.quorumvip.agent.elect.consul.KeyState;
 import dev.quorumvip.agent.elect.consul.OwnChecks;
+import dev.quorumvip.agent.model.cluster.CommaList;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -121,10 +122,10 @@ final class SessionOpener {
         if (!toldElsewhere) {
             toldElsewhere = true;
             LOG.atWarn()
-                    .addKeyValue("endpoints", consul.endpoints())
-                    .log(
-                            "none of the endpoints is this machine's Consul agent, so the session depends on another machine. "
-                                    + "Run a Consul agent on this machine, and set its address in dcs-endpoints or --addr");
+                    .addKeyValue("endpoints", CommaList.of(consul.endpoints()))
+                    .log("none of the endpoints is this machine's Consul agent, so the session depends on "
+                            + "another machine. Run a Consul agent on this machine, and use 'dcs-endpoints' "
+                            + "or --addr to set its address");
         }
         ConsulException last = new ConsulException(ConsulTrouble.UNREACHABLE, "there is no endpoint");
         for (URI agent : consul.endpoints()) {
@@ -167,7 +168,8 @@ final class SessionOpener {
                 if (missing
                         && unseen.isPresent()
                         && e.text().contains(config.checkId().orElseThrow())) {
-                    throw new ConsulException(ConsulTrouble.CHECK_MISSING, e.text() + ": " + unseen.get());
+                    throw new ConsulException(
+                            ConsulTrouble.CHECK_MISSING, unseen.get() + ". Consul refused the session: " + e.text());
                 }
                 boolean notKnownYet = missing && !registered.isEmpty();
                 if (!notKnownYet || attempt >= KNOWN_WITHIN.dividedBy(BETWEEN)) {
@@ -186,8 +188,8 @@ final class SessionOpener {
         if (unseen.isPresent() && !toldUnseen) {
             LOG.atWarn()
                     .addKeyValue("reason", unseen.get())
-                    .log("Health check verification failed: this token cannot see the check. "
-                            + "The elector continues, because Consul still ends the session if the check fails");
+                    .log("Health check verification failed: the ACL token cannot see the health check. "
+                            + "The elector continues, because Consul itself enforces the check");
         }
         toldUnseen = unseen.isPresent();
     }
@@ -225,7 +227,7 @@ final class SessionOpener {
                 LOG.atWarn()
                         .addKeyValue("reason", e.text())
                         .log("no liveness check: if this process is killed, it keeps the lock for up to twice the TTL. "
-                                + "Grant the missing ACL permission, or disable the check with --liveness-ttl=0");
+                                + "Grant the missing ACL permission, or set --liveness-ttl=0 to disable the check");
             }
             return List.of();
         }

@@ -29,12 +29,17 @@ public final class Errno {
 
     private Errno() {}
 
-    /** The symbol and the number, such as {@code EPERM 1}; {@code errno 7} if the number is not listed here. */
+    /** The C library's text and the symbol, such as {@code Operation not permitted (EPERM)}. */
     public static String describe(int errno) {
+        return Libc.strerror(errno) + " (" + name(errno) + ")";
+    }
+
+    /** The symbol, such as {@code EPERM}; {@code errno 7} if the number is not listed here. */
+    public static String name(int errno) {
         try {
             for (Field symbol : Errno.class.getDeclaredFields()) {
                 if (symbol.getInt(null) == errno) {
-                    return symbol.getName() + " " + errno;
+                    return symbol.getName();
                 }
             }
         } catch (IllegalAccessException e) {

@@ -101,4 +101,6 @@ public final class Libc {
     public static native int adjtimex(long[] timex);
 
     public static native int geteuid();
+
+    static native String strerror(int errno);
 }

@@ -294,8 +294,8 @@ public final class LeaderController implements SessionExpiry.Listener {
             LOG.atWarn()
                     .addKeyValue("node", reply.session().node())
                     .addKeyValue("voter", voter)
-                    .log("this leader gets no renewals from a node: transferring leadership to a voter "
-                            + "that receives the node's lease renewals");
+                    .log("transferring leadership to another voter, because that voter receives a node's "
+                            + "lease renewals and this leader does not");
             // If leadership comes back soon, that voter was no better.
             successors.passOver(voter, loop.now());
             membership.transferLeadership(voter);
@@ -461,7 +461,8 @@ public final class LeaderController implements SessionExpiry.Listener {
                     } else {
                         LOG.atWarn()
                                 .addKeyValue("reason", failure.getMessage())
-                                .log("a log entry that this leader proposed was not committed in time");
+                                .log("a log entry was not committed in time; this node may have lost "
+                                        + "leadership since it proposed the entry");
                     }
                 });
     }

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.raft;
 
+import dev.quorumvip.agent.runtime.FileErrors;
 import java.io.IOException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -24,6 +25,18 @@ final class Causes {
             root = root.getCause();
         }
         return root;
+    }
+
+    /** The original cause for users, without a final full stop. Names its class only if the message is not enough. */
+    static String text(Throwable thrown) {
+        Throwable root = root(thrown);
+        String text = root instanceof IOException ? FileErrors.withFile(root) : root.toString();
+        return text.replaceFirst("\\.$", "");
+    }
+
+    /** The message without the class name and the peer id that Ratis puts before it. */
+    static String withoutPeer(Throwable thrown) {
+        return String.valueOf(thrown.getMessage()).replaceFirst("^(\\S+ from Server )?\\S+@group-\\w+: ", "");
     }
 
     static IOException io(Throwable wrapped) {

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.raft;
 
+import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.RaftChangeException;
@@ -96,7 +97,7 @@ final class GroupChanges implements AutoCloseable {
     private void beginAnew(Reason failure, List<RaftPeerId> changed) {
         if (failure == Reason.TIMED_OUT && local.info().isLeader()) {
             log.atWarn()
-                    .addKeyValue("peers", changed)
+                    .addKeyValue("peers", CommaList.of(changed))
                     .log("a Raft membership change is stuck: stepping down, so that the next leader can retry it");
             var unused = stepDown();
         }
@@ -168,13 +169,14 @@ final class GroupChanges implements AutoCloseable {
                     done.completeExceptionally(new RaftChangeException(
                             Reason.TIMED_OUT, "not finished within " + limit.toMillis() + " ms", e));
                 } catch (InterruptedException e) {
-                    done.completeExceptionally(new RaftChangeException(Reason.NOT_LEADER, "closed meanwhile", e));
+                    done.completeExceptionally(new RaftChangeException(
+                            Reason.NOT_LEADER, "the Raft peer was closed during the change", e));
                 } catch (ExecutionException | IOException | RuntimeException e) {
                     done.completeExceptionally(failure(Causes.of(e)));
                 }
             });
         } catch (RejectedExecutionException e) {
-            done.completeExceptionally(new RaftChangeException(Reason.NOT_LEADER, "closed", e));
+            done.completeExceptionally(new RaftChangeException(Reason.NOT_LEADER, "the Raft peer is closed", e));
         }
         return done;
     }
@@ -189,7 +191,7 @@ final class GroupChanges implements AutoCloseable {
             case ReconfigurationTimeoutException x -> Reason.NOT_CAUGHT_UP;
             default -> Reason.REFUSED;
         };
-        return new RaftChangeException(reason, String.valueOf(e.getMessage()), e);
+        return new RaftChangeException(reason, Causes.withoutPeer(e), e);
     }
 
     @Override

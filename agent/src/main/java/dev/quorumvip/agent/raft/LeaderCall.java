@@ -84,9 +84,10 @@ final class LeaderCall {
                 TimeUnit.NANOSECONDS.sleep(Math.max(0, Math.min(PAUSE.toNanos(), remainingNanos())));
             }
         }
+        // AgentClient looks for the word "majority".
         throw new NoQuorumException(
-                "no leader with a majority answered within " + calls.timeout.toMillis() + " ms: "
-                        + problem.getMessage(),
+                "the request timed out after " + calls.timeout.toMillis()
+                        + " ms while waiting for a leader that has a majority. Last attempt: " + problem.getMessage(),
                 problem);
     }
 
@@ -135,8 +136,7 @@ final class LeaderCall {
             problem = new IOException("this node is the leader, but cannot reach a majority of the voters", e);
         } catch (IOException | RuntimeException e) {
             silent = through.equals(target) ? target.getId() : null;
-            problem =
-                    new IOException(target.getAddress() + ": " + Causes.root(e).getMessage(), e);
+            problem = failed(target, String.valueOf(Causes.root(e).getMessage()), e);
         }
         return null;
     }
@@ -171,7 +171,7 @@ final class LeaderCall {
                 } catch (TimeoutException e) {
                     RaftPeerId now = calls.seenLeader();
                     if (now != null && !now.equals(before) && !now.equals(target.getId())) {
-                        throw new IOException("did not answer, and no longer leads");
+                        throw new IOException("another node became the leader before an answer arrived");
                     }
                 }
             }
@@ -197,7 +197,7 @@ final class LeaderCall {
     private void learn(RaftPeer from, RaftException refusal) throws LeaderRefusedException {
         switch (refusal) {
             case StateMachineException e ->
-                throw new LeaderRefusedException("the leader refused: " + e.getMessage(), e);
+                throw new LeaderRefusedException("the leader refused: " + Causes.withoutPeer(e), e);
             case NotLeaderException e -> {
                 e.getPeers().forEach(p -> learned.put(p.getId(), p));
                 RaftPeer leader = e.getSuggestedLeader();
@@ -208,12 +208,20 @@ final class LeaderCall {
                         silent = null;
                     }
                 }
-                problem = new IOException(from.getAddress() + " does not lead"
+                problem = new IOException(name(from) + " is not the leader"
                         + (leader == null
-                                ? " and knows no leader"
-                                : " and reports that the leader is " + leader.getAddress()));
+                                ? " and knows of no leader"
+                                : " and redirected the request to " + leader.getAddress()));
             }
-            default -> problem = new IOException(from.getAddress() + ": " + refusal.getMessage(), refusal);
+            default -> problem = failed(from, Causes.withoutPeer(refusal), refusal);
         }
+    }
+
+    private IOException failed(RaftPeer peer, String why, Exception cause) {
+        return new IOException("the call to " + name(peer) + " failed (" + why + ")", cause);
+    }
+
+    private String name(RaftPeer peer) {
+        return peer.getId().equals(calls.local.id()) ? "this node" : peer.getAddress();
     }
 }

@@ -92,7 +92,7 @@ record LocalPeer(RaftServer server, RaftServer.Division division) implements Aut
         } catch (IOException e) {
             throw new ConsensusFailure(
                     "cannot listen on TCP " + config.address() + ": " + e.getMessage()
-                            + ": another process has the port, or the address is not on this machine",
+                            + ". Another process has the port, or the address is not on this machine",
                     e);
         }
     }

@@ -133,7 +133,8 @@ final class LogStateMachine extends BaseStateMachine {
             setLastAppliedTermIndex(content.at());
             applied = new Applied(content.at().getIndex(), LogCodec.decodeSnapshot(content.bytes()));
         } catch (UnknownEntryException e) {
-            throw failed("Raft snapshot at index " + content.at().getIndex() + ": " + e.getMessage(), e);
+            throw failed(
+                    "cannot read the Raft snapshot at index " + content.at().getIndex() + ": " + e.getMessage(), e);
         }
         events.restored(applied);
     }
@@ -158,7 +159,8 @@ final class LogStateMachine extends BaseStateMachine {
     }
 
     private IOException cannotWriteSnapshot(IOException e) {
-        return failed("cannot write a snapshot of the Raft log: " + e + ": check the disk, then restart the agent", e);
+        return failed(
+                "cannot write a snapshot of the Raft log: " + Causes.text(e) + ". " + RaftDirectory.CHECK_DISK, e);
     }
 
     @Override
@@ -177,7 +179,7 @@ final class LogStateMachine extends BaseStateMachine {
             for (Command command : proposal) {
                 if (!state.level().covers(command.neededLevel())) {
                     throw new UnknownEntryException("this change needs feature level " + command.neededLevel()
-                            + ", but the cluster is at level " + state.level() + ": upgrade all members first");
+                            + ", but the cluster is at level " + state.level() + ". Upgrade all members first");
                 }
             }
             events.objection(state, proposal)
@@ -206,7 +208,8 @@ final class LogStateMachine extends BaseStateMachine {
             }
         } catch (UnknownEntryException | RuntimeException e) {
             // The exception makes Ratis stop here and apply no later entries.
-            throw new IllegalStateException(failed("Raft log entry " + entry.getIndex() + ": " + e.getMessage(), e));
+            throw new IllegalStateException(
+                    failed("cannot apply Raft log entry " + entry.getIndex() + ": " + e.getMessage(), e));
         }
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         applied = new Applied(entry.getIndex(), state);
@@ -223,10 +226,9 @@ final class LogStateMachine extends BaseStateMachine {
     public CompletableFuture<Void> truncate(long index) {
         if (index <= applied.index()) {
             wrong = true;
-            events.failed(
-                    new ConsensusFailure(
-                            "Raft log entry " + index
-                                    + " was applied on this node but is not committed: restart the agent to restore the correct state"));
+            events.failed(new ConsensusFailure("Raft log entry " + index
+                    + " was applied on this node but is not committed. "
+                    + "Restart the agent to restore the correct state"));
         }
         return CompletableFuture.completedFuture(null);
     }
@@ -290,7 +292,7 @@ final class LogStateMachine extends BaseStateMachine {
     @Override
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
         events.failed(new ConsensusFailure(
-                "cannot write the Raft log: " + cause + ": check the disk, then restart the agent", cause));
+                "cannot write the Raft log: " + Causes.text(cause) + ". " + RaftDirectory.CHECK_DISK, cause));
     }
 
     @Override

@@ -116,8 +116,10 @@ final class PeerWatch implements AutoCloseable {
     private boolean isAlive(long now) {
         if (ExitUtils.isTerminated()) {
             // An exception has ended one of Ratis' threads. By default Ratis would have ended this process.
-            events.failed(new ConsensusFailure("the Raft peer of this node has failed ("
-                    + ExitUtils.getFirstExitException() + "): restart the agent"));
+            events.failed(new ConsensusFailure(
+                    "a thread of the Raft peer has failed: " + Causes.text(ExitUtils.getFirstExitException())
+                            + ". Restart the agent",
+                    ExitUtils.getFirstExitException()));
             return false;
         }
         LifeCycle.State state = local.lifeCycle();
@@ -133,8 +135,8 @@ final class PeerWatch implements AutoCloseable {
             if (local.wasRemoved()) {
                 events.removedFromGroup();
             } else {
-                events.failed(new ConsensusFailure(
-                        "the Raft peer of this node has stopped by itself (" + state + "): restart the agent"));
+                events.failed(new ConsensusFailure("the Raft peer of this node has stopped by itself (Ratis state "
+                        + state + "). Restart the agent"));
             }
         }
         return false;
@@ -151,7 +153,7 @@ final class PeerWatch implements AutoCloseable {
         boolean waits = raftLog.getNextIndex() - 1 > flushed || writes.isReplacing();
         if (stuck.givesUp(flushed, waits, now)) {
             events.failed(new ConsensusFailure("nothing could be written to the Raft log for "
-                    + StuckLog.WRITE_MAX.toSeconds() + " s: check the disk, then restart the agent"));
+                    + StuckLog.WRITE_MAX.toSeconds() + " s. " + RaftDirectory.CHECK_DISK));
         }
     }
 

@@ -72,16 +72,17 @@ final class RaftDirectory {
             requireRoom();
             long newest = incarnations().stream().reduce(0L, Math::max);
             if (newest > incarnation) {
-                throw new ConsensusFailure(directory + " already has Raft incarnation " + newest
-                        + ", so the agent must not reuse the older log of incarnation " + incarnation + ": " + WIPE);
+                throw new ConsensusFailure(
+                        "the data directory refers to the Raft log " + storage() + ", but the newer log "
+                                + directory.resolve(Long.toString(newest)) + " has replaced it. " + WIPE);
             }
             if (hasStartedBefore()) {
                 requireLog();
             }
         } catch (IOException e) {
             throw new ConsensusFailure(
-                    "cannot use the Raft directory " + directory + ": " + e
-                            + ": the directory must be writable and have free space",
+                    "cannot use the Raft directory " + directory + ": " + Causes.text(e)
+                            + ". The directory must be writable and have free space",
                     e);
         }
     }
@@ -116,7 +117,7 @@ final class RaftDirectory {
             throw new ConsensusFailure(directory + " belongs to cluster " + owner + ", not to " + clusterId);
         }
         if (!Files.exists(vote())) {
-            throw new ConsensusFailure("the Raft log is gone from " + current() + ": " + WIPE);
+            throw new ConsensusFailure("the Raft log is gone from " + current() + ". " + WIPE);
         }
         if (!Files.exists(configuration()) && !holdsFile(current(), "log_")) {
             removeHalfInstalled();
@@ -124,7 +125,7 @@ final class RaftDirectory {
         // The configuration is written after it was applied, so a log or a snapshot must contain it.
         boolean entriesGone = configurationIndex().isPresent() && !holdsFile(current(), "log_") && !holdsSnapshot();
         if (entriesGone) {
-            throw new ConsensusFailure("the entries of the Raft log are gone from " + current() + ": " + WIPE);
+            throw new ConsensusFailure("the entries of the Raft log are gone from " + current() + ". " + WIPE);
         }
     }
 
@@ -147,7 +148,7 @@ final class RaftDirectory {
         Path file = configuration();
         if (!Files.exists(file)) {
             if (holdsSnapshot()) {
-                throw new ConsensusFailure("the Raft configuration is gone from " + current() + ": " + WIPE);
+                throw new ConsensusFailure("the Raft configuration is gone from " + current() + ". " + WIPE);
             }
             return Optional.empty();
         }
@@ -157,9 +158,9 @@ final class RaftDirectory {
                 return Optional.of(entry.getIndex());
             }
         } catch (org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException e) {
-            throw new ConsensusFailure("the Raft configuration " + file + " is damaged: " + WIPE, e);
+            throw new ConsensusFailure("the Raft configuration " + file + " is damaged. " + WIPE, e);
         }
-        throw new ConsensusFailure("the Raft configuration " + file + " is damaged: " + WIPE);
+        throw new ConsensusFailure("the Raft configuration " + file + " is damaged. " + WIPE);
     }
 
     private Path vote() {
@@ -231,5 +232,8 @@ final class RaftDirectory {
     }
 
     /** What to do when a log is gone or damaged. */
-    static final String WIPE = "wipe the whole data directory of this agent, so that the node joins as a new member";
+    static final String WIPE = "Wipe the whole data directory of this agent, so that the node joins as a new member";
+
+    /** What to do when a write has failed. */
+    static final String CHECK_DISK = "Check the disk, then restart the agent";
 }

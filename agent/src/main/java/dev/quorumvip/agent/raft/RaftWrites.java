@@ -41,7 +41,7 @@ final class RaftWrites implements AutoCloseable {
             // An interrupt says nothing about the disk.
             if (!Thread.currentThread().isInterrupted()) {
                 failed.accept(new ConsensusFailure(
-                        "cannot write " + file + ": " + e + ": check the disk, then restart the agent", e));
+                        "cannot write " + file + ": " + Causes.text(e) + ". " + RaftDirectory.CHECK_DISK, e));
             }
             throw e;
         } finally {

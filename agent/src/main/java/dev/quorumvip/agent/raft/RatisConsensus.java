@@ -97,7 +97,10 @@ public final class RatisConsensus implements Consensus {
             directory.markStarted();
         } catch (IOException | TimeoutException | ExecutionException e) {
             close();
-            throw new ConsensusFailure("cannot create the Raft log in " + config.directory() + ": " + e, e);
+            String why = e instanceof TimeoutException
+                    ? "this node did not become the leader within " + FOUNDING.toSeconds() + " s"
+                    : Causes.text(e);
+            throw new ConsensusFailure("cannot create the Raft log in " + config.directory() + ": " + why, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             close();
@@ -118,7 +121,7 @@ public final class RatisConsensus implements Consensus {
             directory.removeOlder();
         } catch (IOException | UncheckedIOException e) {
             log.atWarn()
-                    .addKeyValue("reason", e)
+                    .addKeyValue("reason", Causes.text(e))
                     .log("an old Raft log could not be deleted; the next start tries again");
         }
     }

@@ -14,6 +14,9 @@ import org.apache.ratis.protocol.exceptions.ChecksumException;
 
 /** Explains to users why Ratis did not start. */
 final class StartFailure {
+    /** The advice for the middle of a sentence. */
+    private static final String WIPE = RaftDirectory.WIPE.toLowerCase(Locale.ROOT);
+
     private StartFailure() {}
 
     static ConsensusFailure of(Exception thrown, Path storage) {
@@ -24,35 +27,38 @@ final class StartFailure {
             String words = said.toLowerCase(Locale.ROOT);
             if (words.contains("already locked")) {
                 return new ConsensusFailure(
-                        "the Raft directory " + storage + " is in use by another process: is an agent running already?",
+                        "the Raft directory " + storage + " is in use by another process. Is an agent running already?",
                         thrown);
             }
             if (words.contains("no space left") || words.contains("disk quota")) {
                 return new ConsensusFailure(
                         "no space left for the Raft log in " + storage
-                                + ": free some disk space, then start the agent again",
+                                + ". Free some disk space, then start the agent again",
                         thrown);
             }
             if (cause instanceof AccessDeniedException
                     || words.contains("read-only file system")
                     || words.contains("permission denied")) {
-                return new ConsensusFailure("the Raft directory " + storage + " cannot be written: " + said, thrown);
+                return new ConsensusFailure(
+                        "the Raft directory " + storage + " cannot be written: "
+                                + (cause instanceof AccessDeniedException ? Causes.text(cause) : said),
+                        thrown);
             }
             if (cause instanceof ChecksumException || cause instanceof CorruptedFileException) {
                 return damaged(storage, said, thrown);
             }
         }
-        Throwable root = Causes.root(thrown);
+
         return new ConsensusFailure(
-                "the Raft peer did not start from " + storage + ": " + root
-                        + ": if its log is damaged and the other voters are healthy, " + RaftDirectory.WIPE,
+                "cannot start with the Raft log in " + storage + ": " + Causes.text(thrown)
+                        + ". If the log is damaged and the other voters are healthy, " + WIPE,
                 thrown);
     }
 
     private static ConsensusFailure damaged(Path storage, String said, Exception thrown) {
         return new ConsensusFailure(
-                "the Raft log in " + storage + " cannot be read: " + said + ": if the other voters are healthy, "
-                        + RaftDirectory.WIPE,
+                "the Raft log in " + storage + " cannot be read: " + said.replaceFirst("\\.$", "")
+                        + ". If the other voters are healthy, " + WIPE,
                 thrown);
     }
 }

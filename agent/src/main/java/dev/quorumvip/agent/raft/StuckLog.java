@@ -47,8 +47,8 @@ final class StuckLog {
             behindSince = now;
             if (!warned && now - stuckSince > WRITE_MAX.toNanos()) {
                 warned = true;
-                log.warn("the disk cannot be written, and the cluster commits nothing: VIPs stay on their holders and "
-                        + "cannot move until you repair the voters' disks");
+                log.warn("this node's disk cannot be written. The cluster commits nothing, so other voters' disks "
+                        + "may have failed too. VIPs stay on their holders and cannot move until you repair the disks");
             }
         }
         return now - behindSince > WRITE_MAX.toNanos();

@@ -334,6 +334,6 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static StorageException missing(DurableRecord<?> record) {
-        return DurableRecord.corrupt(record.path(), "the file is missing, but other files of this node exist", null);
+        return DurableRecord.damaged(record.path(), "is missing, but other files of this node exist", null);
     }
 }

@@ -130,18 +130,21 @@ public final class DurableRecord<T> {
             }
             return JSON.read(JSON.parse(content.body().getBytes(StandardCharsets.UTF_8)), type);
         } catch (CorruptRecordException | WrongJsonException e) {
-            throw corrupt(
-                    path, String.valueOf(e.getMessage()).lines().findFirst().orElse(""), e);
+            throw damaged(
+                    path,
+                    "is corrupt: "
+                            + String.valueOf(e.getMessage()).lines().findFirst().orElse(""),
+                    e);
         }
     }
 
     /** An exception for a fault that a restart does not repair. The message says what does. */
-    static StorageException corrupt(Path path, String found, @Nullable Throwable cause) {
+    static StorageException damaged(Path path, String found, @Nullable Throwable cause) {
         return new StorageException(
                 path,
                 What.CORRUPT,
-                "is corrupt: " + found
-                        + ". Do not delete or restore only this file, because a VIP could then be on two machines."
+                found
+                        + ". Do not delete or restore individual files, because a VIP could then be on two machines."
                         + " Remove this node from the cluster (quorumvip members remove)."
                         + " Then start the node with an empty data directory, so that it joins as a new member",
                 cause);

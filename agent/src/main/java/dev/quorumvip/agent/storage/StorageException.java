@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.storage;
 
+import dev.quorumvip.agent.runtime.FileErrors;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NotDirectoryException;
@@ -36,10 +37,10 @@ public final class StorageException extends RuntimeException {
     /**
      * Says what is wrong with a path.
      *
-     * @param detail what was found and what to do, for users
+     * @param detail what was found and what to do, for users. It continues a sentence whose subject is the path
      */
     public StorageException(Path path, What what, String detail, @Nullable Throwable cause) {
-        super(path + ": " + detail, cause);
+        super(path + " " + detail, cause);
         this.path = path;
         this.what = what;
     }
@@ -57,14 +58,14 @@ public final class StorageException extends RuntimeException {
     static StorageException of(Path path, IOException cause) {
         What what = classify(path, cause);
         String detail = switch (what) {
-            case READ_ONLY -> "is on a read-only file system: remount the file system read-write";
+            case READ_ONLY -> "is on a read-only file system. Remount the file system read-write";
             case FULL ->
                 "cannot be written, because the file system is full. Free some space, then start the agent again";
             case NO_PERMISSION ->
                 "cannot be accessed by user " + System.getProperty("user.name")
                         + ". Make that user the owner of the data directory and its contents";
             case NOT_A_DIRECTORY -> "cannot be used, because a part of the path is not a directory";
-            default -> "cannot be read or written: " + cause;
+            default -> "cannot be read or written: " + FileErrors.withFile(cause);
         };
         return new StorageException(path, what, detail, cause);
     }

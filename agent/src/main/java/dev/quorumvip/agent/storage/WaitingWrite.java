@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.storage;
 
+import dev.quorumvip.agent.runtime.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,17 +38,17 @@ public final class WaitingWrite {
                 break;
             } catch (Exception e) {
                 Throwable cause = e instanceof IOException ? e : e.getCause();
-                boolean refused = cause instanceof IOException io
-                        && Obstacle.of(directory, io).isPresent();
-                if (!refused || !wanted.getAsBoolean()) {
+                if (!(cause instanceof IOException io)
+                        || Obstacle.of(directory, io).isEmpty()
+                        || !wanted.getAsBoolean()) {
                     throw e;
                 }
                 if (!waited) {
                     waited = true;
                     LOG.atWarn()
                             .addKeyValue("path", directory)
-                            .addKeyValue("reason", String.valueOf(cause))
-                            .log("the disk is full or read-only: a write waits until the disk is writable again");
+                            .addKeyValue("reason", FileErrors.withFile(io))
+                            .log("the disk is full or read-only: the agent is waiting until it can write again");
                 }
                 if (!pause()) {
                     throw e;

@@ -120,8 +120,8 @@ class AgentCommandsTest {
                 "web", VipDefinition.of(VipAddress.parse("10.0.0.5/24")).ownedBy(new Owner("uid-1", 3)));
         assertThat(on("vip", "list").out().lines().map(String::strip))
                 .contains("OWNED  OWNER  GENERATION", "web    uid-1  3");
-        failed(on("vip", "set", "web", "10.0.0.6/24"), "error: owner: it belongs to somebody");
-        failed(on("vip", "delete", "web"), "error: owner: it belongs to somebody");
+        failed(on("vip", "set", "web", "10.0.0.6/24"), "error: it belongs to somebody: use --take-over");
+        failed(on("vip", "delete", "web"), "error: it belongs to somebody: use --take-over");
         on("vip", "set", "web", "10.0.0.6/24", "--take-over").succeeded();
         assertThat(spec("web").owner()).isEmpty();
         assertThat(on("vip", "list").out()).doesNotContain("OWNED");
@@ -222,7 +222,7 @@ class AgentCommandsTest {
         failed(on("vip", "move", "db", "--to", "node-2"), "error: there is no virtual IP named 'db'");
         failed(on("vip", "move", "web", "--to", "node-9"), "error: there is no member named 'node-9'");
         failed(on("node", "drain", "node-9"), "error: there is no member named 'node-9'");
-        failed(on("rebalance", "--together", "101"), "error: together: 'together' is 101, but must be 1 to 100");
+        failed(on("rebalance", "--together", "101"), "error: 'together' is 101, but must be 1 to 100");
     }
 
     @Test
@@ -269,7 +269,7 @@ class AgentCommandsTest {
                 .contains("not both");
         for (String check : List.of("primary", "primary=dns://10.0.0.1:53", "primary=http://10.0.0.1")) {
             assertThat(on("vip", "set", "web", "10.0.0.5/24", "--check", check).err())
-                    .contains("is not NAME=URL");
+                    .contains("is not a valid health check. A URL must include a port number");
         }
         failed(on("vip", "set", "web", "--file", "/none.yaml"), "error: /none.yaml is not a file");
         Path broken = Files.writeString(temp.resolve("broken.yaml"), "a: [1\nb: 2\n");
@@ -306,7 +306,7 @@ class AgentCommandsTest {
         assertThat(questions).hasSize(1);
         assertThat(server.plane.members).hasSize(1);
 
-        failed(removing(new Answering(true, questions), "11"), "error: id: the last live voter cannot go");
+        failed(removing(new Answering(true, questions), "11"), "error: the last live voter cannot go");
         assertThat(questions).hasSize(2);
     }
 
@@ -337,12 +337,12 @@ class AgentCommandsTest {
         failed(on("vip", "set", "web", "10.0.0.0/24"), "error: address: '10.0.0.0/24': it is the network address");
         failed(on("vip", "set", "Web", "10.0.0.5/24"), "error: name: the name must be");
         failed(on("vip", "delete", "a/b c"), "error: there is no virtual IP named 'a/b c'");
-        failed(on("members", "remove", "11"), "error: id: the last live voter cannot go");
+        failed(on("members", "remove", "11"), "error: the last live voter cannot go");
 
         server.plane.mood = Mood.NO_QUORUM;
         failed(
                 on("vip", "delete", "web"),
-                "error: 1 of 3 voters answers; a majority is 2; nothing can be changed until a majority");
+                "error: 1 of 3 voters answers; a majority is 2. Changes are possible again when a majority is back");
 
         server.plane.mood = Mood.FAULTY;
         failed(on("status"), "error: the agent failed to answer; see the agent's log");
@@ -356,16 +356,16 @@ class AgentCommandsTest {
 
         status.succeeded();
         assertThat(status.out()).isEqualTo("""
-                        CRITICAL: web has an address conflict (and 2 more)
+                        CRITICAL: virtual IP web has an address conflict (and 2 more)
                         1 virtual IP held. 2 of 3 machines answer.
 
                         VIP  ADDRESS      STATE  HOLDER  INTERFACE  OUTAGE  SINCE
                         web  10.0.0.5/24  HELD   node-2  eth0       31 ms   2026-01-01T10:00:00Z (3m 12s ago)
 
-                        CRITICAL  web     web has an address conflict: 192.0.2.5 is also at node-3 on eth0 (02:00:00:00:00:03), noticed by node-3
-                                          → on node-3, run 'ip address del 192.0.2.5/24 dev eth0'
-                        WARNING   web     web cannot fail over to node-3: a health check fails
-                                          → run 'quorumvip health' on node-3, and repair the service
+                        CRITICAL  web     virtual IP web has an address conflict: node node-3 noticed that 192.0.2.5 is also in use by node-3 on eth0 (02:00:00:00:00:03)
+                                          → on node node-3, run 'ip address del 192.0.2.5/24 dev eth0'
+                        WARNING   web     virtual IP web cannot fail over to node node-3: the node fails a health check
+                                          → run 'quorumvip health' on node node-3, and fix what it reports
                         WARNING   node-1  no cluster secret is set; give --cluster-secret-file
 
                         ADDRESSCONFLICT  ADDRESS    ALSO AT                             OCCASION         NOTICED BY  SINCE

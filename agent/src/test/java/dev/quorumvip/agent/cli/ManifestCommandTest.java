@@ -309,7 +309,7 @@ class ManifestCommandTest {
     @Test
     void severalFoundersOfStaticPodsAreWarnedOf() {
         assertThat(of("static-pod", plain(), "--node-ip=192.0.2.11").err())
-                .contains("warning: --peers: the virtual IP");
+                .contains("warning: --peers: with kubeadm, list only the first machine");
         assertThat(of("systemd", plain(), "--node-ip=192.0.2.11").err()).isEmpty();
     }
 

@@ -284,7 +284,7 @@ class SetupCommandsTest {
         try (ServerSocket one = voter()) {
             live(ClusterAddress.parse("192.0.2.11:8800"), address(one), gone);
             assertThat(readdress("192.0.2.31").err())
-                    .contains("nothing was changed: only 1 of the voters", "requires 2 voters");
+                    .contains("nothing was changed: only 1 of the other voters", "rejoining the cluster requires 2.");
         }
         assertThat(started).isEmpty();
         assertThat(DataDirectory.hasMember(directory.resolve("data"))).isTrue();

@@ -77,7 +77,7 @@ class StartCommandTest {
         assertThat(started).isEmpty();
         assertThat(run.err()).isEqualTo("""
                         error: 4 problems in the configuration
-                          data-dir (default): is required: give --data-dir, QUORUMVIP_DATA_DIR or 'data-dir:' in the YAML file
+                          data-dir is required: give --data-dir, QUORUMVIP_DATA_DIR or 'data-dir:' in the YAML file
                           bind-cluster (--bind-cluster): 0.0.0.0 is the wildcard address, which peers cannot connect to: \
                         give a specific IP address
                           iface (--iface): is empty: give a value, or leave it out

@@ -8,8 +8,10 @@ import dev.quorumvip.agent.app.findings.Obstacle;
 import dev.quorumvip.agent.net.rest.FakeControlPlane;
 import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
 import dev.quorumvip.agent.net.rest.RunningServer;
+import dev.quorumvip.api.CheckStatus;
 import dev.quorumvip.api.FenceLayer;
 import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.InabilityStatus;
 import dev.quorumvip.api.MemberStatus;
@@ -18,9 +20,11 @@ import dev.quorumvip.api.Role;
 import dev.quorumvip.api.SessionState;
 import dev.quorumvip.api.Severity;
 import dev.quorumvip.api.StayStatus;
+import dev.quorumvip.api.VipHealthStatus;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,11 +72,11 @@ class StatusVerdictTest {
 
         tell(List.of(held(PLAIN, null, B_UNHEALTHY)));
         assertThat(status("--check")).isEqualTo(new Execution(1, """
-                WARNING: web cannot fail over to b
+                WARNING: virtual IP web cannot fail over to node b
                 1 virtual IP held. 2 of 2 machines answer.
 
-                WARNING  web  web cannot fail over to b: a health check fails
-                              → run 'quorumvip health' on b, and repair the service
+                WARNING  web  virtual IP web cannot fail over to node b: the node fails a health check
+                              → run 'quorumvip health' on node b, and fix what it reports
                 """, ""));
 
         tell(List.of(held(PLAIN, new StayStatus("UNHEALTHY", "NO_SUCCESSOR"), A_UNHEALTHY, B_UNHEALTHY)));
@@ -80,8 +84,8 @@ class StatusVerdictTest {
         assertThat(status("--check", "-o", "json").code()).isEqualTo(2);
         status().succeeded();
         assertThat(status().out())
-                .startsWith("CRITICAL: web stays on a although a health check fails there (and 1 more)")
-                .contains("no other node can hold the VIP (b: a health check fails)");
+                .startsWith("CRITICAL: virtual IP web stays on node a although a health check fails there (and 1 more)")
+                .contains("no other node can hold the virtual IP. Node b fails a health check");
 
         server.plane.mood = Mood.FAULTY;
         assertThat(status("--check").code()).isEqualTo(2);
@@ -103,7 +107,7 @@ class StatusVerdictTest {
         tell(List.of(held(PLAIN, new StayStatus("UNHEALTHY", "NO_HIGHER_PRIORITY"))));
 
         assertThat(status("--check").out())
-                .startsWith("WARNING: web stays on a")
+                .startsWith("WARNING: virtual IP web stays on node a")
                 .contains("no other node has a higher priority");
     }
 
@@ -119,7 +123,7 @@ class StatusVerdictTest {
 
         assertThat(check.code()).isEqualTo(2);
         assertThat(check.out())
-                .contains("a health check fails there: it is paused", "vip resume web", "an old warning")
+                .contains("a health check fails there: the virtual IP is paused", "vip resume web", "an old warning")
                 .containsOnlyOnce("member c at");
     }
 
@@ -132,8 +136,54 @@ class StatusVerdictTest {
                 .toList());
 
         assertThat(status("--check").out())
-                .containsOnlyOnce("v0, v1, v2 and 997 more are on no machine: a: holds no virtual IPs")
-                .contains("b: it has no established BGP session; c: does not answer; d: drained", "node undrain d");
+                .containsOnlyOnce(
+                        "virtual IPs v0, v1, v2 and 997 more are on no machine: node a cannot take virtual IPs")
+                .contains(
+                        "Node b has no established BGP session. Node c does not answer. Node d is drained",
+                        ". Or run 'quorumvip node undrain d'");
+    }
+
+    @Test
+    void nodesWithTheSameObstacleShareASentenceAndTheAdviceNamesThem() {
+        members.clear();
+        members.addAll(List.of(
+                member(1, true, true, true),
+                member(2, true, true, true),
+                member(3, false, false, null),
+                member(4, false, false, null)));
+        tell(List.of(vip("web", PLAIN, null, null)));
+
+        assertThat(status("--check").out())
+                .contains(
+                        "virtual IP web is on no machine: nodes a, b are drained. Nodes c, d do not answer",
+                        "run 'quorumvip node undrain a', and the same for b. Or start the agent on nodes c, d");
+    }
+
+    @Test
+    void theVerdictNamesTheNodeThatSpeaksOfItself() {
+        Finding own = Finding.of(Severity.WARNING, "X", "this node is slow: details", "");
+        tell(List.of(), own.about("b"));
+        assertThat(status("--check").out()).startsWith("WARNING: node b is slow\n");
+
+        tell(List.of(), own.about("a"), own.about("b"));
+        assertThat(status("--check").out()).startsWith("WARNING: on nodes a, b, the node is slow\n");
+    }
+
+    @Test
+    void aCheckThatFailsWithoutAResultIsNotAllowedToRun() {
+        Instant at = FakeControlPlane.START;
+        List<CheckStatus> checks = List.of(
+                new CheckStatus("app", "exec", "FAILING", at, null, null, 0, 0),
+                new CheckStatus("port", "tcp", "FAILING", at, "connection refused", at, 0, 3));
+
+        assertThat(MachineFindings.ofChecks(
+                        new HealthReport(List.of(new VipHealthStatus("web", "FAILING", at, "", checks)))))
+                .map(Finding::sentence)
+                .satisfiesExactly(
+                        refused -> assertThat(refused)
+                                .startsWith("health check 'app' of virtual IP web fails: the command is not allowed "
+                                        + "on this node: add the command to 'allowed-check-commands'"),
+                        failed -> assertThat(failed).contains("fails: connection refused: repair the service"));
     }
 
     @Test
@@ -146,7 +196,11 @@ class StatusVerdictTest {
                 null)));
 
         assertThat(status("--check").out())
-                .contains("x in priorities", "y in nodes", ": z in a health check's nodes", "web has no standby");
+                .contains(
+                        "x is listed in 'priorities'",
+                        "y is listed in 'nodes'",
+                        ": z is listed in the 'nodes' of a health check",
+                        "web has no standby");
     }
 
     @Test
@@ -157,7 +211,7 @@ class StatusVerdictTest {
         tell(List.of(held(PLAIN, null)), open.about("a"), open.about("b"), arp.about("b"), arp.about("a"));
 
         assertThat(status("--check").out())
-                .startsWith("CRITICAL: on a, arp_ignore is 8 (and 2 more)")
+                .startsWith("CRITICAL: on node a, arp_ignore is 8 (and 2 more)")
                 .contains("WARNING   a, b  REST is open", "WARNING   b     arp_ignore is 8");
     }
 
@@ -176,9 +230,10 @@ class StatusVerdictTest {
                 .isEmpty();
         MemberStatus dead =
                 new MemberStatus(2, "b", "", Role.VOTER, Map.of(), List.of(), false, SessionState.NONE, false, false);
-        assertThat(Obstacle.ofMove(web, dead)).contains("b cannot hold web now: does not answer; start the agent on b");
+        assertThat(Obstacle.ofMove(web, dead))
+                .contains("node b cannot hold virtual IP web now: the node does not answer. Start the agent on node b");
         assertThat(Obstacle.ofMove(web, member(2, true, false, false)).orElseThrow())
-                .contains("a witness");
+                .contains("witness role");
         assertThat(Obstacle.ofMove(held(spec().paused(true).build(), null), b).orElseThrow())
                 .contains("vip resume web");
     }

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
+import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
 import dev.quorumvip.agent.net.rest.RunningServer;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.VipSpec;
@@ -164,7 +165,23 @@ class VipChangesTest {
         assertThat(spec("web").priorities()).isEqualTo(Map.of("a", 200));
         Execution refused = edit(file -> Files.writeString(file, "address: nowhere\n"));
         assertThat(refused.code()).isEqualTo(1);
-        assertThat(refused.err()).contains("address", "Correct the file, then run 'quorumvip vip set web --file ");
+        assertThat(refused.err())
+                .contains(
+                        "address", "Nothing was changed", "Correct the file, then run 'quorumvip vip set web --file ");
+    }
+
+    @Test
+    void anEditThatTheClusterDoesNotConfirmIsNotBlamedOnTheFile() {
+        on("vip", "set", "web", "10.0.0.5/24");
+
+        Execution failed = edit(file -> {
+            Files.writeString(file, "address: 10.0.0.6/24\n");
+            server.plane.mood = Mood.NO_QUORUM;
+        });
+
+        assertThat(failed.err())
+                .contains("The change was not confirmed", "To try again, run 'quorumvip vip set web --file ")
+                .doesNotContain("Nothing was changed", "Correct the file");
     }
 
     private Execution edit(Editor editor) {

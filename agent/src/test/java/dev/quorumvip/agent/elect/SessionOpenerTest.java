@@ -115,7 +115,7 @@ class SessionOpenerTest {
                 .at(A, 500, "Missing check 'vip-http' registration");
         ConsulException refused = opening(opener);
         assertThat(refused.trouble()).isEqualTo(ConsulTrouble.CHECK_MISSING);
-        assertThat(refused.text()).contains("Missing check 'vip-http'", "service:read");
+        assertThat(refused.text()).contains(". Consul refused the session: Missing check 'vip-http'", "service:read");
     }
 
     @Test

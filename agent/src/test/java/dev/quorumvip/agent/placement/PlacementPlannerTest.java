@@ -715,7 +715,9 @@ class PlacementPlannerTest {
         assertThat(ClusterEvents.between(9, before, state)).singleElement().satisfies(event -> {
             assertThat(event.type()).isEqualTo(EventType.VIP_STAYS);
             assertThat(event.member()).isEqualTo("a");
-            assertThat(event.detail()).isEqualTo("a health check fails there, but it is paused");
+            assertThat(event.detail())
+                    .isEqualTo(
+                            "the virtual IP stays on its node although a health check fails there: the virtual IP is paused");
         });
 
         unable.clear();

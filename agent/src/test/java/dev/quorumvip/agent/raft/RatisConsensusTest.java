@@ -186,7 +186,7 @@ class RatisConsensusTest {
                     .withThrowableOfType(ExecutionException.class)
                     .havingCause()
                     .isInstanceOf(LeaderRefusedException.class)
-                    .withMessageContaining("a test objects");
+                    .withMessage("the leader refused: a test objects");
         }
         one.objection = Optional.empty();
         assertThat(outsider.propose(vip("b", 1))).containsExactly(ACCEPTED);
@@ -227,7 +227,7 @@ class RatisConsensusTest {
                 .isInstanceOf(ExecutionException.class)
                 .cause()
                 .isInstanceOf(NoQuorumException.class)
-                .hasMessageContaining("within 3000 ms");
+                .hasMessageContaining("timed out after 3000 ms");
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(2));
         eventually("it leads no more", () -> !one.told.leading());
         assertThat(one.failure).isNotDone();
@@ -668,15 +668,16 @@ class RatisConsensusTest {
                         .get(60, TimeUnit.SECONDS))
                 .cause()
                 .isInstanceOf(RaftChangeException.class)
-                .hasMessageContaining("REFUSED: only one Raft peer can change at a time");
+                .hasFieldOrPropertyWithValue("reason", RaftChangeException.Reason.REFUSED)
+                .hasMessageContaining("only one Raft peer can change at a time");
         assertThatThrownBy(() -> two.consensus.changeRaftMembers(members(two)).get(60, TimeUnit.SECONDS))
                 .cause()
                 .isInstanceOf(RaftChangeException.class)
-                .hasMessageContaining("NOT_LEADER");
+                .hasFieldOrPropertyWithValue("reason", RaftChangeException.Reason.NOT_LEADER);
         assertThatThrownBy(() -> one.consensus.transferLeadership(three.id).get(60, TimeUnit.SECONDS))
                 .cause()
                 .isInstanceOf(RaftChangeException.class)
-                .hasMessageContaining("REFUSED");
+                .hasFieldOrPropertyWithValue("reason", RaftChangeException.Reason.REFUSED);
     }
 
     @Test

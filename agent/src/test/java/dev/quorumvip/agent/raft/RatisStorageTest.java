@@ -164,8 +164,8 @@ class RatisStorageTest {
 
         assertThatThrownBy(() -> again(one, directory))
                 .isInstanceOf(ConsensusFailure.class)
-                .hasMessageContaining("did not start")
-                .hasMessageContaining("if its log is damaged");
+                .hasMessageContaining("cannot start with the Raft log")
+                .hasMessageContaining("If the log is damaged");
     }
 
     @Test
@@ -234,7 +234,7 @@ class RatisStorageTest {
         assertThat(directory.resolve("1")).doesNotExist();
         assertThatThrownBy(() -> again(one, directory))
                 .isInstanceOf(ConsensusFailure.class)
-                .hasMessageContaining("already has Raft incarnation 2");
+                .hasMessageContaining("/2 has replaced it");
     }
 
     @Test
@@ -289,7 +289,7 @@ class RatisStorageTest {
         assertThat(one.consensus.applied().state().founded()).isTrue();
 
         machine.data().truncate(applied).get(60, TimeUnit.SECONDS);
-        assertThat(one.failure.get(60, TimeUnit.SECONDS)).hasMessageContaining("restart the agent");
+        assertThat(one.failure.get(60, TimeUnit.SECONDS)).hasMessageContaining("Restart the agent");
         assertThat(one.consensus.applied().state().founded())
                 .as("it tells nothing any more")
                 .isFalse();
@@ -302,7 +302,7 @@ class RatisStorageTest {
         one.foundCluster();
         removeBelow(directory.resolve("1"));
 
-        assertThat(failureWhileWriting(one)).hasMessageContaining("restart the agent");
+        assertThat(failureWhileWriting(one)).hasMessageFindingMatch("(Restart|then restart) the agent");
     }
 
     private static ConsensusFailure failureWhileWriting(TestPeer peer) throws Exception {
@@ -507,7 +507,7 @@ class RatisStorageTest {
         assertThatThrownBy(() -> again(one, directory))
                 .isInstanceOf(ConsensusFailure.class)
                 .hasMessageContaining("the Raft configuration is gone")
-                .hasMessageContaining("wipe the whole data directory");
+                .hasMessageContaining("Wipe the whole data directory");
     }
 
     private TestPeer withSnapshot(Path home) throws Exception {

@@ -110,7 +110,7 @@ class DataDirectoryTest {
 
         assertThat(e.what()).isEqualTo(What.CORRUPT);
         assertThat(e.path()).isEqualTo(path.resolve(name));
-        assertThat(e).hasMessageContaining("is corrupt: the file is missing, but other files of this node exist");
+        assertThat(e).hasMessageStartingWith(e.path() + " is missing, but other files of this node exist");
         assertThat(path.resolve(name)).doesNotExist();
     }
 
@@ -202,7 +202,7 @@ class DataDirectoryTest {
 
             assertThat(e.what()).isEqualTo(What.LOCKED);
             assertThat(e)
-                    .hasMessage(path + ": is locked by another agent, process " + other.pid()
+                    .hasMessage(path + " is locked by another agent, process " + other.pid()
                             + ". Stop the other agent, or use a different data directory");
             assertThat(DataDirectory.holder(path)).hasValue(other.pid());
         }

@@ -138,7 +138,8 @@ class DurableRecordTest {
         assertThat(e.path()).isEqualTo(directory.resolve("count"));
         assertThat(e)
                 .hasMessage(directory.resolve("count")
-                        + ": is corrupt: the file ends within its first line. Do not delete or restore only this file, because a VIP could then be on two machines."
+                        + " is corrupt: the file ends within its first line. Do not delete or restore individual "
+                        + "files, because a VIP could then be on two machines."
                         + " Remove this node from the cluster (quorumvip members remove). Then start the node with an empty data"
                         + " directory, so that it joins as a new member");
     }
@@ -175,7 +176,7 @@ class DurableRecordTest {
             assertThat(e.what()).isEqualTo(What.FULL);
             assertThat(e)
                     .hasMessageContaining(
-                            mounted.resolve("count") + ": cannot be written, because the file system is full");
+                            mounted.resolve("count") + " cannot be written, because the file system is full");
             assertThat(record.value()).contains(new StoredCounter(1));
             assertThat(DurableRecord.open(mounted, "count", 1, StoredCounter.class)
                             .value())

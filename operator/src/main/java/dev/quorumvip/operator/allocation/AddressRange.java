@@ -80,7 +80,9 @@ public record AddressRange(Address first, Address last) {
         BigInteger hosts =
                 BigInteger.ONE.shiftLeft(first.family().bits() - prefix).subtract(BigInteger.ONE);
         if (!first.value().and(hosts).equals(BigInteger.ZERO)) {
-            throw new IllegalArgumentException("'" + network + "/" + prefix + "' is an address and not a network");
+            throw new IllegalArgumentException(
+                    "'" + network + "/" + prefix + "' is an address and not a network (the network is "
+                            + first.plus(first.value().and(hosts).negate()) + "/" + prefix + ")");
         }
         return new AddressRange(first, first.plus(hosts));
     }

@@ -81,7 +81,8 @@ public final class AllocationPlanner {
                         vip,
                         new Allocation.Refused(
                                 Refusal.EXCHANGING,
-                                "the Service releases its address first, so that it can exchange addresses with another Service",
+                                "this Service is exchanging addresses with another Service, "
+                                        + "and has no address until the exchange is complete",
                                 List.of(),
                                 "")));
         Map<String, PoolUse> uses = new HashMap<>();

@@ -1,6 +1,8 @@
 package dev.quorumvip.operator.failures;
 
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.net.SocketException;
+import java.nio.file.NoSuchFileException;
 
 /**
  * Why a call of Fabric8 failed. Its own message says why only if the API server answered. Otherwise it is "An error has
@@ -17,8 +19,11 @@ public final class Reason {
             return of(cause);
         }
         String text = failure instanceof KubernetesClientException
+                        || (failure instanceof SocketException && failure.getMessage() != null)
                 ? String.valueOf(failure.getMessage())
-                : failure.toString();
+                : failure instanceof NoSuchFileException missing
+                        ? missing.getFile() + " does not exist"
+                        : failure.toString();
         // Fabric8 adds all fields of the server's Status, whose message it has just quoted.
         return text.lines().findFirst().orElse("").replaceFirst(" Received status: .*", "");
     }

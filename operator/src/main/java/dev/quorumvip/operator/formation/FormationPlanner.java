@@ -90,12 +90,12 @@ public record FormationPlanner(int foundersWanted) {
         }
         if (contacts.isEmpty()) {
             boolean forming = agents.stream().anyMatch(a -> a.clusterId().isPresent() && !isRemoved(a));
-            steps.add(new FormationStep.Wait(
+            steps.add(
                     forming
-                            ? "cluster " + cluster + " is being formed"
-                            : "no agent of cluster " + cluster
+                            ? new FormationStep.Wait("cluster " + cluster + " is being formed")
+                            : new FormationStep.Halt("no agent of cluster " + cluster
                                     + " is reachable. If all agents and their disks are permanently lost,"
-                                    + " delete the ConfigMap " + FoundingStore.NAME + " to found a new cluster"));
+                                    + " delete the ConfigMap " + FoundingStore.NAME + " to create a new cluster"));
             return steps;
         }
         unformed.forEach(each -> steps.add(new FormationStep.Join(each.agent(), contacts)));
@@ -125,7 +125,7 @@ public record FormationPlanner(int foundersWanted) {
                     .<FormationStep>map(each -> new FormationStep.Found(each.agent(), founders))
                     .toList();
             return steps.isEmpty()
-                    ? List.of(new FormationStep.Wait("the founders " + founders
+                    ? List.of(new FormationStep.Wait("the founders " + String.join(", ", founders)
                             + " are unreachable, or have already been told to create the cluster"))
                     : steps;
         }
@@ -141,7 +141,7 @@ public record FormationPlanner(int foundersWanted) {
                 .filter(a -> a.agent().running() && a.state().isEmpty())
                 .findFirst();
         if (unseen.isPresent()) {
-            return List.of(new FormationStep.Wait("the agent on "
+            return List.of(new FormationStep.Wait("the agent on node "
                     + unseen.get().agent().node() + " may already belong to a cluster, but cannot be reached: "
                     + unseen.get().trouble().orElse("")));
         }
@@ -183,7 +183,7 @@ public record FormationPlanner(int foundersWanted) {
     private static String twoClusters(List<AgentSight> agents, Optional<Founding> known) {
         String seen = agents.stream()
                 .filter(a -> a.clusterId().isPresent())
-                .map(a -> a.agent().node() + " in " + a.clusterId().get())
+                .map(a -> "node " + a.agent().node() + " in " + a.clusterId().get())
                 .collect(Collectors.joining(", "));
         return "the agents belong to different clusters (" + seen
                 + known.flatMap(Founding::clusterId)

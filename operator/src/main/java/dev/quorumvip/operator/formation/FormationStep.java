@@ -28,7 +28,7 @@ public sealed interface FormationStep {
     /** To tell people of an agent that they have to look after. */
     record Report(AgentPod agent, String why) implements FormationStep {}
 
-    /** Nothing may be done before a person has looked. */
+    /** Nothing can be done, and a person probably has to act. */
     record Halt(String why) implements FormationStep {}
 
     /** Nothing is to be done yet. */

@@ -120,8 +120,8 @@ public final class Recovery {
                 .map(answer -> answer.agent().node());
         if (best.isEmpty()) {
             String why = answers.stream()
-                    .map(answer ->
-                            answer.agent().node() + ": " + answer.refusal().orElseThrow())
+                    .map(answer -> cannotRecover(
+                            answer.agent().node(), answer.refusal().orElseThrow()))
                     .collect(Collectors.joining("; "));
             return refuse(map, why.isEmpty() ? "no member of the cluster is reachable" : why);
         }
@@ -141,7 +141,7 @@ public final class Recovery {
             return recovered(map, agents.to(agent.get()).recover(cluster), survivor);
         } catch (AgentCallException e) {
             if (e.status().orElse(HttpURLConnection.HTTP_UNAVAILABLE) < HttpURLConnection.HTTP_INTERNAL_ERROR) {
-                return refuse(map, survivor + ": " + reason(e));
+                return refuse(map, cannotRecover(survivor, reason(e)));
             }
             // It may have been done. The call is idempotent.
             LOG.atWarn()
@@ -181,27 +181,31 @@ public final class Recovery {
         }
     }
 
+    private static String cannotRecover(String node, String why) {
+        return "node " + node + " cannot recover the cluster (" + why + ")";
+    }
+
     private static String reason(AgentCallException e) {
         return e.status().orElse(0) == HttpURLConnection.HTTP_NOT_FOUND
-                ? "the agent is older than 0.3.0 and does not support recovery. Upgrade the agent first"
+                ? "the agent is older than 0.3.0 and does not support recovery; upgrade the agent first"
                 : String.valueOf(e.getMessage());
     }
 
     private boolean recovered(ConfigMap map, String cluster, String survivor) {
         store.conclude(List.of(REQUEST, SURVIVOR), Optional.of(cluster));
-        report(map, "Recovered", "recovered on " + survivor + " as the new cluster " + cluster);
+        report(map, false, "Recovered", "the cluster was recovered on node " + survivor + ". Its new id is " + cluster);
         return true;
     }
 
     private boolean refuse(ConfigMap map, String why) {
         store.conclude(List.of(REQUEST, SURVIVOR), Optional.empty());
-        report(map, "RecoveryRefused", "the recovery was refused and nothing was changed: " + why);
+        report(map, true, "RecoveryRefused", "the recovery was refused and nothing was changed: " + why);
         return false;
     }
 
-    private void report(ConfigMap map, String reason, String note) {
-        LOG.warn(note);
+    private void report(ConfigMap map, boolean warning, String reason, String note) {
+        (warning ? LOG.atWarn() : LOG.atInfo()).log(note);
         Instant now = wall.instant();
-        events.accept(map, new Notice(FoundingStore.NAME, now.toString(), true, reason, "Recover", note, now));
+        events.accept(map, new Notice(FoundingStore.NAME, now.toString(), warning, reason, "Recover", note, now));
     }
 }

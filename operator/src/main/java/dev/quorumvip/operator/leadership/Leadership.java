@@ -112,7 +112,7 @@ public final class Leadership implements AutoCloseable {
             return Optional.of("this replica no longer takes part in leader election");
         }
         if (broken) {
-            return Optional.of("this replica failed to start or stop reconciling");
+            return Optional.of("an error occurred while this replica was starting or stopping its controllers");
         }
         return acting == null || acting.live()
                 ? Optional.empty()

@@ -1,7 +1,10 @@
 package dev.quorumvip.operator.quorum;
 
 import dev.quorumvip.api.MembershipState;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Explains to users why the operator does not know the state of the agents' cluster. */
@@ -9,7 +12,9 @@ final class Explanation {
     /** The most agents that a text names. */
     private static final int NAMED = 5;
 
-    private static final String NOT_RUNNING = "the agent's container is not running (see its log)";
+    private static final String NOT_RUNNING = "the agent's container is not running; see its log";
+
+    static final String NOT_QUERIED = "the agent has not been queried yet";
 
     private Explanation() {}
 
@@ -17,11 +22,7 @@ final class Explanation {
         return switch (reach) {
             case CONFIRMED -> "";
             case NO_AGENTS -> "there are no agent Pods. Check that the DaemonSet selects at least one node";
-            case UNFORMED ->
-                "the agents have not formed a cluster yet: " + standings(agents)
-                        + (agents.stream().allMatch(a -> a.trouble().isEmpty())
-                                ? ""
-                                : ". Unreachable agents: " + troubles(agents));
+            case UNFORMED -> "the agents have not formed a cluster yet: " + standings(agents) + troubles(agents);
             case UNREACHABLE -> unreachable(agents);
             case NO_QUORUM ->
                 "the agents cannot reach a majority of the voters. Start the missing nodes. If those nodes are"
@@ -30,7 +31,7 @@ final class Explanation {
                 "the agents do not all belong to the cluster that the operator manages: "
                         + agents.stream()
                                 .filter(a -> a.clusterId().isPresent())
-                                .map(a -> a.agent().node() + " in "
+                                .map(a -> "node " + a.agent().node() + " is in "
                                         + a.clusterId().get())
                                 .limit(NAMED)
                                 .collect(Collectors.joining(", "));
@@ -41,21 +42,24 @@ final class Explanation {
         if (agents.isEmpty()) {
             return "the agent Pods have not been listed yet";
         }
+        if (agents.stream().allMatch(a -> a.trouble().isPresent() && trouble(a).equals(NOT_QUERIED))) {
+            return "no agent has been queried yet";
+        }
         return agents.stream().anyMatch(AgentSight::confirmed)
                 ? "the operator is still reading the agents' state"
-                : "no agent is reachable: " + troubles(agents);
+                : "no agent is reachable" + troubles(agents);
     }
 
     private static String standings(List<AgentSight> agents) {
         return agents.stream()
-                .flatMap(a -> a.state().map(state -> a.agent().node() + " " + word(state)).stream())
+                .flatMap(a -> a.state().map(state -> "node " + a.agent().node() + " " + word(state)).stream())
                 .limit(NAMED)
                 .collect(Collectors.joining(", "));
     }
 
     private static String word(MembershipState state) {
         return switch (state) {
-            case UNFORMED -> "is waiting for the operator";
+            case UNFORMED -> "is waiting for the operator Pod";
             case FORMING -> "is founding a cluster";
             case JOINING -> "is joining a cluster";
             case MEMBER -> "is a member";
@@ -64,12 +68,21 @@ final class Explanation {
         };
     }
 
+    /** Sentences to append, one for each cause. Empty if all agents answer. */
     private static String troubles(List<AgentSight> agents) {
-        return agents.stream()
+        Map<String, List<String>> nodes = new LinkedHashMap<>();
+        agents.stream()
                 .filter(a -> a.trouble().isPresent())
-                .map(a -> a.agent().node() + ": "
-                        + (a.agent().running() ? a.trouble().get() : NOT_RUNNING))
                 .limit(NAMED)
-                .collect(Collectors.joining("; "));
+                .forEach(a -> nodes.computeIfAbsent(trouble(a), why -> new ArrayList<>())
+                        .add(a.agent().node()));
+        return nodes.entrySet().stream()
+                .map(e -> ". The operator has no status from " + (e.getValue().size() == 1 ? "node " : "nodes ")
+                        + String.join(", ", e.getValue()) + " (" + e.getKey() + ")")
+                .collect(Collectors.joining());
+    }
+
+    private static String trouble(AgentSight sight) {
+        return sight.agent().running() ? sight.trouble().orElseThrow() : NOT_RUNNING;
     }
 }

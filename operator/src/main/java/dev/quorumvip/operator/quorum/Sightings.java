@@ -45,8 +45,7 @@ final class Sightings {
         agents.keySet().retainAll(pods);
         pods.forEach(pod -> {
             Asked asked = agents.computeIfAbsent(
-                    pod,
-                    unasked -> new Asked(AgentSight.unreached(unasked, "the agent has not been queried yet"), now));
+                    pod, unasked -> new Asked(AgentSight.unreached(unasked, Explanation.NOT_QUERIED), now));
             asked.sight = asked.sight.by(pod);
         });
     }

@@ -89,7 +89,13 @@ public final class SecretKeeper extends Loop {
             String why = Reason.of(e);
             if (!why.equals(trouble)) {
                 trouble = why;
-                LOG.atWarn().addKeyValue("reason", why).log("the agents' Secrets cannot be read; trying again");
+                boolean lost = e instanceof CertificateLostException;
+                (lost ? LOG.atError() : LOG.atWarn())
+                        .addKeyValue("reason", why)
+                        .log(
+                                lost
+                                        ? "the agents' TLS Secret must be repaired manually"
+                                        : "the agents' Secrets cannot be read; trying again");
             }
         }
         Thread.sleep(PAUSE);
@@ -181,13 +187,16 @@ public final class SecretKeeper extends Loop {
                 AGENTS_KEY, agent.key());
     }
 
-    private static Map<String, String> agents(Map<String, String> operator) {
+    private Map<String, String> agents(Map<String, String> operator) {
         String certificate = operator.get(AGENTS_CERTIFICATE);
         String key = operator.get(AGENTS_KEY);
         if (certificate == null || key == null) {
-            throw new KubernetesClientException(
-                    "the agents' TLS Secret is missing, and the operator's TLS Secret has no copy of their "
-                            + "certificate. Delete the operator's TLS Secret too, so that both Secrets are recreated");
+            // A running operator would restore its own Secret from memory.
+            var tls = names.tls().orElseThrow();
+            throw new CertificateLostException(
+                    "Secret '" + tls.agent() + "' is missing and cannot be restored, because Secret '" + tls.operator()
+                            + "' has no copy of it. Stop the operator, delete Secret '" + tls.operator()
+                            + "', and start the operator again. It then creates both Secrets");
         }
         return Map.of(CERTIFICATE, certificate, KEY, key, AUTHORITIES, operator.getOrDefault(AUTHORITIES, ""));
     }
@@ -198,6 +207,15 @@ public final class SecretKeeper extends Loop {
             Path next = directory.resolve(file + ".new");
             Files.writeString(next, data.getOrDefault(file, ""));
             Files.move(next, directory.resolve(file), StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+
+    /** Trying again does not help. */
+    private static final class CertificateLostException extends KubernetesClientException {
+        private static final long serialVersionUID = 1L;
+
+        CertificateLostException(String message) {
+            super(message);
         }
     }
 }

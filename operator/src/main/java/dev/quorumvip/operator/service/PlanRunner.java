@@ -172,7 +172,7 @@ final class PlanRunner implements AutoCloseable {
             try {
                 carryOut(key, sight, step);
             } catch (KubernetesClientException e) {
-                return failed(e, step.getClass().getSimpleName(), key.toString(), steps, version);
+                return failed(e, describe(step), key.toString(), steps, version);
             }
             complains |= step instanceof ServiceStep.Tell tell && tell.warning();
         }
@@ -182,6 +182,18 @@ final class PlanRunner implements AutoCloseable {
             attempts.succeeded(key.toString(), steps);
         }
         return WITHOUT_CHANGE;
+    }
+
+    private static String describe(ServiceStep step) {
+        return switch (step) {
+            case ServiceStep.Hold _, ServiceStep.Release _ -> "update of the Service's finalizers";
+            case ServiceStep.Show _ -> "update of the Service's status";
+            case ServiceStep.Remember _ -> "update of the Service's annotations";
+            case ServiceStep.Create _ -> "creation of the VirtualIP";
+            case ServiceStep.Change _, ServiceStep.RecordSharing _ -> "update of the VirtualIP";
+            case ServiceStep.Delete _, ServiceStep.Collect _ -> "deletion of the VirtualIP";
+            case ServiceStep.Tell _ -> "creation of an Event";
+        };
     }
 
     /** Tells people, and answers with when to look again. */
@@ -272,7 +284,7 @@ final class PlanRunner implements AutoCloseable {
             failures.remove(what);
             return WITHOUT_CHANGE;
         } catch (KubernetesClientException e) {
-            return failed(e, "UpdateStatus", what, use, version);
+            return failed(e, "update of the pool's status", what, use, version);
         }
     }
 }

@@ -60,8 +60,8 @@ final class PoolStatuses {
                 ? Word.no("NoOverlap", "")
                 : Word.yes(
                         "Overlap",
-                        "this pool overlaps with " + String.join(", ", use.overlapping())
-                                + ". The pool with the smaller range assigns the overlapping addresses. "
+                        "this pool overlaps with '" + String.join("', '", use.overlapping())
+                                + "'. The pool with the smaller range assigns the overlapping addresses. "
                                 + "If the ranges have the same size, both pools assign them");
     }
 

@@ -60,8 +60,8 @@ final class Sharing {
     private static Optional<String> obstacle(ServiceFacts service, ServiceFacts other) {
         boolean local = service.healthPort().isPresent();
         if (local != other.healthPort().isPresent()) {
-            return Optional.of("the Service '" + other.key().name()
-                    + "' uses the shared address with a different externalTrafficPolicy");
+            return Optional.of("this Service cannot share the address of the Service '"
+                    + other.key().name() + "', because the two have a different externalTrafficPolicy");
         }
         // One node has the address, so it must have endpoints of both.
         if (local && (service.selector().isEmpty() || !service.selector().equals(other.selector()))) {

@@ -109,8 +109,8 @@ final class Definitions {
             return Optional.empty();
         }
         TimingStatus run = timings.getFirst();
-        return Optional.of("spec.failover requires " + text(wanted) + ", but the agents use " + run.profile()
-                + " (lease " + run.leaseMillis() + " ms, renewed every " + run.renewMillis()
+        return Optional.of("spec.failover requires " + text(wanted) + ", but the agents use the profile '"
+                + run.profile() + "' (lease " + run.leaseMillis() + " ms, renewed every " + run.renewMillis()
                 + " ms). Change the agents' timing, or remove spec.failover");
     }
 
@@ -124,7 +124,7 @@ final class Definitions {
 
     private static String text(Failover wanted) {
         return wanted.profile() != null
-                ? word(wanted.profile())
+                ? "the profile '" + word(wanted.profile()) + "'"
                 : "a lease of " + wanted.leaseDuration() + ", renewed every " + wanted.renewInterval();
     }
 

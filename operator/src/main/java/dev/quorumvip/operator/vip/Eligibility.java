@@ -53,6 +53,22 @@ final class Eligibility {
         return reasons;
     }
 
+    /** A reason as the rest of a sentence that begins with the node. */
+    static String words(String reason) {
+        return switch (reason) {
+            case "NotLive" -> "is unreachable or has no session";
+            case "Drained" -> "is drained";
+            case "NotSelected" -> "does not match the node selector";
+            case "Unchecked" -> "has no health check result yet";
+            case "Unhealthy" -> "fails a health check";
+            case "OtherTiming" -> "uses a different failover timing";
+            case "NoInterface" -> "has no usable interface for the VIP";
+            case "NoBgpSession" -> "has no established BGP session";
+            case "NoProvider" -> "has no provider program";
+            default -> "reports " + reason;
+        };
+    }
+
     /** Converts a reason of the agents to Kubernetes' spelling: {@code OTHER_TIMING} to {@code OtherTiming}. */
     static String camelCase(String reason) {
         return UpperCamelCaseStrategy.INSTANCE.convertEnumToExternalName(reason);

@@ -89,7 +89,7 @@ public final class FinalStatuses {
             LOG.atWarn()
                     .addKeyValue("vip", vip.getMetadata().getName())
                     .addKeyValue("reason", Reason.of(e))
-                    .log("the status could not be set to Unknown");
+                    .log("the operator is stopping, but could not set the VirtualIP's status to Unknown");
         }
     }
 }

@@ -49,7 +49,8 @@ record MoveRequests(EventPoster poster, InstantSource wall) {
                     to,
                     true,
                     "MoveRefused",
-                    e.getMessage() + (e.lasting() ? "" : "; set the annotation again to retry"));
+                    "the request to move the VIP to node " + to + " failed (" + e.getMessage() + ")"
+                            + (e.lasting() ? "" : ". To retry, set the annotation again"));
         }
     }
 

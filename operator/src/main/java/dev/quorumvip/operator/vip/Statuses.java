@@ -231,7 +231,8 @@ final class Statuses {
         }
         Optional<String> common = commonReason(nodes);
         String why = nodes.stream()
-                .map(node -> node.name() + " " + String.join(", ", node.reasons()))
+                .map(node -> "node " + node.name() + " "
+                        + node.reasons().stream().map(Eligibility::words).collect(Collectors.joining(" and ")))
                 .limit(8)
                 .collect(Collectors.joining("; "));
         return Word.no(
@@ -296,9 +297,11 @@ final class Statuses {
     }
 
     private static String text(AddressConflictStatus conflict) {
-        String remedy =
-                conflict.remedy() == null ? "" : "; to remove the address from that machine: " + conflict.remedy();
-        return conflict.claimant() + " claims " + conflict.address() + ", detected by " + conflict.node() + remedy;
+        String remedy = conflict.remedy() == null
+                ? ""
+                : ". To remove the address, run this command on the machine that uses it: " + conflict.remedy();
+        return "node " + conflict.node() + " detected that " + conflict.address() + " is in use by "
+                + conflict.claimant() + remedy;
     }
 
     private static String holder(VipStatus status) {

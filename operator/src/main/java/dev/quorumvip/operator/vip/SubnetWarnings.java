@@ -60,7 +60,7 @@ final class SubnetWarnings {
             return;
         }
         String link = holder.interfaceName();
-        String placement = link + " of " + holder.node();
+        String placement = link + " of node " + holder.node();
         String key = spec.addresses() + " on " + placement;
         if (key.equals(checked.put(vip.getMetadata().getUid(), key))) {
             return;
@@ -89,8 +89,9 @@ final class SubnetWarnings {
         if (!outside.isEmpty()) {
             String note = String.join(", ", outside) + " is bound to " + placement
                     + ", but that interface's subnets are " + String.join(", ", own)
-                    + ". Correct the address, or set interfaceBySubnet: true in the VirtualIP or in its pool's template."
-                    + " If the address is routed to this interface, set the field 'interface' instead";
+                    + ". If the address is wrong, correct it. If the interface is wrong, set 'interfaceBySubnet: true'"
+                    + " in the VirtualIP or in its pool's template. If both are right, name the interface in the field"
+                    + " 'interface' to silence this warning";
             poster.tell(new Notice(
                     vip.getMetadata().getName(), key, true, "OutsideSubnet", "Reconcile", note, wall.instant()));
         }

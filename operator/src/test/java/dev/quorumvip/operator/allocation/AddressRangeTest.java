@@ -36,7 +36,7 @@ class AddressRangeTest {
             delimiter = '|',
             value = {
                 "192.0.2.5|'192.0.2.5' is neither a CIDR nor a range",
-                "192.0.2.5/24|'192.0.2.5/24' is an address and not a network",
+                "192.0.2.5/24|'192.0.2.5/24' is an address and not a network (the network is 192.0.2.0/24)",
                 "192.0.2.0/33|'192.0.2.0/33' has a prefix length greater than 32",
                 "192.0.2.9-192.0.2.5|'192.0.2.9-192.0.2.5' begins after its end",
                 "2001:db8::9-2001:db8::5|'2001:db8::9-2001:db8::5' begins after its end",

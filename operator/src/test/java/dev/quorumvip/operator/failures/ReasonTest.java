@@ -13,7 +13,7 @@ class ReasonTest {
     void withoutAnAnswerItIsTheInnermostCause() {
         IOException call = new IOException("Failed to connect", new ConnectException("Connection refused"));
         assertThat(Reason.of(new KubernetesClientException("Operation: [get] failed.", call)))
-                .isEqualTo("java.net.ConnectException: Connection refused");
+                .isEqualTo("Connection refused");
     }
 
     @Test

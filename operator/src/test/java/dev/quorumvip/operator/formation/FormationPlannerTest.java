@@ -53,7 +53,7 @@ class FormationPlannerTest {
                 .singleElement()
                 .isInstanceOfSatisfying(
                         FormationStep.Wait.class,
-                        wait -> assertThat(wait.why()).startsWith("the agent on n4 may already belong"));
+                        wait -> assertThat(wait.why()).startsWith("the agent on node n4 may already belong"));
     }
 
     @Test
@@ -173,6 +173,6 @@ class FormationPlannerTest {
                         LONG))
                 .singleElement()
                 .isInstanceOfSatisfying(
-                        FormationStep.Wait.class, wait -> assertThat(wait.why()).contains("delete the ConfigMap"));
+                        FormationStep.Halt.class, halt -> assertThat(halt.why()).contains("delete the ConfigMap"));
     }
 }

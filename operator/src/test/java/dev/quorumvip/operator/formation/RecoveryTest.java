@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.api.RecoveryPlan;
 import dev.quorumvip.operator.PatientClient;
 import dev.quorumvip.operator.Samples;
+import dev.quorumvip.operator.events.Notice;
 import dev.quorumvip.operator.quorum.AgentSight;
 import dev.quorumvip.operator.quorum.FakeAgents;
 import dev.quorumvip.operator.quorum.QuorumView;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 @SuppressWarnings("NullAway.Init") // the fields are set before each test
 class RecoveryTest {
     private final FakeAgents agents = new FakeAgents(2);
-    private final List<String> events = new ArrayList<>();
+    private final List<Notice> events = new ArrayList<>();
     private KubernetesClient client;
     private ConfigMapFoundingStore store;
 
@@ -52,8 +53,7 @@ class RecoveryTest {
                 3,
                 List.of(sights),
                 Optional.empty());
-        return new Recovery(
-                        store, agents, (about, notice) -> events.add(notice.note()), () -> 0, InstantSource.system())
+        return new Recovery(store, agents, (about, notice) -> events.add(notice), () -> 0, InstantSource.system())
                 .advance(view);
     }
 
@@ -73,6 +73,10 @@ class RecoveryTest {
 
         assertThat(agents.asked).containsExactly("recover n2");
         assertThat(recorded()).contains("recovered");
+        assertThat(events)
+                .extracting(Notice::note)
+                .containsExactly("the cluster was recovered on node n2. Its new id is recovered");
+        assertThat(events).extracting(Notice::warning).containsExactly(false);
     }
 
     @Test
@@ -94,7 +98,12 @@ class RecoveryTest {
         store.annotate(Recovery.REQUEST, "true");
         assertThat(advance(Samples.member(1, CLUSTER))).isFalse();
         assertThat(agents.asked).isEmpty();
-        assertThat(events).singleElement().asString().contains("must be the cluster id " + CLUSTER);
+        assertThat(events)
+                .extracting(Notice::note)
+                .singleElement()
+                .asString()
+                .contains("must be the cluster id " + CLUSTER);
+        assertThat(events).extracting(Notice::warning).containsExactly(true);
     }
 
     @Test

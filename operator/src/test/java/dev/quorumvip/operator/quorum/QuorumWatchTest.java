@@ -190,7 +190,7 @@ class QuorumWatchTest {
     void namesAgentsThatCannotBeReached() {
         agents.silent.addAll(List.of(1, 2, 3));
         QuorumWatch watch = watch();
-        QuorumView view = awaitView(watch, seen -> seen.detail().contains("n3: cannot reach"));
+        QuorumView view = awaitView(watch, seen -> seen.detail().contains("n3 (cannot reach"));
         assertThat(view.reach()).isEqualTo(Reach.UNREACHABLE);
     }
 
@@ -221,7 +221,7 @@ class QuorumWatchTest {
         QuorumView view = awaitView(
                 watch,
                 seen -> seen.detail().contains("n1 is waiting for the operator")
-                        && seen.detail().contains("n3: cannot reach"));
+                        && seen.detail().contains("n3 (cannot reach"));
         assertThat(view.reach()).isEqualTo(Reach.UNFORMED);
     }
 

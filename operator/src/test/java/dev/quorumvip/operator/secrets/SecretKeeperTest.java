@@ -93,7 +93,7 @@ class SecretKeeperTest {
         client.secrets().inNamespace("vips").withName("agent").delete();
         assertThatThrownBy(() -> keeper().keep())
                 .isInstanceOf(KubernetesClientException.class)
-                .hasMessageContaining("Delete the operator's TLS Secret too");
+                .hasMessageContaining("Stop the operator, delete Secret 'operator', and start the operator again");
     }
 
     @Test

@@ -123,6 +123,7 @@ class DefinitionsTest {
                         virtualIp("web", "{addresses: [192.0.2.5/24], failover: " + failover + "}")
                                 .getSpec(),
                         List.of(BALANCED)))
-                .hasValueSatisfying(why -> assertThat(why).contains("the agents use balanced (lease 500 ms"));
+                .hasValueSatisfying(
+                        why -> assertThat(why).contains("the agents use the profile 'balanced' (lease 500 ms"));
     }
 }

@@ -115,7 +115,7 @@ class StatusesTest {
         assertThat(Conditions.find(status.conditions(), ConditionType.READY)
                         .orElseThrow()
                         .getMessage())
-                .isEqualTo("no node is eligible to hold the VIP: n1 Unhealthy");
+                .isEqualTo("no node is eligible to hold the VIP: node n1 fails a health check");
     }
 
     @Test

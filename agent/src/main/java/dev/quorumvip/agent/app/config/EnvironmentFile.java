@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.app.config;
 
 import dev.quorumvip.agent.model.definition.ScalarText;
+import dev.quorumvip.agent.runtime.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -38,7 +39,8 @@ public final class EnvironmentFile {
                 problems.accept(
                         new ConfigProblem("env-file", new ConfigSource.YamlLine(Path.of(path), e.line()), e.reason()));
             } catch (IOException | IllegalArgumentException e) {
-                problems.accept(new ConfigProblem("env-file", new ConfigSource.Flag(FLAG), "cannot be read: " + e));
+                problems.accept(new ConfigProblem(
+                        "env-file", new ConfigSource.Flag(FLAG), path + " cannot be read: " + FileErrors.cause(e)));
             }
         });
         environment.forEach((name, value) -> all.put(ScalarText.trim(name), value(value)));

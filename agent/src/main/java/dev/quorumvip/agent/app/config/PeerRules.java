@@ -3,6 +3,7 @@ package dev.quorumvip.agent.app.config;
 import dev.quorumvip.agent.linux.host.PeerNames;
 import dev.quorumvip.agent.model.cluster.AddressSyntax;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.model.cluster.PeerAddress;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.storage.DataDirectory;
@@ -71,7 +72,7 @@ final class PeerRules {
                     key,
                     (own.isEmpty()
                                     ? "lists no address of this machine"
-                                    : "lists several addresses of this machine, " + own)
+                                    : "lists several addresses of this machine (" + CommaList.of(own) + ")")
                             + ": set bind-cluster to the address that this agent should use");
         }
         return Optional.empty();
@@ -145,7 +146,8 @@ final class PeerRules {
         } else if (peers.size() % 2 == 0) {
             reader.warn(
                     key,
-                    "lists " + peers.size() + " peers, which tolerate no more failures than " + (peers.size() - 1)
+                    "lists " + peers.size() + " peers, but a cluster of " + peers.size()
+                            + " tolerates no more failures than a cluster of " + (peers.size() - 1)
                             + ": use an odd number of peers");
         }
         bindCluster

@@ -38,9 +38,15 @@ final class TimingRules {
                         .ifPresent(needed -> reader.problem(
                                 ConfigKey.FAILOVER_PROFILE,
                                 YamlSettings.VIPS + "." + name + ".failoverProfile is "
-                                        + needed.name().toLowerCase(Locale.ROOT) + ", but this agent's lease is "
-                                        + timing.leaseDuration().toMillis() + " ms, renewed every "
-                                        + timing.renewInterval().toMillis() + " ms")));
+                                        + needed.name().toLowerCase(Locale.ROOT) + ", which needs a lease of "
+                                        + text(needed.timing())
+                                        + ". This agent's lease is " + text(timing)
+                                        + ". Change the agent's timing to match, or remove failoverProfile")));
+    }
+
+    private static String text(LeaseTiming timing) {
+        return timing.leaseDuration().toMillis() + " ms, renewed every "
+                + timing.renewInterval().toMillis() + " ms";
     }
 
     /** A number that comes from the profile can only be wrong together with one that was given: point at that one. */
@@ -54,7 +60,7 @@ final class TimingRules {
         String profileName = profile.orElseThrow().name().toLowerCase(Locale.ROOT);
         reader.problem(
                 ConfigKey.LEASE_DURATION,
-                key.yaml() + " (set by the profile " + profileName + ") " + problem.reason() + ": set " + key.yaml()
-                        + " too");
+                "this value also needs a shorter " + key.yaml() + ". With the profile '" + profileName + "', "
+                        + key.yaml() + " " + problem.reason());
     }
 }

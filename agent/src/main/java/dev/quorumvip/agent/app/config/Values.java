@@ -4,6 +4,7 @@ import dev.quorumvip.agent.linux.host.PeerNames;
 import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.cluster.AddressSyntax;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeName;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.membership.LevelWatch;
@@ -139,19 +140,22 @@ final class Values {
         if (reader.isGiven(ConfigKey.NODE_NAME)) {
             return reader.one(ConfigKey.NODE_NAME, ValueSyntax::nodeName);
         }
-        try {
-            return Optional.of(ValueSyntax.nodeName(otherwise.get()));
-        } catch (IllegalArgumentException e) {
-            reader.problem(ConfigKey.NODE_NAME, "the host name " + e.getMessage() + "; set a name with --node-name");
+        String hostName = otherwise.get();
+        if (!NodeName.isOne(hostName)) {
+            reader.problem(
+                    ConfigKey.NODE_NAME,
+                    "is not set, and the host name '" + hostName
+                            + "' is not a valid node name. Set a name with --node-name: " + NodeName.RULE);
             return Optional.empty();
         }
+        return Optional.of(hostName);
     }
 
     private static SortedMap<String, String> labels(SettingReader reader) {
         SortedMap<String, String> labels = new TreeMap<>();
         for (Map.Entry<String, String> label : reader.list(ConfigKey.LABELS, ValueSyntax::label)) {
             if (labels.put(label.getKey(), label.getValue()) != null) {
-                reader.problem(ConfigKey.LABELS, "sets " + label.getKey() + " to two different values");
+                reader.problem(ConfigKey.LABELS, "sets the label '" + label.getKey() + "' to two different values");
             }
         }
         return labels;
@@ -162,7 +166,8 @@ final class Values {
         if (!reader.isGiven(key)) {
             reader.warn(
                     key,
-                    "no secret is set, so anyone who can reach this agent's cluster port can take over its VIPs. Configure the same secret on every agent with "
+                    "is not set, so anyone who can reach this agent's cluster port can take over its VIPs. "
+                            + "Configure the same secret on every agent with "
                             + key.flag());
             return Optional.empty();
         }

@@ -70,7 +70,8 @@ final class VirtualIpManifest {
             spec.set("failoverProfile", spec.remove("failover").get("profile"));
         } else {
             throw new IllegalArgumentException(
-                    "spec.failover supports only 'profile' here: for custom timing, set lease-duration and renew-interval on the agents");
+                    "outside Kubernetes, spec.failover supports only the field 'profile': for custom timing, "
+                            + "set lease-duration and renew-interval on the agents");
         }
     }
 

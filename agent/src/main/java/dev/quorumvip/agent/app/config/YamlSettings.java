@@ -12,6 +12,7 @@ import dev.quorumvip.agent.model.definition.ObjectFields;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipName;
 import dev.quorumvip.agent.model.state.SharedAddresses;
+import dev.quorumvip.agent.runtime.FileErrors;
 import dev.quorumvip.agent.serving.hook.Hook;
 import dev.quorumvip.agent.serving.hook.HookState;
 import dev.quorumvip.agent.serving.provider.Provider;
@@ -103,7 +104,8 @@ final class YamlSettings {
         } catch (UnreadableTextException e) {
             problem("config", e.line(), e.reason());
         } catch (IOException e) {
-            problems.add(new ConfigProblem("config", new ConfigSource.YamlFile(file), "cannot be read: " + e));
+            problems.add(new ConfigProblem(
+                    "config", new ConfigSource.YamlFile(file), "cannot be read: " + FileErrors.cause(e)));
         }
     }
 
@@ -223,7 +225,7 @@ final class YamlSettings {
                 for (VipAddress address : definition.addresses()) {
                     String other = taken.putIfAbsent(address.ip(), name);
                     if (other != null && !(forApply && mayShare(address, definition))) {
-                        problem(key, value.line(), address + " is already an address of '" + other + "'");
+                        problem(key, value.line(), address + " is already an address of virtual IP '" + other + "'");
                     }
                 }
                 vips.put(name, definition);

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -130,7 +131,8 @@ public final class Diagnosis {
                 : Finding.of(
                                 CRITICAL,
                                 MachineFindings.NO_CLUSTER,
-                                node + " is in no cluster: its state is " + status.state(),
+                                node + " is in no cluster: its state is '"
+                                        + status.state().name().toLowerCase(Locale.ROOT) + "'",
                                 "read the agent's log")
                         .about(node);
     }
@@ -218,10 +220,17 @@ public final class Diagnosis {
         boolean needsSubject = ofMachines.contains(worst) && !title.startsWith(worst.subject() + " ");
         return new Verdict(
                 worst.severity(),
-                (needsSubject ? "on " + worst.subject() + ", " : "")
-                        + title
+                (needsSubject ? located(title, worst.subject()) : title)
                         + (problems.size() > 1 ? " (and " + (problems.size() - 1) + " more)" : ""),
                 summary(status));
+    }
+
+    /** Names the nodes in the title of a finding that they made about themselves. */
+    private static String located(String title, String nodes) {
+        boolean several = nodes.contains(", ");
+        return !several && title.contains("this node")
+                ? title.replace("this node", "node " + nodes)
+                : (several ? "on nodes " : "on node ") + nodes + ", " + title.replace("this node", "the node");
     }
 
     private static String summary(NodeStatus status) {

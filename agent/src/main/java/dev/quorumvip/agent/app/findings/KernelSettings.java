@@ -48,7 +48,7 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
             "this node ignores announcements (gratuitous ARP or unsolicited neighbor advertisements), so it is slow "
                     + "to reach %s after a move");
     private static final Rule IGNORES_PING =
-            new Rule(INFO, LIMITS, 0, "while this node holds %s, it does not answer ping");
+            new Rule(INFO, LIMITS, 0, "this node does not answer ping while it holds %s");
 
     // Values of arp_ignore and rp_filter.
     private static final int SAME_SUBNET_ONLY = 2;
@@ -108,8 +108,7 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
             }
             List<String> vips = names(affected);
             for (Setting setting : harmful) {
-                String cause =
-                        setting.name() + " is " + setting.value + ": " + effect.replace("%s", Names.listed(vips));
+                String cause = setting.name() + " is " + setting.value + ": " + effect.replace("%s", Names.vips(vips));
                 String remedy = "run 'sysctl -w " + setting.name() + "=" + better
                         + "', and update the setting in /etc/sysctl.d";
                 to.add(Finding.of(severity, code, cause, remedy).forVips(vips));
@@ -140,23 +139,27 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
     }
 
     private void asNeighbour(String iface, List<Use> uses, List<Finding> to) {
-        String answers = "answers ARP even when it is not the holder";
-        new Rule(WARNING, ANSWERS, 0, "if this node forwards traffic for %s, it " + answers)
-                .report(on(IPV4, iface, "proxy_arp_pvlan"), uses, to);
-        new Rule(WARNING, ANSWERS, 0, "if this node forwards traffic for %s through another interface, it " + answers)
+        String answers = "this node may answer ARP requests for %s even when it is not the holder. "
+                + "This happens if the node forwards traffic for that address";
+        new Rule(WARNING, ANSWERS, 0, answers).report(on(IPV4, iface, "proxy_arp_pvlan"), uses, to);
+        new Rule(WARNING, ANSWERS, 0, answers + " through another interface")
                 .report(on(IPV4, iface, "proxy_arp"), uses, to);
         IGNORES_ANNOUNCEMENTS.report(on(IPV4, iface, "drop_gratuitous_arp"), uses, to);
     }
 
     private void asHolder(String iface, List<Use> uses, List<Finding> to) {
-        String silent = "while this node holds %s, it does not answer ARP requests";
+        String silent = "this node does not answer ARP requests while it holds %s";
         new Rule(WARNING, BLOCKS_VIP, 1, silent).report(inEffect(iface, "arp_ignore", NEVER), uses, to);
 
         List<Setting> sameSubnetOnly = inEffect(iface, "arp_ignore", SAME_SUBNET_ONLY);
         if (!sameSubnetOnly.isEmpty()) {
             // A VIP is bound as a /32, so only another address can match the sender's subnet.
             List<InetAddress> own = ownAddresses.get().getOrDefault(iface, List.of());
-            new Rule(WARNING, BLOCKS_VIP, 1, silent + ", because " + iface + " has no other address in that subnet")
+            new Rule(
+                            WARNING,
+                            BLOCKS_VIP,
+                            1,
+                            silent + ", because " + iface + " has no other address in the VIP's subnet")
                     .report(sameSubnetOnly, only(uses, use -> own.stream().noneMatch(use.inSubnet)), to);
         }
 
@@ -166,9 +169,8 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
             others.remove(iface);
             List<InetAddress> elsewhere =
                     others.values().stream().flatMap(List::stream).toList();
-            String effect =
-                    "another interface is in the subnet of %s. Clients that this node reaches through that other "
-                            + "interface get no ARP reply from the VIP's interface";
+            String effect = "this node has a second interface in the subnet of %s. If the route to a client uses "
+                    + "the second interface, " + iface + " does not answer that client's ARP requests";
             new Rule(WARNING, LIMITS, 0, effect)
                     .report(filters, only(uses, use -> elsewhere.stream().anyMatch(use.inSubnet)), to);
         }
@@ -188,8 +190,10 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
             to.add(Finding.of(
                             WARNING,
                             BLOCKS_VIP,
-                            iface + " has no IPv6: this node cannot bind " + Names.listed(names(own)),
-                            "boot without ipv6.disable=1, and set the interface's MTU to 1280 or more")
+                            iface + " has no IPv6: this node cannot bind the IPv6 addresses of "
+                                    + Names.vips(names(own)),
+                            "boot without ipv6.disable=1. Also check the interface's MTU, "
+                                    + "because IPv6 needs 1280 or more")
                     .forVips(names(own)));
         }
         new Rule(WARNING, BLOCKS_VIP, 0, "this node cannot bind the IPv6 addresses of %s")

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.app.findings;
 import static dev.quorumvip.api.Severity.CRITICAL;
 import static dev.quorumvip.api.Severity.WARNING;
 
+import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.api.CheckStatus;
 import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.HealthReport;
@@ -24,7 +25,15 @@ public final class MachineFindings {
 
     private static final String FAILING = "FAILING";
 
+    /** A check that fails without any result was never run. */
+    private static final String NOT_ALLOWED = "the command is not allowed on this node";
+
     private MachineFindings() {}
+
+    /** The latest result of a check, or why it fails without one; empty if it has not run yet. */
+    public static String result(CheckStatus check) {
+        return Objects.requireNonNullElse(check.lastResult(), check.state().equals(FAILING) ? NOT_ALLOWED : "");
+    }
 
     /**
      * No majority of the voters answers a node.
@@ -57,9 +66,7 @@ public final class MachineFindings {
             for (CheckStatus check : vip.checks()) {
                 if (check.state().equals(FAILING)) {
                     Failure failure = new Failure(
-                            check.name(),
-                            Objects.requireNonNullElse(check.lastResult(), "no result"),
-                            vip.health().equals(FAILING));
+                            check.name(), result(check), vip.health().equals(FAILING));
                     failures.computeIfAbsent(failure, any -> new ArrayList<>()).add(vip.vip());
                 }
             }
@@ -68,11 +75,18 @@ public final class MachineFindings {
         failures.forEach((failure, vips) -> findings.add(Finding.of(
                         WARNING,
                         CHECK_FAILS,
-                        "health check '" + failure.check + "' of " + Names.listed(vips) + " fails: " + failure.result,
-                        "repair the service. Until then, this node "
+                        "health check '" + failure.check + "' of " + Names.vips(vips) + " fails: " + failure.result,
+                        remedy(failure.result) + ". Until then, this node "
                                 + (failure.decisive ? "is unhealthy and cannot take over" : "has a lower priority"))
                 .forVips(vips)));
         return findings;
+    }
+
+    /** A result does not tell whether the service, the check or the agent is at fault. */
+    private static String remedy(String result) {
+        return result.equals(NOT_ALLOWED)
+                ? "add the command to '" + AllowedCommands.KEY + "' in the configuration file, and reload the agent"
+                : "repair the service, or correct the check";
     }
 
     /** A finding if the agent's file has hooks for VIPs that do not exist. */

@@ -11,16 +11,17 @@ import java.util.Optional;
 /**
  * Why a member cannot have a VIP now.
  *
- * @param remedy what to do, with {@code NODE} for the member's name
+ * @param text what follows the member as the subject of a sentence, such as {@code is drained}
+ * @param remedy what to do, with {@code NODE} for the member
  */
 public record Obstacle(String text, String remedy) {
-    static final Obstacle UNCHECKED = new Obstacle("no health check result yet", "wait for the checks on NODE");
+    static final Obstacle UNCHECKED = new Obstacle("has no health check result yet", "wait for the checks on NODE");
     static final Obstacle UNHEALTHY =
-            new Obstacle("a health check fails", "run 'quorumvip health' on NODE, and repair the service");
+            new Obstacle("fails a health check", "run 'quorumvip health' on NODE, and fix what it reports");
     private static final Obstacle SILENT = new Obstacle("does not answer", "start the agent on NODE");
-    private static final Obstacle DRAINED = new Obstacle("drained", "run 'quorumvip node undrain NODE'");
+    private static final Obstacle DRAINED = new Obstacle("is drained", "run 'quorumvip node undrain NODE'");
     private static final Obstacle INELIGIBLE = new Obstacle(
-            "holds no virtual IPs (it is a witness, is stopping, has no usable interface, or is too slow)",
+            "cannot take virtual IPs (possible causes: witness role, shutdown, slow network, no usable interface)",
             "run 'quorumvip doctor' on NODE");
     private static final String WIDEN = "change the definition with 'quorumvip vip edit'";
 
@@ -30,7 +31,8 @@ public record Obstacle(String text, String remedy) {
             return Optional.empty(); // cancels a pending move
         }
         if (Boolean.TRUE.equals(vip.spec().paused())) {
-            return Optional.of(vip.name() + " is paused; run 'quorumvip vip resume " + vip.name() + "' first");
+            return Optional.of(
+                    "virtual IP " + vip.name() + " is paused: run 'quorumvip vip resume " + vip.name() + "' first");
         }
         // The log refuses drained and excluded members itself. One with a session is alive, also if this node does not
         // hear it.
@@ -39,8 +41,9 @@ public record Obstacle(String text, String remedy) {
                 ? Optional.empty()
                 : of(to, vip)
                         .filter(obstacle -> !obstacle.equals(UNCHECKED))
-                        .map(obstacle -> to.name() + " cannot hold " + vip.name() + " now: " + obstacle.text + "; "
-                                + obstacle.remedyFor(List.of(to.name())));
+                        .map(obstacle ->
+                                "node " + to.name() + " cannot hold virtual IP " + vip.name() + " now: the node "
+                                        + obstacle.text + ". " + capitalized(obstacle.remedyFor(List.of(to.name()))));
     }
 
     static Optional<Obstacle> of(MemberStatus member, VipStatus vip) {
@@ -59,7 +62,7 @@ public record Obstacle(String text, String remedy) {
         List<String> nodes = vip.spec().nodes();
         if (nodes != null && !nodes.contains(member.name())) {
             return Optional.of(
-                    new Obstacle("not in the virtual IP's list of nodes (" + String.join(", ", nodes) + ")", WIDEN));
+                    new Obstacle("is not in the virtual IP's list of nodes (" + String.join(", ", nodes) + ")", WIDEN));
         }
         Map<String, String> selector = Objects.requireNonNullElse(vip.spec().nodeSelector(), Map.of());
         return member.labels().entrySet().containsAll(selector.entrySet())
@@ -81,29 +84,39 @@ public record Obstacle(String text, String remedy) {
             case "UNCHECKED" -> UNCHECKED;
             case "UNHEALTHY" -> UNHEALTHY;
             case "OTHER_TIMING" ->
-                new Obstacle("it runs with a different failover profile", "change failover-profile on NODE");
+                new Obstacle("runs with a different failover profile", "change failover-profile on NODE");
             case "NO_INTERFACE" ->
                 new Obstacle(
-                        "the interface is missing, down or without carrier",
+                        "has no usable interface for the virtual IP (missing, down or without carrier)",
                         "repair the interface on NODE, or exclude NODE from the virtual IP's nodes");
             case "CUT_OFF" ->
-                new Obstacle(
-                        "it cannot reach any other machine on the network segment", "check the switch port of NODE");
-            case "BIND_FAILED" -> new Obstacle("the address could not be bound", log);
+                new Obstacle("cannot reach any other machine on the network segment", "check the switch port of NODE");
+            case "BIND_FAILED" -> new Obstacle("could not bind the address", log);
             case "NO_BGP_SESSION" ->
                 new Obstacle(
-                        "it has no established BGP session",
+                        "has no established BGP session",
                         "run 'birdc show protocols' or 'vtysh -c \"show bgp summary\"' on NODE");
             case "NO_PROVIDER" ->
                 new Obstacle(
-                        "no provider is configured",
+                        "has no provider configured",
                         "set 'provider' in the configuration file on NODE, and restart the agent");
-            case "ADVERTISE_FAILED" -> new Obstacle("the address could not be advertised", log);
-            default -> new Obstacle(reason, log);
+            case "ADVERTISE_FAILED" -> new Obstacle("could not advertise the address", log);
+            default -> new Obstacle("reports " + reason, log);
         };
     }
 
+    /** The sentence about these nodes. */
+    String textFor(List<String> nodes) {
+        return Names.nodes(nodes) + " " + Names.agreeing(nodes, text);
+    }
+
     String remedyFor(List<String> nodes) {
-        return remedy.replace("NODE'", Names.argument(nodes) + "'").replace("NODE", Names.listed(nodes));
+        // A command takes one node.
+        String others = nodes.size() == 1 ? "" : ", and the same for " + Names.listed(nodes.subList(1, nodes.size()));
+        return remedy.replace("NODE'", nodes.getFirst() + "'" + others).replace("NODE", Names.nodes(nodes));
+    }
+
+    static String capitalized(String sentence) {
+        return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
     }
 }

@@ -34,6 +34,8 @@ public final class VipFindings {
     /** A finding without its VIPs. Its cause is their names, the verb and the rest; its next step has {@code %s} for a name. */
     private record Kind(Severity severity, String code, String verb, String rest, String nextStep) {}
 
+    private static final String OR = ". Or ";
+
     private final List<MemberStatus> members;
     private final Set<String> explained;
     private final Map<Kind, List<String>> found = new LinkedHashMap<>();
@@ -58,18 +60,13 @@ public final class VipFindings {
     }
 
     private static Finding finding(Kind kind, List<String> vips) {
-        String plural = switch (kind.verb) {
-            case "is" -> "are";
-            case "has" -> "have";
-            case "cannot" -> kind.verb;
-            default -> kind.verb.substring(0, kind.verb.length() - 1);
-        };
+
         return new Finding(
                 kind.severity,
                 kind.code,
                 Names.listed(vips),
                 vips,
-                Names.with(vips, kind.verb, plural) + " " + kind.rest,
+                Names.vips(vips) + " " + Names.agreeing(vips, kind.verb) + " " + kind.rest,
                 kind.nextStep.replace("%s", Names.argument(vips)));
     }
 
@@ -94,8 +91,8 @@ public final class VipFindings {
                     WARNING,
                     "VIP_MOVING",
                     "is",
-                    (vip.state() == VipState.RELEASING ? "moving away from " : "moving to ") + holder.name(),
-                    "if this persists, read the agent's log on " + holder.name());
+                    (vip.state() == VipState.RELEASING ? "moving away from node " : "moving to node ") + holder.name(),
+                    "if this persists, read the agent's log on node " + holder.name());
         }
         unknownNames(vip);
     }
@@ -106,16 +103,22 @@ public final class VipFindings {
                 CRITICAL,
                 "ADDRESS_CONFLICT",
                 "has",
-                "an address conflict: " + conflict.address() + " is also at " + conflict.claimant() + ", noticed by "
-                        + conflict.node(),
+                "an address conflict: node " + conflict.node() + " noticed that " + conflict.address()
+                        + " is also in use by " + conflict.claimant(),
                 conflict.remedy() == null
                         ? "remove the address from that machine, or choose another address"
-                        : "on " + conflict.member() + ", run '" + conflict.remedy() + "'");
+                        : "on node " + conflict.member() + ", run '" + conflict.remedy() + "'");
     }
 
     private void unassigned(VipStatus vip) {
         if (isPaused(vip)) {
-            add(vip, CRITICAL, "VIP_UNASSIGNED", "is", "on no machine: paused", "run 'quorumvip vip resume %s'");
+            add(
+                    vip,
+                    CRITICAL,
+                    "VIP_UNASSIGNED",
+                    "is",
+                    "on no machine: the virtual IP is paused",
+                    "run 'quorumvip vip resume %s'");
             return;
         }
         Map<Obstacle, List<String>> obstacles = obstacles(vip, "");
@@ -144,7 +147,7 @@ public final class VipFindings {
                     INFO,
                     "NO_STANDBY",
                     "has",
-                    "no standby: the definition excludes every member except " + holder,
+                    "no standby: the definition excludes every member except node " + holder,
                     "to allow failover, change 'nodes' or 'nodeSelector' with 'quorumvip vip edit %s'");
         }
         for (MemberStatus standby : standbys) {
@@ -157,7 +160,7 @@ public final class VipFindings {
                             WARNING,
                             "STANDBY_UNABLE",
                             "cannot",
-                            "fail over to " + standby.name() + ": " + obstacle.text(),
+                            "fail over to node " + standby.name() + ": the node " + obstacle.text(),
                             obstacle.remedyFor(List.of(standby.name()))));
         }
     }
@@ -199,7 +202,7 @@ public final class VipFindings {
         if (stay.reason() == Stay.Reason.PAUSED) {
             steps.add("run 'quorumvip vip resume %s' to allow the move");
         } else if (stay.despite() == TransitionReason.MOVED) {
-            steps.add("wait, or cancel the move with 'quorumvip vip move %s --to " + holder + "'");
+            steps.add("wait, or keep the virtual IP where it is with 'quorumvip vip move %s --to " + holder + "'");
         } else if (steps.isEmpty()) {
             steps.add(others.isEmpty() ? "add a member that can hold the virtual IP" : remedies(others));
         }
@@ -208,9 +211,9 @@ public final class VipFindings {
                 own.isPresent() ? CRITICAL : WARNING,
                 "VIP_STAYS",
                 "stays",
-                "on " + holder + " although " + stay.problem() + ": " + stay.obstacle()
-                        + (others.isEmpty() ? "" : " (" + text(others) + ")"),
-                String.join("; or ", steps));
+                "on node " + holder + " although " + stay.problem() + ": " + stay.obstacle()
+                        + (others.isEmpty() ? "" : ". " + Obstacle.capitalized(text(others))),
+                String.join(OR, steps));
     }
 
     private void unknownNames(VipStatus vip) {
@@ -219,17 +222,17 @@ public final class VipFindings {
         }
         unknownNames(
                 vip,
-                "priorities",
+                "'priorities'",
                 Objects.requireNonNullElse(vip.spec().priorities(), Map.<String, Integer>of())
                         .keySet());
-        unknownNames(vip, "nodes", Objects.requireNonNullElse(vip.spec().nodes(), List.of()));
+        unknownNames(vip, "'nodes'", Objects.requireNonNullElse(vip.spec().nodes(), List.of()));
         for (Object check : Objects.requireNonNullElse(vip.spec().healthChecks(), List.of())) {
             String nodes = Json.fields(check).get("nodes");
             if (nodes != null) {
                 // A JSON array of node names, which need no escapes.
                 unknownNames(
                         vip,
-                        "a health check's nodes",
+                        "the 'nodes' of a health check",
                         List.of(nodes.replaceAll("[\\[\\]\"]", "").split(",", -1)));
             }
         }
@@ -243,8 +246,8 @@ public final class VipFindings {
                     vip,
                     WARNING,
                     "UNKNOWN_MEMBER",
-                    "names",
-                    "a member that does not exist: " + Names.listed(unknown) + " in " + field,
+                    "refers",
+                    "to a node that is not a member: " + Names.with(unknown, "is", "are") + " listed in " + field,
                     "check the names with 'quorumvip members list', and correct the definition with 'quorumvip vip edit %s'");
         }
     }
@@ -263,16 +266,16 @@ public final class VipFindings {
 
     private static String text(Map<Obstacle, List<String>> obstacles) {
         return obstacles.entrySet().stream()
-                .map(entry ->
-                        Names.listed(entry.getValue()) + ": " + entry.getKey().text())
-                .collect(Collectors.joining("; "));
+                .map(entry -> entry.getKey().textFor(entry.getValue()))
+                .reduce((before, next) -> before + ". " + Obstacle.capitalized(next))
+                .orElse("");
     }
 
     private static String remedies(Map<Obstacle, List<String>> obstacles) {
         return obstacles.entrySet().stream()
                 .map(entry -> entry.getKey().remedyFor(entry.getValue()))
                 .distinct()
-                .collect(Collectors.joining("; or "));
+                .collect(Collectors.joining(OR));
     }
 
     private static boolean isPaused(VipStatus vip) {

@@ -525,9 +525,8 @@ public final class ClusterMember implements SessionClient.Events {
 
     @Override
     public void outlived() {
-        owner.notThisNode(
-                "this node's data directory was restored to an earlier state, so it lacks the node's most recent "
-                        + "sessions and the lease promises that the node made as a voter");
+        owner.notThisNode("this node's data directory was restored to an earlier state. "
+                + "It lacks the latest sessions and leases, so using it is unsafe");
     }
 
     @Override

@@ -57,8 +57,9 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
         } catch (NetlinkException e) {
             if (config.kernelFence() == KernelFenceMode.REQUIRED) {
                 throw new AgentStartException(
-                        "the kernel fence is required (--kernel-fence) and cannot be armed: " + e.getMessage()
-                                + " (the fence needs CAP_NET_ADMIN and a kernel with nft_fib and nf_tables for arp, ip and ip6)",
+                        "the kernel fence is required (--kernel-fence), but cannot be armed: " + e.getMessage()
+                                + ". The fence needs CAP_NET_ADMIN, and a kernel with nft_fib and with nf_tables "
+                                + "for arp, ip and ip6",
                         e);
             }
             removeLeftover(config);
@@ -66,8 +67,8 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())
                     .addKeyValue("promise_ms", fence.plan.promise().toMillis())
-                    .log("the kernel fence cannot be armed: failover takes longer, and containers behind DNAT "
-                            + "may still answer for a VIP that this node no longer holds");
+                    .log("cannot arm the kernel fence (nftables). Failover takes longer without the fence. Also, "
+                            + "containers behind DNAT " + "may still answer for a VIP that this node no longer holds");
             return fence;
         }
     }
@@ -82,7 +83,7 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
         } catch (NetlinkException e) {
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())
-                    .log("cannot preload the kernel fence's code: the first handover will be slower");
+                    .log("cannot warm up the kernel fence: the first handover will be slower");
             return Optional.empty();
         }
     }

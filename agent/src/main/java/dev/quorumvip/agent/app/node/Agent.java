@@ -99,6 +99,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntConsumer;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -404,7 +405,7 @@ public final class Agent implements AutoCloseable {
         if (link.isEmpty()) {
             throw new IOException("there is no interface '" + config.iface().name()
                     + "' on this machine (--iface); the available interfaces are "
-                    + links.list().stream().map(Link::name).toList());
+                    + links.list().stream().map(Link::name).collect(Collectors.joining(", ")));
         }
         return link;
     }
@@ -469,7 +470,7 @@ public final class Agent implements AutoCloseable {
         } catch (IOException e) {
             throw new AgentStartException(
                     "cannot set real-time priority (--rt-priority " + config.rtPriority() + "): " + e.getMessage()
-                            + " (the agent needs CAP_SYS_NICE, or an RLIMIT_RTPRIO of at least this priority)",
+                            + ". The agent needs CAP_SYS_NICE, or an RLIMIT_RTPRIO of at least " + config.rtPriority(),
                     e);
         }
         return threads;

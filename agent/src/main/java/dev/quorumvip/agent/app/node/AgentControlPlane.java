@@ -115,15 +115,19 @@ abstract class AgentControlPlane implements ControlPlane {
         Command.Transaction transaction = ChangeSetCheck.transaction(changes, vips(), level, dryRun);
         Optional<RefusalCause> refusal = dryRun ? Optional.empty() : propose(transaction);
         if (refusal.isPresent()) {
-            throw new ConflictException(
-                    "set",
-                    ProblemReason.CONFLICT,
-                    "nothing was changed, because another change is still in progress (" + refusal.get()
-                            + "): try again");
+            throw new ConflictException("set", ProblemReason.CONFLICT, notApplied(refusal.get()));
         }
         return changes.set().entrySet().stream()
                 .flatMap(vip -> warnings(vip.getKey(), vip.getValue()).stream())
                 .toList();
+    }
+
+    /** Why the log refused changes that had passed the check. */
+    static String notApplied(RefusalCause cause) {
+        String why = cause == RefusalCause.ADDRESS_IN_USE
+                ? "another virtual IP has one of the addresses, or is still releasing it"
+                : "the cluster changed at the same time";
+        return "the request was not applied: " + why + ". Try again";
     }
 
     /** @param prefix what precedes the field's name in a refusal */
@@ -132,11 +136,11 @@ abstract class AgentControlPlane implements ControlPlane {
             throw new InvalidRequestException(
                     prefix + "failoverProfile",
                     ProblemReason.INVALID_VALUE,
-                    "this agent's lease is "
+                    "the virtual IP's failover profile does not match this agent's lease of "
                             + timing.leaseDuration().toMillis() + " ms, renewed every "
                             + timing.renewInterval().toMillis()
-                            + " ms. The same lease covers all virtual IPs. To change the lease, set "
-                            + "--failover-profile on the agents");
+                            + " ms. All virtual IPs share one lease. Remove the profile from the definition, "
+                            + "or set --failover-profile on the agents");
         }
     }
 
@@ -172,7 +176,9 @@ abstract class AgentControlPlane implements ControlPlane {
                 new ConflictException(
                         "ownerGeneration",
                         ProblemReason.STALE,
-                        "outdated request: the owner of '" + name + "' has set a newer version" + generation(name));
+                        "the request is outdated: the owner of virtual IP '" + name
+                                + "' has already set a newer definition" + generation(name)
+                                + ". Retry with the current ownerGeneration");
             default -> {
                 String addresses = definition.addresses().stream()
                         .map(address -> IpText.of(address.ip()))
@@ -206,7 +212,7 @@ abstract class AgentControlPlane implements ControlPlane {
     private String generation(String name) {
         return spec(name)
                 .map(VipSpec::ownerGeneration)
-                .map(generation -> ", generation " + generation)
+                .map(generation -> " (ownerGeneration " + generation + ")")
                 .orElse("");
     }
 
@@ -231,10 +237,12 @@ abstract class AgentControlPlane implements ControlPlane {
         switch (refusal.get()) {
             case UNKNOWN_VIP -> throw new UnknownNameException("virtual IP", name);
             case UNKNOWN_MEMBER -> throw new UnknownNameException("member", idOrName);
-            case MEMBER_DRAINED -> throw refused("'" + idOrName + "' is drained: run 'quorumvip node undrain' first");
-            case MEMBER_LEAVING -> throw refused("'" + idOrName + "' is leaving the cluster");
+            case MEMBER_DRAINED ->
+                throw refused(
+                        "node '" + idOrName + "' is drained: run 'quorumvip node undrain " + idOrName + "' first");
+            case MEMBER_LEAVING -> throw refused("node '" + idOrName + "' is leaving the cluster");
             case NOT_SELECTED ->
-                throw refused("'" + idOrName + "' is excluded by the virtual IP's 'nodeSelector' or 'nodes'");
+                throw refused("node '" + idOrName + "' is excluded by the virtual IP's 'nodeSelector' or 'nodes'");
             default -> throw new NoQuorumException("the cluster has not been created yet");
         }
     }
@@ -340,7 +348,7 @@ abstract class AgentControlPlane implements ControlPlane {
         throw new ConflictException(
                 "id",
                 ProblemReason.MEMBER_NEEDED,
-                "'" + idOrName + "' is the last member: a cluster needs at least one member");
+                "node '" + idOrName + "' is the last member: a cluster needs at least one member");
     }
 
     @Override

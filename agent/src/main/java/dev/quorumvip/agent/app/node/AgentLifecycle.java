@@ -61,7 +61,8 @@ public final class AgentLifecycle {
                 result.write(refusal);
             } catch (IOException e) {
                 LOG.atWarn()
-                        .addKeyValue("reason", e)
+                        .addKeyValue("reason", e.getMessage())
+                        .setCause(e)
                         .log("cannot report the result of the reload to the service manager");
             }
         });

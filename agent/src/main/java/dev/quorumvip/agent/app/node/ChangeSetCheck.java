@@ -51,7 +51,7 @@ final class ChangeSetCheck {
         Command.Transaction transaction = changes.transaction(present);
         if (LogCodec.encodeEntry(List.of(transaction)).length > MOST_BYTES) {
             throw new InvalidRequestException(
-                    "set", ProblemReason.INVALID_VALUE, "too many changes for one request: send fewer at a time");
+                    "set", ProblemReason.INVALID_VALUE, "the request has too many changes: send fewer at a time");
         }
         if (!dryRun && !level.covers(transaction.neededLevel())) {
             throw needsLevel("set", "apply", cluster);
@@ -68,8 +68,9 @@ final class ChangeSetCheck {
                 new ConflictException(
                         vip + ".owner",
                         ProblemReason.OWNED,
-                        "the virtual IP belongs to an owner, such as a VirtualIP in Kubernetes: make the change "
-                                + "through the owner, or use 'vip set --take-over'");
+                        "virtual IP '" + vip
+                                + "' is owned by another program, such as the Kubernetes operator. Make the change there, "
+                                + "or use 'quorumvip vip set --take-over'");
             default ->
                 new ConflictException(
                         vip + ".address",

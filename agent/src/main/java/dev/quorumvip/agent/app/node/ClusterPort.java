@@ -32,12 +32,12 @@ import org.slf4j.LoggerFactory;
 public final class ClusterPort {
     /** For the status and for {@code doctor}. */
     public static final String OPEN =
-            "until the cluster reaches feature level 3, anyone who can connect to the cluster's TCP port can write to "
-                    + "the Raft log in plaintext";
+            "anyone who can connect to the cluster's TCP port can write to the Raft log in plaintext, "
+                    + "because the cluster is below feature level 3";
 
     public static final String REMEDY =
-            "upgrade all members to 0.3.0 or later, and remove members that no longer exist. The feature level then "
-                    + "rises after the time set in downgrade-window";
+            "upgrade all members to 0.3.0 or later, and remove members that no longer exist. The cluster then "
+                    + "reaches level 3 after the delay set in 'downgrade-window'";
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterPort.class);
 
@@ -124,7 +124,8 @@ public final class ClusterPort {
             LOG.info("the cluster port accepts only TLS from now on");
         } catch (IOException e) {
             LOG.atWarn()
-                    .addKeyValue("reason", e)
+                    .addKeyValue("reason", e.getMessage())
+                    .setCause(e)
                     .log("cannot record on disk that TLS is required. After its next start, the agent will briefly "
                             + "accept plaintext");
         }

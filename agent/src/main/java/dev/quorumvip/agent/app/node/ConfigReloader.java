@@ -161,7 +161,7 @@ public final class ConfigReloader {
             if (here && DefinitionReader.read(Json.tree(vip.spec())) instanceof Reading.Read(var definition)) {
                 Optional<String> lacking = lacking(definition, next, policy);
                 if (lacking.isPresent()) {
-                    return Optional.of("this node holds " + vip.name() + ", " + lacking.get());
+                    return Optional.of("this node holds virtual IP " + vip.name() + ", " + lacking.get());
                 }
             }
         }
@@ -176,7 +176,8 @@ public final class ConfigReloader {
                 .filter(check -> policy.appliesTo(check)
                         && config.checkPolicy().refusal(check).isEmpty()
                         && policy.refusal(check).isPresent())
-                .map(check -> "whose health check " + check.name() + " is no longer in " + AllowedCommands.KEY)
+                .map(check ->
+                        "and '" + AllowedCommands.KEY + "' no longer allows its health check '" + check.name() + "'")
                 .findFirst();
     }
 

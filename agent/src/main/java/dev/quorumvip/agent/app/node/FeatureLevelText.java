@@ -13,22 +13,24 @@ final class FeatureLevelText {
     /** @param cluster null if the leader runs 0.1.0, which has no feature levels */
     static String refusal(LaterField field, @Nullable FeatureLevelStatus cluster) {
         String needs = "'" + field.name() + "' needs feature level " + field.level() + ", but the cluster is at level "
-                + (cluster == null ? 1 : cluster.level()) + ": ";
+                + (cluster == null ? 1 : cluster.level()) + ". ";
         // An older leader reports only on the levels that it knows.
         if (cluster == null || cluster.newest() < field.level().value()) {
-            return needs + "the leader runs an older release. Upgrade the leader";
+            return needs + "The leader runs an older release. Upgrade the leader";
         }
         if (cluster.keptDownBy().isEmpty()) {
-            return needs + "all members support the new level, and the level rises " + when(cluster);
+            return needs + "All members support the new level, so the level rises " + when(cluster)
+                    + ". Try again then";
         }
         return needs
-                + cluster.keptDownBy().stream().map(FeatureLevelText::hindrance).collect(Collectors.joining("; "));
+                + cluster.keptDownBy().stream().map(FeatureLevelText::hindrance).collect(Collectors.joining(". "));
     }
 
     private static String hindrance(LaggingMember member) {
-        return member.reason().equals("SILENT")
-                ? "member " + member.name() + " does not answer: start its agent, or remove the member"
-                : "member " + member.name() + " runs an older release: upgrade it";
+        return "The level cannot rise while member " + member.name()
+                + (member.reason().equals("SILENT")
+                        ? " does not answer. Start its agent, or remove the member"
+                        : " runs an older release. Upgrade that member");
     }
 
     private static String when(FeatureLevelStatus cluster) {

@@ -52,6 +52,7 @@ final class ForeignSubnets {
         }
         return strange.entrySet().stream()
                 .map(subnet -> "no node is known to have an address in " + subnet.getKey() + ", the subnet of "
+                        + (subnet.getValue().size() == 1 ? "virtual IP " : "virtual IPs ")
                         + String.join(", ", subnet.getValue())
                         + ": if the subnet is correct, make sure that clients in other subnets have a route to it")
                 .toList();

@@ -83,24 +83,23 @@ final class NodeDirectory {
     /** The reason to start a new node in this directory; empty if the former one is still needed. */
     private static Optional<String> whyOver(AgentConfig config, DataDirectory data, MachineMarks here) {
         if (handsOver(data)) {
-            return Optional.of("this node's cluster is being recovered");
+            return Optional.of("'quorumvip recover' is moving this node to a new cluster");
         }
         if (config.awaitFounding() && isReplaced(data)) {
-            return Optional.of("a recovery replaced this node's cluster with a new cluster");
+            return Optional.of("the cluster was recovered on another machine");
         }
         if (config.awaitFounding() && isRemoved(data)) {
             return Optional.of("this node was removed from its cluster");
         }
         boolean moved = hasMoved(config, data);
         if (config.awaitFounding() && moved) {
-            return Optional.of("this node's cluster address has changed");
+            return Optional.of("this node's cluster address has changed, and a node ID is tied to one address");
         }
         boolean committed = data.membership().value().isPresent()
                 || data.instruction().value().isPresent()
                 || hasPromised(data);
         return !committed && (moved || !data.knows(here))
-                ? Optional.of(
-                        "this node is in no cluster yet, and its data directory was created on another machine or at another address")
+                ? Optional.of("the data directory was created on another machine, or for another address")
                 : Optional.empty();
     }
 
@@ -128,7 +127,9 @@ final class NodeDirectory {
             throw AgentStartException.notThisNode(
                     "another machine, " + other.get() + ", has this node's address "
                             + config.bindCluster().ip().getHostAddress()
-                            + ": if this machine is a clone, assign it a different address",
+                            + ". If this machine is the original, switch off the other machine and start the agent "
+                            + "again. If this machine is a clone, assign it a different address and reset it as "
+                            + "follows",
                     data.path());
         }
         LOG.atWarn()

@@ -367,8 +367,14 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
     /** Why this node is not in a cluster yet, as a text for users. */
     String waitingFor() {
         return foundingDelay().isPresent()
-                ? "waits for all leases of the lost cluster to expire, and will then create the recovered cluster"
+                ? "is completing 'quorumvip recover', and creates the new cluster when all leases of the old cluster "
+                        + "have expired"
                 : joining.waitingFor();
+    }
+
+    /** Whether this node only waits for time to pass before it creates a recovered cluster. */
+    boolean awaitsOldLeases() {
+        return foundingDelay().isPresent();
     }
 
     Optional<ClusterMember> cluster() {
@@ -493,8 +499,8 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
             LOG.atWarn()
                     .addKeyValue("node", sender)
                     .addKeyValue("address", from)
-                    .log(
-                            "an agent of another cluster with the same secret is sending datagrams to this node: the datagrams are dropped");
+                    .log("an agent of another cluster with the same secret sends datagrams to this node. They "
+                            + "are dropped. Give each cluster its own secret");
         }
     }
 

@@ -51,7 +51,7 @@ final class OwnFindings {
                 .ifPresent(why -> findings.add(Finding.of(
                         WARNING,
                         "PORTS_NOT_LIMITED",
-                        "all ports of this node's virtual IPs are reachable, because the port filter could not be set up: "
+                        "the port filter could not be set up, so all ports of this node's virtual IPs are exposed: "
                                 + why,
                         READ_LOG)));
         parts.sourceNat()
@@ -59,7 +59,8 @@ final class OwnFindings {
                 .ifPresent(why -> findings.add(Finding.of(
                         WARNING,
                         "NO_EGRESS",
-                        "outgoing connections do not use virtual IPs as their source address, because source NAT could not be set up: "
+                        "source NAT could not be set up, so outgoing connections do not use virtual IPs as their "
+                                + "source address: "
                                 + why,
                         READ_LOG)));
         node.portWarnings().forEach(sentence -> findings.add(split(WARNING, "CLUSTER_PORT", sentence)));
@@ -85,11 +86,13 @@ final class OwnFindings {
                         "find the conflicting route with 'ip rule' and 'ip route', and remove it")));
         cluster.segment()
                 .warnings()
-                .forEach(sentence -> to.add(Finding.of(
-                        CRITICAL,
-                        "ADDRESS_NOT_ADDED",
-                        sentence,
-                        "free the address or repair the interface. The agent retries automatically")));
+                .forEach(
+                        sentence -> to.add(
+                                Finding.of(
+                                        CRITICAL,
+                                        "ADDRESS_NOT_ADDED",
+                                        sentence,
+                                        "if another host uses the address, remove it there. Otherwise, repair the interface. The agent retries automatically")));
         cluster.defined()
                 .ifPresent(known -> to.addAll(MachineFindings.ofHooks(
                         parts.hooks().vips(), known.all().keySet())));
@@ -151,14 +154,26 @@ final class OwnFindings {
                     "this node was removed from its cluster",
                     "to join again, stop the agent and run 'quorumvip reset'"));
         } else if (cluster.isEmpty()) {
-            return Optional.of(
-                    Finding.of(
-                            CRITICAL,
-                            MachineFindings.NO_CLUSTER,
-                            "this node is in no cluster yet: it " + node.waitingFor(),
-                            "if this persists, check that the other agents are running with the same secret. Then run 'quorumvip doctor'"));
+            return Optional.of(Finding.of(
+                    CRITICAL,
+                    MachineFindings.NO_CLUSTER,
+                    "this node is in no cluster yet: it " + node.waitingFor(),
+                    stepWithoutCluster(node.state(), node.awaitsOldLeases(), node.waitingFor())));
         }
         return quorum ? Optional.empty() : Optional.of(noQuorum(cluster.get(), members));
+    }
+
+    /** What to do about a node that is in no cluster yet. */
+    static String stepWithoutCluster(MembershipState state, boolean awaitsOldLeases, String waitingFor) {
+        if (awaitsOldLeases) {
+            return "wait. The agent continues by itself";
+        } else if (state == MembershipState.UNFORMED) {
+            return "send the instruction. In Kubernetes, the operator sends it, so read the operator's log";
+        } else if (waitingFor.contains("last answer: ")) {
+            return "if this persists, fix what the last answer reports. The agent keeps asking";
+        }
+        return "if this persists, check that the other agents are running with the same secret. "
+                + "Then run 'quorumvip doctor'";
     }
 
     private Finding noQuorum(ClusterMember cluster, List<MemberStatus> members) {

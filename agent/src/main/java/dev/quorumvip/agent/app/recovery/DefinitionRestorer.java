@@ -101,7 +101,7 @@ public final class DefinitionRestorer {
                     LOG.atError()
                             .addKeyValue("vip", set.vip())
                             .addKeyValue("reason", cause)
-                            .log("the recovered cluster refused a VIP from the lost cluster");
+                            .log("a VIP could not be restored during the recovery");
                 }
             }
             then.run();

@@ -115,7 +115,8 @@ public final class Definitions {
         return switch (DefinitionReader.read(Json.tree(spec(vip)))) {
             case Reading.Read(VipDefinition definition) -> definition;
             case Reading.Wrong(var problems) ->
-                throw new IllegalStateException("the saved virtual IP " + vip.name() + " is invalid: " + problems);
+                throw new IllegalStateException("the saved virtual IP " + vip.name() + " is invalid: "
+                        + problems.stream().map(Object::toString).collect(Collectors.joining("; ")));
         };
     }
 

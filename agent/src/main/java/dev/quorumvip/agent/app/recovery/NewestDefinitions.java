@@ -111,7 +111,10 @@ public final class NewestDefinitions {
                     .filter(applied -> applied.state().founded())
                     .map(applied -> Definitions.of(membership.clusterId(), self, applied));
         } catch (IOException e) {
-            LOG.atWarn().addKeyValue("reason", e.toString()).log("cannot read the definitions in the Raft log");
+            LOG.atWarn()
+                    .addKeyValue("reason", e.getMessage())
+                    .setCause(e)
+                    .log("cannot read the VIP definitions in the Raft log");
             return Optional.empty();
         }
     }
@@ -120,7 +123,9 @@ public final class NewestDefinitions {
         try {
             return copy.get().value().filter(saved -> saved.clusterId().equals(membership.clusterId()));
         } catch (StorageException e) {
-            LOG.atWarn().addKeyValue("reason", e.getMessage()).log("cannot read the copy of the definitions");
+            LOG.atWarn()
+                    .addKeyValue("reason", e.getMessage())
+                    .log("cannot read this node's saved copy of the VIP definitions");
             return Optional.empty();
         }
     }

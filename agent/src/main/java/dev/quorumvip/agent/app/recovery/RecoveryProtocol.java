@@ -272,7 +272,9 @@ public final class RecoveryProtocol {
     /** Why the surveyed cluster must not be replaced; empty if it may be. */
     public Optional<Refusal> refusal(MemberSurvey survey) {
         if (!target().equals(Optional.of(survey.clusterId()))) {
-            return refuse(ProblemReason.CONFLICT, "the cluster has just been recovered: see 'quorumvip status'");
+            return refuse(
+                    ProblemReason.CONFLICT,
+                    "no recovery is needed, because the cluster has just been recovered: see 'quorumvip status'");
         }
         if (replacedBy().isPresent()) {
             return survey.anyThatAnswers()
@@ -334,14 +336,18 @@ public final class RecoveryProtocol {
         RecoveryRecord known = record.orElseThrow();
         if (!known.successor().id().equals(survey.clusterId())
                 || known.next().filter(NextNode::founds).isPresent()) {
-            return refuse(ProblemReason.CONFLICT, "the cluster has just been recovered again: see 'quorumvip status'");
+            return refuse(
+                    ProblemReason.CONFLICT,
+                    "this node cannot rejoin, because another recovery has just replaced the cluster. "
+                            + "See 'quorumvip status'");
         }
         if (!survey.answers(known.successor().founder())) {
             return refuse(
                     ProblemReason.CONFLICT,
-                    "the agent at " + known.successor().founder() + " ran the recovery, but does not answer now. "
-                            + "Start it. Or, on this machine, stop the agent, run 'quorumvip reset', and join "
-                            + "another member");
+                    "this node cannot rejoin, because the agent that ran the recovery does not answer at "
+                            + known.successor().founder()
+                            + ". Start that agent and try again. If that machine is lost, stop the agent on this "
+                            + "machine, run 'quorumvip reset', and join another member");
         }
         write(known.withNext(Optional.of(new NextNode(self.value(), false, 0, definitions))));
         return Optional.empty();
@@ -369,7 +375,7 @@ public final class RecoveryProtocol {
                 .addKeyValue("cluster", old.clusterId())
                 .addKeyValue("successor", by.id())
                 .addKeyValue("founder", by.founder())
-                .log("a recovery has replaced this cluster with a new cluster");
+                .log("a recovery has created a new cluster, which replaces this node's cluster");
         write(new RecoveryRecord(by, retired, next));
         if (replacedBy().isPresent()) {
             host.retire();

@@ -81,6 +81,6 @@ record AnswerRouteCheck(AddressTable addresses, LinkTable links, RouteTable rout
     }
 
     private static Finding cannotTell(IOException e) {
-        return Finding.warn(WHAT, "cannot look up the route for replies: " + e.getMessage(), "");
+        return Finding.warn(WHAT, "not checked: " + e.getMessage(), "");
     }
 }

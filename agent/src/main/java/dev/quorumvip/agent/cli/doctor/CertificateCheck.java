@@ -24,18 +24,26 @@ record CertificateCheck(TlsFiles files, InstantSource wallClock) implements Chec
             Instant now = wallClock.instant();
             Instant begins = identity.certificate().getNotBefore().toInstant();
             Instant expires = identity.expires();
-            String span = files.certificate() + " is valid from " + begins + " to " + expires;
             if (now.isBefore(begins)) {
-                return Finding.fail(WHAT, span, "correct this machine's clock, or wait until the certificate is valid");
+                return Finding.fail(
+                        WHAT,
+                        files.certificate() + " is not valid yet. It becomes valid at " + begins,
+                        "correct this machine's clock, or wait until the certificate is valid");
             }
 
+            boolean caFirst =
+                    expires.isBefore(identity.certificate().getNotAfter().toInstant());
+            String subject = (caFirst ? "the CA of " : "") + files.certificate();
+            String renew = caFirst ? "renew the CA's certificate" : RENEW;
             if (!now.isBefore(expires)) {
-                return Finding.fail(WHAT, span, RENEW);
+                return Finding.fail(WHAT, subject + " expired at " + expires, renew);
             }
             boolean soon = Duration.between(now, expires)
                             .compareTo(Duration.between(begins, expires).dividedBy(LAST_PART))
                     < 0;
-            return soon ? Finding.warn(WHAT, span, RENEW) : Finding.ok(WHAT, span);
+            return soon
+                    ? Finding.warn(WHAT, subject + " expires soon, at " + expires, renew)
+                    : Finding.ok(WHAT, files.certificate() + " is valid from " + begins + " to " + expires);
         } catch (TlsFilesException e) {
             return Finding.fail(WHAT, String.valueOf(e.getMessage()), "get an agent certificate from the CA");
         }

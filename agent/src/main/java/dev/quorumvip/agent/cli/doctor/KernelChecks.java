@@ -51,7 +51,7 @@ record KernelChecks(HostFiles host) {
         String release = host.read("/proc/sys/kernel/osrelease").orElse("unknown");
         Matcher matcher = RELEASE.matcher(release);
         if (!matcher.matches()) {
-            return Finding.warn("kernel", "release " + release + " cannot be read", "use Linux 5.18 or newer");
+            return Finding.warn("kernel", "the version '" + release + "' is not recognized", "use Linux 5.18 or newer");
         }
         int major = Integer.parseInt(matcher.group(1));
         int minor = Integer.parseInt(matcher.group(2));
@@ -82,8 +82,8 @@ record KernelChecks(HostFiles host) {
                 ? Finding.ok("nf_tables", "can be loaded")
                 : Finding.warn(
                         "nf_tables",
-                        "not found. Without nftables, the kernel stops serving a hung agent's VIPs only when their "
-                                + "address lifetimes expire. These lifetimes are counted in whole seconds",
+                        "not found, so a failover takes seconds. If the agent hangs, the other nodes must wait until "
+                                + "the kernel expires its addresses",
                         "modprobe nf_tables, or use a kernel with CONFIG_NF_TABLES");
     }
 

@@ -69,7 +69,7 @@ final class ProcessChecks {
         } catch (IOException e) {
             return Finding.warn(
                     "kernel fence",
-                    "cannot be armed, so a failover takes seconds: " + e.getMessage(),
+                    "is not available, so a failover takes seconds: " + e.getMessage(),
                     "give the agent CAP_NET_ADMIN. The kernel needs nf_tables (with the arp, ip and ip6 families) "
                             + "and nft_fib");
         }

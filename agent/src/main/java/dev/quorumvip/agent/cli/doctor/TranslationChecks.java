@@ -40,7 +40,7 @@ record TranslationChecks(HostFiles host) {
             rules.removeIf(rule -> services.contains(rule.destination()));
             return rules(rules, tables.knownVips(), tables.fencedVips(), addresses.list());
         } catch (IOException e) {
-            return Finding.warn(RULES, "cannot be read: " + e.getMessage(), "run doctor as root");
+            return Finding.warn(RULES, "not checked: " + e.getMessage(), "run doctor as root");
         }
     }
 
@@ -59,13 +59,14 @@ record TranslationChecks(HostFiles host) {
         if (!open.isEmpty()) {
             return Finding.warn(
                     RULES,
-                    "translate " + text(open)
-                            + ". The kernel fence does not cover these addresses. If one is a VIP, this machine "
-                            + "serves the VIP even when another machine holds it",
-                    "start the agent with the kernel fence. Alternatively, publish "
+                    "this machine has NAT rules for " + text(open)
+                            + ". If a listed address is a VIP, these rules keep serving it after it moves to "
+                            + "another machine",
+                    "run the agent with the kernel fence enabled, which blocks that traffic. Alternatively, publish "
                             + "the port on all addresses instead of on the VIP");
         }
-        return Finding.ok(RULES, named.isEmpty() ? "no rule matches a VIP address" : "are fenced: " + text(named));
+        return Finding.ok(
+                RULES, named.isEmpty() ? "no rule matches a VIP address" : "the kernel fence covers " + text(named));
     }
 
     private static boolean mayBeAVip(InetAddress ip, List<BoundAddress> addresses) {
@@ -118,7 +119,7 @@ record TranslationChecks(HostFiles host) {
         try (MachineNat nat = MachineNat.open()) {
             return flowOffload(nat.flowtables());
         } catch (IOException e) {
-            return Finding.warn(OFFLOAD, "cannot be read: " + e.getMessage(), "run doctor as root");
+            return Finding.warn(OFFLOAD, "not checked: " + e.getMessage(), "run doctor as root");
         }
     }
 
@@ -127,8 +128,9 @@ record TranslationChecks(HostFiles host) {
                 ? Finding.ok(OFFLOAD, "no flowtable")
                 : Finding.warn(
                         OFFLOAD,
-                        "connections in the flowtable of " + String.join(", ", tables)
-                                + " bypass the fence. After a VIP moves, the former holder continues to serve those connections",
+                        "nftables offloads connections to a flowtable (in table '" + String.join("', '", tables)
+                                + "'). Offloaded connections bypass the kernel fence, "
+                                + "so this machine still serves them after a VIP moves away",
                         "add 'ct original ip daddr != VIP' to the rule that contains 'flow add'");
     }
 

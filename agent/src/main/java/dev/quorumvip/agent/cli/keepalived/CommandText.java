@@ -42,8 +42,8 @@ final class CommandText {
         } else if (needsShell(text)) {
             notes.add(
                     line,
-                    "the command '" + text + "' runs in a shell, as in keepalived 1.x. Later versions of keepalived "
-                            + "do not use a shell");
+                    "quorum-vip runs the command '" + text + "' in a shell, because it uses shell syntax. "
+                            + "keepalived 1.x does the same, but later versions do not");
         }
         warnOfHiddenPath(line, command, notes);
         return command;

@@ -78,8 +78,10 @@ final class ConfigReader {
         if (unclosed != null) {
             throw new IOException(unclosed.place() + ": the block of '" + unclosed.keyword() + "' has no '}'");
         }
-        reader.unused.forEach((name, place) ->
-                notes.add(place, "$" + name, "no line uses this parameter: " + reader.parameters.get(name)));
+        reader.unused.forEach((name, place) -> notes.add(
+                place,
+                "$" + name,
+                "no line uses this parameter, so its value '" + reader.parameters.get(name) + "' is not imported"));
         return reader.root;
     }
 
@@ -162,7 +164,8 @@ final class ConfigReader {
                     place,
                     Words.split(condition.group(), "").stream().map(Word::text).toList(),
                     false);
-            skipped.explain("this line is for another machine. To import it, add the argument NAME=" + file);
+            skipped.explain("this line is for another machine. To import it, add the argument NAME=" + file
+                    + ", where NAME is the name of that machine");
             notes.leftOut(skipped, machine);
         }
     }
@@ -199,7 +202,10 @@ final class ConfigReader {
                     ? String.valueOf(file.toAbsolutePath().getParent())
                     : parameters.getOrDefault(name, parameter.group());
             if (name.equals("_PWD")) {
-                notes.add(place, "${_PWD}", "was replaced with " + value + ", the directory that contains the file");
+                notes.add(
+                        place,
+                        "${_PWD}",
+                        "this parameter was replaced with " + value + ", the directory that contains the file");
             }
             unused.remove(name);
             spend(value.length(), place);
@@ -213,7 +219,11 @@ final class ConfigReader {
         if (files.isEmpty()) {
             notes.add(place, "include", "no file on this machine matches " + pattern);
         } else if (pattern.startsWith("/") && machines.size() > 1) {
-            notes.add(place, "include", pattern + " was read from the local disk for the configuration of " + machine);
+            notes.add(
+                    place,
+                    "include",
+                    "the import read " + pattern + " from this machine. Check that node '" + machine
+                            + "' has the same files");
         }
         for (Path file : files) {
             read(file, depth + 1);
@@ -258,7 +268,7 @@ final class ConfigReader {
             throw new IOException(place + ": there is nothing before the '{'");
         }
         if (open.size() == DEEPEST) {
-            throw new IOException(place + ": more than " + DEEPEST + " blocks are open");
+            throw new IOException(place + ": more than " + DEEPEST + " blocks are nested. Check for a missing '}'");
         }
         open.push(here.getLast());
     }

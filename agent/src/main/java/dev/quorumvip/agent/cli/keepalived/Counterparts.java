@@ -16,7 +16,7 @@ final class Counterparts {
 
     static final String ROUTES =
             "not imported. Add the route or rule with 'ip' in a 'master' hook, and remove it in a 'backup' hook";
-    static final String USER = "programs run as the agent's user, quorumvip";
+    static final String USER = "quorum-vip ignores this user, and runs all programs as the agent's user 'quorumvip'";
 
     private Counterparts() {}
 
@@ -27,23 +27,27 @@ final class Counterparts {
     static String reason(String keyword) {
         return switch (keyword.replaceFirst("^vrrp_", "")) {
             case "virtual_server", "virtual_server_group" ->
-                "quorum-vip does no load balancing. To keep using keepalived only"
-                        + " for load balancing, run 'keepalived --check'";
+                "quorum-vip does no load balancing. To keep the virtual servers, run keepalived "
+                        + "with its option '--check', which starts the load balancer without VRRP";
             case "virtual_routes", "virtual_rules" -> ROUTES;
             case "static_ipaddress", "static_routes", "static_rules" ->
                 "move this setting to the machine's network configuration";
             case "script", "track_file", "track_process" -> "not converted to a health check";
             case "track_bfd", "bfd_instance" -> "not imported. Use a health check that runs an equivalent test";
             case "notify_fifo", "notify_fifo_script" ->
-                "FIFOs are not supported. Use 'hooks' or 'quorumvip events -f -o json'";
+                "quorum-vip does not support FIFOs. Use 'hooks' or 'quorumvip events -f -o json'";
             case "smtp_alert" -> "quorum-vip sends no mail. Send mail from a hook, or use a monitoring alert";
             case "use_vmac", "use_vmac_addr", "vmac_xmit_base", "use_ipvlan" ->
-                "the holder announces its own MAC address";
-            case "dont_track_primary" -> "a machine whose interface is down cannot hold the virtual IP";
+                "quorum-vip has no virtual MAC address. The machine that holds the virtual IP announces "
+                        + "its own MAC address";
+            case "dont_track_primary" ->
+                "quorum-vip always tracks the interface. A machine whose interface is down cannot hold "
+                        + "the virtual IP";
             case "advert_int" ->
-                "the agents' failover-profile setting controls the failover time, which is half a second by default";
+                "in quorum-vip, the agent setting 'failover-profile' controls the failover time, "
+                        + "which is half a second by default";
             case "no_accept" ->
-                "the holder always accepts traffic for the addresses. To limit the traffic, set 'ports'";
+                "quorum-vip always accepts traffic for the virtual IP. To limit the traffic, set 'ports'";
             case "user", "script_user" -> USER;
             case "garp_master_delay",
                     "garp_master_refresh_repeat",
@@ -51,7 +55,7 @@ final class Counterparts {
                     "gna_interval",
                     "garp_group",
                     "min_garp" ->
-                "use the 'announcement' field instead. The holder sends a burst of "
+                "use the 'announcement' field instead. quorum-vip sends a burst of "
                         + "announcements after a move, and then single announcements at regular intervals";
             default -> "this keyword is unknown, or has no equivalent in quorum-vip";
         };

@@ -47,8 +47,8 @@ record Import(List<ManifestFile> files, List<String> warnings, List<String> prob
                 problems.addAll(ConfigDraft.problemsOf(name, text));
                 files.add(new ManifestFile(
                         name,
-                        "add these settings to /etc/quorumvip/quorumvip.yaml on " + machine
-                                + ", and restart the service. Programs run as the user quorumvip",
+                        "add these settings to /etc/quorumvip/quorumvip.yaml on node '" + machine
+                                + "', and restart the service. Programs run as the user quorumvip",
                         text));
             }
         }

@@ -74,7 +74,8 @@ public final class ImportCommand implements Callable<Integer> {
             if (named.put(name, Path.of(hasName ? given.substring(equals + 1) : given)) != null) {
                 throw new ParameterException(
                         spec.commandLine(),
-                        "two files belong to " + name + ": give each file its own node name, such as a=" + given);
+                        "two files are given for node '" + name + "'. Write each file as NAME=FILE, with a different "
+                                + "node name for each. The default NAME is the name of this machine");
             }
         }
         return named;

@@ -53,7 +53,7 @@ final class InstanceReader {
             noteMixedFamilies(vip, list);
         }
         if (vip.addresses.isEmpty()) {
-            notes.warn(instance, instance.word(1) + " has no usable address, and is not imported");
+            notes.warn(instance, "instance '" + instance.word(1) + "' has no usable address, so it is not imported");
             // Its lines are named one by one, with their reasons.
             instance.block().forEach(line -> line.discard("the instance is not imported"));
             instance.all("virtual_ipaddress", "virtual_ipaddress_excluded").forEach(list -> list.translated(0, 1));
@@ -100,7 +100,7 @@ final class InstanceReader {
             }
         }
         if (line.reasons().isEmpty()) {
-            line.explain("the address is imported, but its label, scope and other options are not");
+            line.explain("the address is imported without its label, scope and other options");
         }
     }
 
@@ -123,8 +123,9 @@ final class InstanceReader {
             }
             line.explain("this address is a duplicate, and is imported only once");
         } catch (VipAddressException e) {
-            line.explain("is not imported");
-            notes.warn(line, "cannot be a virtual IP: " + e.getMessage());
+            line.explain("an address that cannot be a virtual IP is not imported");
+            String why = String.valueOf(e.getMessage()).replace("'" + text + "': ", "");
+            notes.warn(line, "address '" + text + "' is not imported: " + why);
         }
         return false;
     }
@@ -172,7 +173,7 @@ final class InstanceReader {
                 : (master && (owner || !usesAh))
                         || (owner && instance.all("state").isEmpty());
         String ignored = "keepalived ignores this setting with 'state MASTER' or priority "
-                + "255. To apply the setting in quorum-vip, change the 'preemption' field";
+                + "255, so it is not imported. To apply it in quorum-vip, change the 'preemption' field";
 
         Map<String, Object> preemption = new LinkedHashMap<>(Map.of("mode", "always"));
         Optional<Directive> preempt = instance.last("preempt", "nopreempt");
@@ -208,8 +209,8 @@ final class InstanceReader {
 
     private boolean isStrict(Directive instance) {
         Optional<Directive> line = instance.last("strict_mode").or(() -> globals.last("vrrp_strict"));
-        line.ifPresent(strict -> strict.explain("the import uses strict mode only to choose the preemption mode. In "
-                + "quorum-vip, the holder always accepts traffic for the addresses"));
+        line.ifPresent(strict -> strict.explain("quorum-vip has no strict mode, and always accepts traffic for the "
+                + "virtual IP. The import reads this line only to find out whether keepalived would preempt"));
         return line.map(strict -> ScalarText.truth(strict.word(1)).orElse(true)).orElse(false);
     }
 
@@ -257,8 +258,8 @@ final class InstanceReader {
                     route.explain("a gateway has no options");
                     notes.add(
                             route,
-                            "this route's gateway is used only for traffic from the virtual IP. The machine's other "
-                                    + "traffic keeps its routes");
+                            "this default route is imported as the 'gateway' field, which applies only to traffic "
+                                    + "from the virtual IP. The machine's other traffic keeps its routes");
                 } else {
                     route.explain(Counterparts.ROUTES);
                 }

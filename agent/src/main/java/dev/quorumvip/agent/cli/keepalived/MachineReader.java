@@ -12,6 +12,8 @@ import java.util.Set;
 
 /** Finds the virtual IPs in one machine's configuration, with keepalived's rules for groups and for the address owner. */
 final class MachineReader {
+    private static final String UNWEIGHTED = "the weight is not imported. keepalived also ignores weights ";
+
     /** An instance or a group, and what it tracks. */
     private record Tracking(MachineVip vip, List<Tracker> trackers) {}
 
@@ -69,7 +71,9 @@ final class MachineReader {
      */
     private List<Tracker> counting(Tracking instance, boolean inUnweightedGroup) {
         boolean weightless = inUnweightedGroup || instance.vip().priority == MachineVip.OWNER;
-        String where = inUnweightedGroup ? "in a group without sync_group_tracking_weight" : "with priority 255";
+        String when = inUnweightedGroup
+                ? "when the instance's sync group does not set 'sync_group_tracking_weight'"
+                : "when the instance has priority 255";
         String own =
                 instance.vip().at.last("interface").map(line -> line.word(1)).orElse("");
         List<Tracker> counting = new ArrayList<>();
@@ -80,10 +84,11 @@ final class MachineReader {
                 counting.add(tracker);
             } else if ((tracker.kind() == Kind.INTERFACE && inUnweightedGroup)
                     || (tracker.kind() == Kind.FILE && tracker.weight() == 1)) {
-                notes.add(tracker.line(), "imported with weight 0, because keepalived also uses weight 0 " + where);
+                notes.add(tracker.line(), UNWEIGHTED + when);
                 counting.add(tracker.unweighted());
             } else {
-                tracker.line().explain("keepalived ignores an entry with a weight " + where);
+                tracker.line()
+                        .explain("this entry is not imported, because keepalived ignores weighted entries " + when);
             }
         }
         return counting;
@@ -110,10 +115,7 @@ final class MachineReader {
         boolean hasOwner = members.stream().anyMatch(member -> member.vip().priority == MachineVip.OWNER);
         for (Tracker tracker : group.trackers()) {
             if (hasOwner && tracker.weight() != 0) {
-                notes.add(
-                        tracker.line(),
-                        "imported with weight 0, because keepalived also uses weight 0 when an instance has "
-                                + "priority 255");
+                notes.add(tracker.line(), UNWEIGHTED + "when an instance in the sync group has priority 255");
             }
             merge(counting, hasOwner ? tracker.unweighted() : tracker);
         }
@@ -125,7 +127,9 @@ final class MachineReader {
         List<Tracking> members = new ArrayList<>();
         for (Directive list : group.all("group")) {
             for (Directive line : list.block()) {
-                line.explain("this VRRP instance was not imported, or is already in another sync group");
+                line.explain(
+                        "this instance cannot be part of the sync group. Either the import skipped the instance, or"
+                                + " another sync group already lists it");
                 for (int i = 0; i < line.words().size(); i++) {
                     Tracking member = instances.remove(line.word(i));
                     if (member != null) {
@@ -139,13 +143,14 @@ final class MachineReader {
     }
 
     private void join(MachineVip all, MachineVip member) {
-        String group = all.at.word(1);
+        String instance = "instance '" + member.at.word(1) + "'";
+        String group = "sync group '" + all.at.word(1) + "' is imported as one virtual IP";
         all.addresses.addAll(member.addresses);
         member.checks.stream().filter(check -> !all.checks.contains(check)).forEach(all.checks::add);
         if (member.priority != all.priority) {
             notes.add(
                     member.at,
-                    member.at.word(1) + " has priority " + member.priority + ", but the whole group " + group + " has "
+                    instance + " has priority " + member.priority + ", but its " + group + " with priority "
                             + all.priority);
         }
         member.fields.forEach((name, value) -> {
@@ -153,14 +158,14 @@ final class MachineReader {
             if (first != null && !first.equals(value)) {
                 notes.add(
                         member.at,
-                        member.at.word(1) + " has " + name + " " + value + ", but the whole group " + group + " has "
-                                + first);
+                        instance + " has " + Notes.field(name, value) + ", but its " + group + " with "
+                                + Notes.field(name, first));
             }
         });
         member.hooks.forEach((kind, line) -> {
             if (all.hooks.putIfAbsent(kind, line) != null) {
-                line.explain("this program is not run: " + group
-                        + " is imported as one virtual IP, and a virtual IP can have only one '" + kind + "' program");
+                line.explain("quorum-vip will not run this program. The " + group + ", which can have only one '" + kind
+                        + "' hook");
             }
         });
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The comments of an import: every word that is not translated, and every translation that changes something. */
 final class Notes {
@@ -54,7 +55,9 @@ final class Notes {
         } else if (!words.isEmpty()) {
             String why = !reasons.isEmpty()
                     ? String.join("; ", reasons)
-                    : touched ? "has extra words that are not imported" : Counterparts.reason(directive.keyword());
+                    : touched
+                            ? "the extra words on this line are not imported"
+                            : Counterparts.reason(directive.keyword());
             Note note = new Note(
                     directive.place() + ": " + directive.keyword() + ": " + why, wrapped("#     left out:", words));
             notes.computeIfAbsent(note, first -> new LinkedHashSet<>()).add(machine);
@@ -73,10 +76,21 @@ final class Notes {
     String text(int machines) {
         StringBuilder text = new StringBuilder();
         notes.forEach((note, where) -> {
-            String only = where.isEmpty() || where.size() == machines ? "" : " (on " + String.join(", ", where) + ")";
+            String nodes = (where.size() == 1 ? "node '" : "nodes '") + String.join("', '", where) + "'";
+            String only = where.isEmpty() || where.size() == machines ? "" : " (on " + nodes + ")";
             text.append(comment(note.text() + only)).append(note.left());
         });
         return text + (needless.isEmpty() ? "" : "# Not needed here:\n" + String.join("", needless));
+    }
+
+    /** A field of a definition in words, such as {@code preemption mode 'delayed' and delay '30s'}. */
+    static String field(String name, Object value) {
+        if (value instanceof Map<?, ?> parts) {
+            return parts.entrySet().stream()
+                    .map(part -> part.getKey() + " '" + part.getValue() + "'")
+                    .collect(Collectors.joining(" and ", name + " ", ""));
+        }
+        return name + " '" + value + "'";
     }
 
     static String comment(String text) {

@@ -32,7 +32,7 @@ record Numbers(Notes notes) {
     /** The value of a line such as {@code interval 0.5}, within these bounds; empty for 0, which asks for the default. */
     Optional<Duration> seconds(Directive line, Duration least, Duration most) {
         if (!line.word(1).matches("[0-9]{1,9}(\\.[0-9]{0,9})?|\\.[0-9]{1,9}")) {
-            line.explain("the value is not a number of seconds, so the default applies");
+            line.explain("the value must be a number of seconds without a unit. The default applies instead");
             return Optional.empty();
         }
         Duration given =

@@ -153,7 +153,7 @@ final class Trackers {
         List<String> command =
                 script.last("script").map(line -> CommandText.of(line, notes)).orElse(List.of());
         if (command.isEmpty()) {
-            script.explain("has no script");
+            script.explain("this block has no script to run");
             return Optional.empty();
         }
         Duration interval = script.last("interval")
@@ -185,7 +185,10 @@ final class Trackers {
         Optional<Directive> file =
                 tracker.definition().last("file").filter(line -> !line.word(1).isEmpty());
         if (file.isEmpty() || tracker.weight() != 0) {
-            tracker.line().explain("not imported: a health check cannot read a priority adjustment from a file");
+            String why = file.isEmpty()
+                    ? "it names no file"
+                    : "its weight is not 0. quorum-vip cannot read a priority adjustment from a file";
+            tracker.line().explain("track_file '" + tracker.name() + "' is not imported, because " + why);
             return Optional.empty();
         }
         List<String> command = List.of("/bin/grep", "-qsE", NOT_ZERO, file.get().takeValue());
@@ -202,8 +205,10 @@ final class Trackers {
                 || quorum.filter(line -> !line.word(1).equals("1")).isPresent()
                 || !definition.all("quorum_max", "full_command", "param_match").isEmpty()) {
             tracker.line()
-                    .explain("not imported: the import supports vrrp_track_process only with a plain process name. "
-                            + "Write a health check with pgrep");
+                    .explain("vrrp_track_process '" + tracker.name() + "' is not imported. The import needs "
+                            + "a 'process' line without arguments, and cannot convert 'quorum_max', "
+                            + "'full_command', 'param_match' or a 'quorum' other than 1. "
+                            + "Write a health check with pgrep instead");
             return Optional.empty();
         }
         quorum.ifPresent(line -> line.translated(0, 2));

@@ -49,14 +49,15 @@ final class Translation {
         } else if (!name.equals(MachineVip.name(vip.at.word(1), taken -> false))) {
             notes.add(
                     vip.at,
-                    vip.at.word(1) + " is renamed to " + name
-                            + ", because an instance with the same address was already imported under that name");
+                    "instance '" + vip.at.word(1) + "' is renamed to '" + name
+                            + "', because an instance with the same address was already imported under that name");
         }
         if (vips.computeIfAbsent(name, first -> new LinkedHashMap<>()).putIfAbsent(machine, vip) != null) {
             notes.warn(
                     vip.at,
-                    vip.at.word(1) + " is not imported: its addresses already belong to the virtual IP " + name);
-            vip.at.discard("is not imported");
+                    "instance '" + vip.at.word(1) + "' is not imported, because its addresses already belong to "
+                            + "virtual IP '" + name + "'");
+            vip.at.discard("this instance is not imported");
         }
     }
 
@@ -84,8 +85,8 @@ final class Translation {
                 if (chosen != null && !chosen.equals(value)) {
                     notes.add(
                             vip.at,
-                            "has " + field + " " + value + ", but the imported virtual IP " + name + " uses " + chosen
-                                    + " on all machines");
+                            "instance '" + vip.at.word(1) + "' has " + Notes.field(field, value) + ", but virtual IP '"
+                                    + name + "' is imported with " + Notes.field(field, chosen) + " for all nodes");
                 }
             });
         }
@@ -108,8 +109,9 @@ final class Translation {
             if (!Set.copyOf(texts(vip)).equals(Set.copyOf(texts(first)))) {
                 notes.warn(
                         vip.at,
-                        machine + " has the addresses " + texts(vip) + ", but the imported virtual IP " + name
-                                + " uses " + texts(first) + " on all machines");
+                        "the nodes have different addresses for virtual IP '" + name + "'. Node '" + machine + "' has "
+                                + String.join(" and ", texts(vip)) + ", but the import uses "
+                                + String.join(" and ", texts(first)) + " for all nodes");
             }
         });
         if (devices.size() == 1) {
@@ -118,9 +120,9 @@ final class Translation {
             definition.put("interfaceBySubnet", true);
             notes.add(
                     first.at,
-                    name + " is on " + String.join(" and ", devices)
-                            + ". Each address is added to the interface that is in the same subnet. Every "
-                            + "machine needs such an interface");
+                    "virtual IP '" + name + "' uses the interfaces " + String.join(" and ", devices)
+                            + ". quorum-vip adds each address to the interface whose subnet contains that address. "
+                            + "Every machine needs such an interface");
         }
     }
 
@@ -144,11 +146,10 @@ final class Translation {
             if (!owner && (vip.bestPriority() >= MachineVip.OWNER || vip.worstPriority() < 1)) {
                 notes.add(
                         vip.at,
-                        "the priority of " + name + " on " + machine + " ranges from " + vip.worstPriority() + " to "
-                                + vip.bestPriority()
-                                + ". keepalived clamps priorities to the range 1 to 254, but quorum-vip does not. "
-                                + "Machines that tie at 1 or 254 in keepalived can therefore have different "
-                                + "priorities in quorum-vip");
+                        "on node '" + machine + "', weighted checks can move the priority of virtual IP '" + name
+                                + "' between " + vip.worstPriority() + " and " + vip.bestPriority()
+                                + ". Unlike keepalived, quorum-vip does not limit priorities to the range 1 to 254,"
+                                + " so it may choose a different node");
             }
         });
         return priorities;

@@ -97,8 +97,9 @@ public final class ManifestCommand implements Runnable {
     @Command(
             name = "static-pod",
             description = "Print a static Pod manifest and the agent's configuration for this machine. With "
-                    + "kubeadm, the agents start one at a time, because a kubelet does not start until you run "
-                    + "'kubeadm init' or 'kubeadm join'. On the first machine, give only its own address in --peers. "
+                    + "kubeadm, a machine runs static Pods only after 'kubeadm init' or 'kubeadm join'. "
+                    + "The first agent must therefore create the quorum-vip cluster alone. On the first machine, "
+                    + "give only" + " its own address in --peers. "
                     + "On the other machines, use --join.")
     static final class StaticPod extends Kind {
         @Mixin
@@ -112,9 +113,9 @@ public final class ManifestCommand implements Runnable {
             if (options.peers != null && options.peers.size() > 1) {
                 problems.warn(
                         "--peers",
-                        "the virtual IP is served only when a majority of these machines run their agents. A "
-                                + "machine starts its agent only after you run 'kubeadm join' on that machine. See "
-                                + "docs/CONTROL-PLANE.md");
+                        "with kubeadm, list only the first machine here, and use --join on the other machines. "
+                                + "Otherwise the first machine waits for agents that cannot start before 'kubeadm join'. "
+                                + "See " + "docs/CONTROL-PLANE.md");
             }
             warnWithoutTls(problems);
             return reader.ofMachine(machine).with("image", reader.image(image));

@@ -46,6 +46,9 @@ record BindSettings(ElectSettingReader reader, VipManagerFile file) {
     }
 
     private static InetAddress address(String text) {
+        if (text.contains("%")) {
+            throw new IllegalArgumentException("'" + text + "' has a zone: give an address without one");
+        }
         try {
             return InetAddress.ofLiteral(text);
         } catch (IllegalArgumentException e) {

@@ -134,7 +134,8 @@ final class ConsulSettings {
             reader.warning(
                     "CONSUL_HTTP_SSL_VERIFY",
                     new ConfigSource.EnvironmentVariable("CONSUL_HTTP_SSL_VERIFY"),
-                    "is false: anybody on the network path to Consul can read the token and decide which machine holds the VIP");
+                    "is false, so anybody on the network path to Consul can read the token and decide "
+                            + "which machine holds the VIP");
         }
         return tls;
     }

@@ -142,8 +142,8 @@ public final class ElectConfigLoader {
             reader.problem(
                     VipManagerFile.DCS_TYPE,
                     file.source(VipManagerFile.DCS_TYPE),
-                    (type.isEmpty() ? "is missing, and vip-manager's default is etcd" : "is '" + type + "'")
-                            + ": only consul is supported");
+                    (type.isEmpty() ? "is missing and defaults to etcd" : "is '" + type + "'")
+                            + ", but only consul is supported: set 'dcs-type: consul'");
         }
     }
 

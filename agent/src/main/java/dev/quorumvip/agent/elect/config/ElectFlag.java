@@ -19,7 +19,7 @@ public enum ElectFlag {
     CHECK_URL(
             "URL",
             "A URL for the Consul agent to check. This machine can be the leader only while the URL "
-                    + "returns a 2xx status. The ACL token needs service:write on \"quorumvip-elect\"."),
+                    + "returns a 2xx status. The Consul ACL token needs service:write on \"quorumvip-elect\"."),
     CHECK_INTERVAL("DURATION", "How often the Consul agent checks --check-url. Default: 2s"),
     TTL(
             "DURATION",
@@ -33,7 +33,7 @@ public enum ElectFlag {
             "DURATION",
             "How long the Consul agent waits for a heartbeat from this process before ending the session. The value "
                     + "0 disables the heartbeat check. Without the check, a killed process keeps the lock for up to "
-                    + "twice the TTL. The ACL token needs service:write on \"quorumvip-elect\". Default: the value "
+                    + "twice the TTL. The Consul ACL token needs service:write on \"quorumvip-elect\". Default: the value "
                     + "of --ttl"),
     ADDR(
             "URL",
@@ -43,8 +43,9 @@ public enum ElectFlag {
     TOKEN_FILE("FILE", "A file with the ACL token. The file is read again for each request."),
     HOSTNAME(
             "NAME",
-            "The name that the leader writes to the Consul key. Default: "
-                    + "trigger-value if it is set, otherwise the short host name"),
+            "The name that the leader writes to the Consul key. By default, the name comes from the "
+                    + "setting 'trigger-value' in vip-manager's file. Without that setting, the short host name "
+                    + "is used."),
     /** It takes no value, and is {@code true} if it was given. */
     BIND("", "Add the VIP to the interface directly. Do not run vip-manager at the same time."),
     KERNEL_FENCE(

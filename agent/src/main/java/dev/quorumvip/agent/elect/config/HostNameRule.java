@@ -31,15 +31,16 @@ record HostNameRule(ElectSettingReader reader, boolean besideVipManager) {
             reader.warning(
                     "hostname",
                     source,
-                    "'" + chosen + "' will be written to the Consul key, but vip-manager on this machine expects '"
+                    "the name '" + chosen
+                            + "' will be written to the Consul key, but vip-manager on this machine expects '"
                             + compared + "'" + (trigger.isPresent() ? " (its trigger-value)" : " (the host name)")
-                            + ". vip-manager would never take the VIP. Set trigger-value: " + chosen
-                            + " in vip-manager.yml, or give --hostname=" + compared);
+                            + ". vip-manager would never take the VIP. Set 'trigger-value: " + chosen
+                            + "' in vip-manager.yml, or start with '--hostname=" + compared + "'");
         } else if (besideVipManager && trigger.isPresent() && !chosen.equals(brief) && !chosen.equals(full)) {
             reader.warning(
                     VipManagerFile.TRIGGER_VALUE,
                     file.source(VipManagerFile.TRIGGER_VALUE),
-                    "'" + chosen + "' is not this machine's host name '" + full
+                    "is '" + chosen + "', but this machine's host name is '" + full
                             + "'. Make sure that no other machine has the same trigger-value."
                             + " Otherwise both machines would take the VIP");
         }

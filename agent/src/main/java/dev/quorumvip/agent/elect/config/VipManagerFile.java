@@ -7,6 +7,7 @@ import dev.quorumvip.agent.app.config.ConfigSource;
 import dev.quorumvip.agent.app.config.UnreadableTextException;
 import dev.quorumvip.agent.app.config.YamlFile;
 import dev.quorumvip.agent.app.config.YamlValue;
+import dev.quorumvip.agent.runtime.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -52,9 +53,9 @@ final class VipManagerFile {
     /**
      * The value of a key: one text, several endpoints, or nothing if it is empty or wrong.
      *
-     * @param former whether it was given by a former name
+     * @param name the name under which it was given, which may be a former one
      */
-    private record Value(List<String> texts, int line, boolean former) {}
+    private record Value(List<String> texts, int line, String name) {}
 
     private final Path file;
     private final ElectSettingReader reader;
@@ -119,14 +120,14 @@ final class VipManagerFile {
                 if (FORMER_NAMES.containsKey(name)) {
                     former.put(name, value);
                 } else if (KEYS.contains(name)) {
-                    values.put(name, new Value(texts(name, value), value.line(), false));
+                    values.put(name, new Value(texts(name, value), value.line(), name));
                 }
             });
             former.forEach(this::readFormer);
         } catch (UnreadableTextException e) {
             problem("vip-manager-config", new ConfigSource.YamlLine(file, e.line()), e.reason());
         } catch (IOException e) {
-            problem("vip-manager-config", whole, "cannot be read: " + e);
+            problem("vip-manager-config", whole, "cannot be read: " + FileErrors.cause(e));
         }
     }
 
@@ -140,14 +141,19 @@ final class VipManagerFile {
         ConfigSource source = new ConfigSource.YamlLine(file, value.line());
         String instead = key.equals(CONSUL_TOKEN) ? key : key + ": " + String.join(",", texts);
         if (texts(key).isEmpty()) {
-            values.put(key, new Value(texts, value.line(), true));
+            values.put(key, new Value(texts, value.line(), name));
             reader.warning(
                     name,
                     source,
                     "is a former name of '" + key + "'. vip-manager 5 ignores the former name: write '" + instead
                             + "' instead");
-        } else if (requireNonNull(values.get(key)).former()) {
-            problem(key, source(key), "is set twice, under two former names: write '" + key + "' instead");
+        } else if (!requireNonNull(values.get(key)).name().equals(key)) {
+            String first = requireNonNull(values.get(key)).name();
+            problem(
+                    key,
+                    source(key),
+                    "is set twice, under its former names '" + first + "' and '" + name + "': replace both with one '"
+                            + key + "' line");
         } else {
             reader.warning(
                     name,

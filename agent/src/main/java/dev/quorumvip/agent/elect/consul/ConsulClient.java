@@ -124,12 +124,13 @@ public final class ConsulClient {
         }
         ConsulJson.Check check = checks.get(checkId);
         if (check == null) {
-            return Optional.of("the agent at " + agent + " shows no check with the id '" + checkId + "'"
+            return Optional.of("the Consul agent at " + agent + " shows no check with the id '" + checkId + "'"
                     + (checks.isEmpty()
                             ? ""
                             : ". Its checks are "
                                     + checks.keySet().stream().sorted().collect(Collectors.joining(", ")))
-                    + ". A token needs service:read to see a service check, and node:read to see a node check");
+                    + ". The ACL token sees service checks only with service:read, and node checks "
+                    + "only with node:read");
         }
         if (check.status().equals("critical")) {
             throw new ConsulException(

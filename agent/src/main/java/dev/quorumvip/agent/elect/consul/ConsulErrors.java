@@ -71,7 +71,8 @@ final class ConsulErrors {
             return new ConsulException(ConsulTrouble.CHECK_MISSING, said);
         }
         return new ConsulException(
-                ConsulTrouble.REFUSED, endpoint + " did not " + what + ": HTTP " + reply.status() + ", " + said);
+                ConsulTrouble.REFUSED,
+                "the elector could not " + what + ": " + endpoint + " answered HTTP " + reply.status() + ", " + said);
     }
 
     /** Shortens a text from Consul or the JDK to one line for a message. */

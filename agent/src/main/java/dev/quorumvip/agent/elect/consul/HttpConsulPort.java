@@ -3,7 +3,9 @@ package dev.quorumvip.agent.elect.consul;
 import dev.quorumvip.agent.elect.config.ConsulTlsFiles;
 import dev.quorumvip.agent.elect.config.ElectConfig.BasicAuth;
 import dev.quorumvip.agent.elect.config.TokenSource;
+import dev.quorumvip.agent.runtime.FileErrors;
 import dev.quorumvip.tls.PemContext;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -106,14 +108,16 @@ public final class HttpConsulPort implements ConsulPort, AutoCloseable {
         try {
             secret = token.read();
         } catch (IOException e) {
-            throw new ConsulException(ConsulTrouble.TOKEN_UNKNOWN, "the token file cannot be read: " + e);
+            throw new ConsulException(
+                    ConsulTrouble.TOKEN_UNKNOWN, "the token file cannot be read: " + FileErrors.withFile(e));
         }
         if (!secret.isEmpty()) {
             try {
                 request.header("X-Consul-Token", secret);
             } catch (IllegalArgumentException e) {
                 throw new ConsulException(
-                        ConsulTrouble.TOKEN_UNKNOWN, "the token has characters that are not allowed in a token");
+                        ConsulTrouble.TOKEN_UNKNOWN,
+                        "the ACL token cannot be sent to Consul, because it contains an invalid character");
             }
         }
         return request.build();
@@ -133,8 +137,9 @@ public final class HttpConsulPort implements ConsulPort, AutoCloseable {
                     builder.sslContext(
                             PemContext.of(authorities(), tls.certificate(), tls.key(), tls.serverName(), tls.verify()));
                 } catch (FileSystemException e) {
-                    // Its message is only the name of the file.
-                    throw new ConsulException(ConsulTrouble.CERTIFICATE, "a certificate cannot be read: " + e);
+                    throw new ConsulException(
+                            ConsulTrouble.CERTIFICATE,
+                            "a TLS certificate or key cannot be read: " + FileErrors.withFile(e));
                 } catch (IOException e) {
                     throw new ConsulException(ConsulTrouble.CERTIFICATE, String.valueOf(e.getMessage()));
                 }
@@ -186,7 +191,11 @@ public final class HttpConsulPort implements ConsulPort, AutoCloseable {
             deepest = cause;
         }
         String message = deepest.getMessage();
-        return message == null || message.isBlank() ? deepest.getClass().getSimpleName() : ConsulErrors.line(message);
+        if (message != null && !message.isBlank()) {
+            return ConsulErrors.line(message);
+        }
+        boolean closed = deepest instanceof ClosedChannelException || deepest instanceof EOFException;
+        return closed ? "the connection was closed" : "unknown I/O error";
     }
 
     @Override

@@ -112,7 +112,7 @@ public final class ElectionMachine {
             untilSession.reset();
             if (current.blocksOthers(now)) {
                 actions.add(new ElectionAction.TellTooSlow());
-                giveUp("Consul confirms the lock too late", now);
+                giveUp("Consul answered too slowly for this node to hold the VIP safely", now);
             }
         } else if (!able) {
             // The lock may have been requested before this node became unable.

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.elect.hold;
 
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
@@ -25,6 +26,7 @@ import dev.quorumvip.agent.serving.holder.AddressKeeper;
 import dev.quorumvip.agent.serving.holder.HolderListener;
 import dev.quorumvip.agent.serving.holder.HolderRules;
 import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
+import dev.quorumvip.api.IpText;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -54,6 +56,9 @@ import org.slf4j.LoggerFactory;
  * <p>Not safe for use by several threads.
  */
 public final class VipHold {
+    /** The fence with its explanation, for messages. */
+    public static final String FENCE = "the kernel fence (nftables rules that block an expired VIP)";
+
     private static final Logger LOG = LoggerFactory.getLogger(VipHold.class);
 
     /** The VIP's name in logs. */
@@ -190,12 +195,15 @@ public final class VipHold {
             List<AddressOnLink> removed = remove(addresses, others);
             if (!removed.isEmpty()) {
                 LOG.atWarn()
-                        .addKeyValue("address", removed)
+                        .addKeyValue("address", CommaList.of(removed))
                         .log("another program had added the VIP to this machine. The VIP was "
                                 + "removed. Check whether vip-manager is still running");
             }
         } catch (IOException e) {
-            listener.fault("cannot remove the VIP that another program has added to this machine", e);
+            listener.fault(
+                    "another program added the VIP " + IpText.of(vip.ip()) + " to this machine, and the elector "
+                            + "failed to remove it. Check whether vip-manager is still running",
+                    e);
         }
     }
 
@@ -257,7 +265,7 @@ public final class VipHold {
 
         @Override
         public void fenceFailed(Exception cause) {
-            listener.fault("the kernel fence has failed and cannot be armed again", cause);
+            listener.fault(FENCE + " has failed and cannot be restored", cause);
         }
     }
 

@@ -37,7 +37,7 @@ final class RawSocket implements AutoCloseable {
     private RawSocket(int domain, int type, int protocol) throws IOException {
         fd = Libc.socket(domain, type | Libc.SOCK_CLOEXEC, protocol);
         if (fd < 0) {
-            throw new IOException("open a raw socket: " + Errno.describe(Libc.errno()));
+            throw new IOException("cannot open a raw socket: " + Errno.describe(Libc.errno()));
         }
         set(Libc.SO_SNDBUFFORCE, Netlink.words(BUFFER_BYTES));
     }
@@ -64,7 +64,7 @@ final class RawSocket implements AutoCloseable {
                 || Libc.bind(socket.fd, everywhere, everywhere.length) < 0) {
             int errno = Libc.errno();
             socket.close();
-            throw new IOException("set up a packet socket: " + Errno.describe(errno));
+            throw new IOException("cannot set up a packet socket: " + Errno.describe(errno));
         }
         return socket;
     }

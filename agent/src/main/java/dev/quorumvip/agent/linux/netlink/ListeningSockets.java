@@ -10,7 +10,7 @@ import java.util.List;
  * thread may call it.
  */
 public final class ListeningSockets {
-    private static final String WHAT = "list listening sockets (needs the modules tcp_diag and udp_diag)";
+    private static final String WHAT = "list listening sockets (this needs the kernel modules tcp_diag and udp_diag)";
 
     private ListeningSockets() {}
 

@@ -7,21 +7,36 @@ import java.io.IOException;
 public final class NetlinkException extends IOException {
     private final int errno;
     private final String request;
+    private final String detail;
 
     public NetlinkException(int errno, String request) {
         this(errno, request, "");
     }
 
+    /**
+     * A failed request.
+     *
+     * @param request completes "cannot", such as {@code "list addresses"}
+     * @param detail replaces the C library's text for the errno, unless it is empty
+     */
     public NetlinkException(int errno, String request, String detail) {
-        super(request + ": " + Errno.describe(errno) + (detail.isEmpty() ? "" : ", " + detail));
         this.errno = errno;
         this.request = request;
+        this.detail = detail;
     }
 
     public NetlinkException(String request, Throwable unreadableAnswer) {
-        super(request + ": unreadable answer", unreadableAnswer);
+        super(unreadableAnswer);
         this.errno = Errno.EBADMSG;
         this.request = request;
+        this.detail = "the kernel's answer is unreadable";
+    }
+
+    /** Built on demand, because callers expect many errors and never show them. */
+    @Override
+    public String getMessage() {
+        String cause = detail.isEmpty() ? Errno.describe(errno) : detail + " (" + Errno.name(errno) + ")";
+        return "cannot " + request + ": " + cause;
     }
 
     /**

@@ -59,7 +59,7 @@ public final class NetlinkSocket implements AutoCloseable {
         if (!socket.setOption(Libc.SOL_SOCKET, Libc.SO_RCVTIMEO, Netlink.timeval(answerTimeout))) {
             int errno = Libc.errno();
             socket.close();
-            throw new NetlinkException(errno, "set the time-out of a netlink socket");
+            throw new NetlinkException(errno, "set the timeout of a netlink socket");
         }
         return socket;
     }
@@ -135,7 +135,8 @@ public final class NetlinkSocket implements AutoCloseable {
                     throw new NetlinkException(errno, request);
                 }
             } else if (length > LONGEST_DATAGRAM) {
-                throw new NetlinkException(Errno.EBADMSG, request, "answer of " + length + " bytes");
+                throw new NetlinkException(
+                        Errno.EBADMSG, request, "the kernel's answer of " + length + " bytes is too long");
             } else if (isKernel(sender)) {
                 return buffer.getByteArray(0, (int) length);
             }
@@ -165,7 +166,8 @@ public final class NetlinkSocket implements AutoCloseable {
         if (Libc.bind(fd, address(groups), ADDRESS_LENGTH) < 0) {
             int errno = Libc.errno();
             Libc.close(fd);
-            throw new NetlinkException(errno, "bind a netlink socket to groups " + groups);
+            throw new NetlinkException(
+                    errno, groups == 0 ? "bind a netlink socket" : "subscribe to the kernel's network events");
         }
         return new NetlinkSocket(fd);
     }

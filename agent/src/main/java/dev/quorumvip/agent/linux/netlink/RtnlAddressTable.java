@@ -128,7 +128,7 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
 
     @Override
     public Map<AddressOnLink, IOException> extendAll(Collection<AddressOnLink> all, Duration validLifetime) {
-        return channel.changeAll("extend", all, addition(EXTEND, validLifetime), Set.of());
+        return channel.changeAll("extend the lifetime of", all, addition(EXTEND, validLifetime), Set.of());
     }
 
     @Override
@@ -215,7 +215,8 @@ public final class RtnlAddressTable implements AddressTable, AutoCloseable {
             } catch (NetlinkException e) {
                 LOG.atWarn()
                         .addKeyValue("reason", e.getMessage())
-                        .log("removing the last address of an interface may remove routes of other programs");
+                        .log("other programs' routes may be lost: the agent is removing the interface's last IPv4 "
+                                + "address, and could not save the routes first");
             }
         }
         return routes;

@@ -169,7 +169,10 @@ public final class RtnlNetworkEvents implements AutoCloseable {
         try {
             listener.accept(event);
         } catch (RuntimeException e) {
-            log.atError().setCause(e).addKeyValue("event", event).log("the listener failed to handle a network event");
+            log.atError()
+                    .setCause(e)
+                    .addKeyValue("event", event)
+                    .log("the agent had an internal error while handling a network event");
         }
     }
 

@@ -20,7 +20,9 @@ public final class SocketOwners {
             // The kernel falls back to a listener on the client's port. A closed socket has no inode, and may report
             // uid 0.
             return DiagSocket.lookUp(
-                            channel, "find the owner of a connection", new Socket(connection, 0, INET_DIAG_NOCOOKIE))
+                            channel,
+                            "find out which user opened the connection",
+                            new Socket(connection, 0, INET_DIAG_NOCOOKIE))
                     .stream()
                     .filter(socket -> socket.state() != DiagSocket.TCP_LISTEN && socket.inode() != 0)
                     .mapToLong(DiagSocket::uid)

@@ -41,7 +41,7 @@ public final class TcpSockets {
         List<Socket> found = new ArrayList<>();
         SharedAddresses shared = new SharedAddresses();
         try (NetlinkChannel channel = DiagSocket.channel()) {
-            var unused = channel.read(request(ips), "list TCP sockets (needs CONFIG_INET_DIAG)", payload -> {
+            var unused = channel.read(request(ips), "list TCP sockets (the kernel needs CONFIG_INET_DIAG)", payload -> {
                 DiagSocket socket = DiagSocket.parse(payload);
                 Socket id = socket.id();
                 if (found.size() < limit

@@ -242,8 +242,9 @@ final class FenceWatch implements AutoCloseable {
             warnedOfFlowtable = !flowtables.isEmpty();
             if (warnedOfFlowtable) {
                 LOG.atWarn()
-                        .addKeyValue("table", flowtables)
-                        .log("connections in a flowtable bypass the kernel fence: do not offload connections to VIPs");
+                        .addKeyValue("table", String.join(", ", flowtables))
+                        .log("connections in a flowtable bypass the kernel fence: this node may still serve them after "
+                                + "a VIP moves. Exclude the VIPs from the nftables rule that contains 'flow add'");
             }
         }
     }

@@ -1,8 +1,12 @@
 package dev.quorumvip.agent.linux.nftables;
 
+import dev.quorumvip.api.IpText;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /**
  * The key of an element of a set.
@@ -40,6 +44,17 @@ record Key(ByteBuffer octets, boolean endsInterval) {
         byte[] copy = new byte[octets.remaining()];
         octets.get(0, copy);
         return copy;
+    }
+
+    /** For messages: the address, and the port if there is one. Empty if the key has another length. */
+    Optional<String> asAddress() {
+        int length = octets.remaining() < 16 ? Math.min(4, octets.remaining()) : 16;
+        try {
+            String ip = IpText.of(InetAddress.getByAddress(Arrays.copyOf(bytes(), length)));
+            return Optional.of(length == octets.remaining() ? ip : ip + " port " + (octets.getShort(length) & 0xffff));
+        } catch (UnknownHostException e) {
+            return Optional.empty();
+        }
     }
 
     @Override

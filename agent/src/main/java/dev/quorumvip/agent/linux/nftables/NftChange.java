@@ -85,21 +85,26 @@ sealed interface NftChange {
         return switch (this) {
             case NewTable t -> "create the nftables table";
             case DeleteTable t -> "delete the nftables table";
-            case NewSet(int f, String name, int i, int k, int l, int s) -> "create nftables set " + name;
-            case NewChain(int f, String name, String t, int h, int p) -> "create nftables chain " + name;
-            case DeleteChain(int f, String name) -> "delete nftables chain " + name;
-            case FlushChain(int f, String name) -> "flush nftables chain " + name;
-            case NewRule(int f, String chain, var e) -> "add a rule to nftables chain " + chain;
+            case NewSet(int f, String name, int i, int k, int l, int s) -> "create nftables set '" + name + "'";
+            case NewChain(int f, String name, String t, int h, int p) -> "create nftables chain '" + name + "'";
+            case DeleteChain(int f, String name) -> "delete nftables chain '" + name + "'";
+            case FlushChain(int f, String name) -> "flush nftables chain '" + name + "'";
+            case NewRule(int f, String chain, var e) -> "add a rule to nftables chain '" + chain + "'";
             case AddElements(int f, String set, List<Key> keys, long t) ->
-                "add " + words(keys) + " to nftables set " + set;
+                "add " + words(set, keys) + " to nftables set '" + set + "'";
             case DeleteElements(int f, String set, List<Key> keys) ->
-                "delete " + words(keys) + " from nftables set " + set;
-            case FlushSet(int f, String set) -> "flush nftables set " + set;
+                "delete " + words(set, keys) + " from nftables set '" + set + "'";
+            case FlushSet(int f, String set) -> "flush nftables set '" + set + "'";
         };
     }
 
-    private static String words(List<Key> keys) {
-        return keys.size() == 1 ? keys.getFirst().toString() : keys.size() + " elements";
+    private static String words(String set, List<Key> keys) {
+        if (keys.size() != 1) {
+            return keys.size() + " elements";
+        }
+        // These sets hold numbers, which are as long as IPv4 addresses.
+        boolean number = set.equals(FenceTable.SERIAL) || set.equals(FenceTable.PERMITS);
+        return number ? "an element" : keys.getFirst().asAddress().orElse("an element");
     }
 
     private static List<Key> atMost(List<Key> keys) {

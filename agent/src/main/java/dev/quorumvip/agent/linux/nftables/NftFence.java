@@ -229,7 +229,7 @@ public final class NftFence implements KernelFence {
         if (isMissing(this::guarding, ips)) {
             restore();
             if (isMissing(this::guarding, ips)) {
-                throw new NetlinkException(Errno.ENOENT, "guard addresses in nftables table " + table);
+                throw new NetlinkException(Errno.ENOENT, "update nftables table " + table);
             }
         }
         guarded.addAll(ips);

@@ -51,7 +51,7 @@ public final class NftSourceNat extends TableKeeper<SourceNat.Sources> implement
     private static final String ELSEWHERE = "elsewhere";
 
     private NftSourceNat(String fence) throws NetlinkException {
-        super(fence, "egress", "cannot set up source NAT to VIPs", Sources.NONE);
+        super(fence, "egress", "cannot set up source NAT for the 'egress' setting", Sources.NONE);
     }
 
     /**

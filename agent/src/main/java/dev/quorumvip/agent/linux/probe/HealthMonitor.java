@@ -204,7 +204,7 @@ public final class HealthMonitor implements AutoCloseable {
                     .setCause(e)
                     .log("a health check had an internal error");
             result = ProbeResult.failed(
-                    "the check had an internal error: " + e, Duration.ofNanos(clock.nanos() - begun));
+                    "the check had an internal error (see the agent's log)", Duration.ofNanos(clock.nanos() - begun));
         } finally {
             finished(run, result);
         }

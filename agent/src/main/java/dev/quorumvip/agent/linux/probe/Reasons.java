@@ -23,9 +23,14 @@ final class Reasons {
             case UnknownHostException e -> "unknown host " + OneLine.of(String.valueOf(e.getMessage()), LONGEST);
             case EOFException e -> "connection closed before the response was complete";
             case HttpFormatException e -> "not an HTTP response: " + e.getMessage();
-            case SSLException e -> "TLS: " + OneLine.of(message(deepest(e)), LONGEST);
+            case SSLException e -> "TLS: " + OneLine.of(rootCause(e), LONGEST);
             default -> OneLine.of(uncapitalized(message(failure).replace(SYSTEM_CALL, "")), LONGEST);
         };
+    }
+
+    /** The message of the innermost exception. The outer ones often repeat it with a class name. */
+    static String rootCause(Throwable failure) {
+        return message(deepest(failure));
     }
 
     private static String message(Throwable failure) {

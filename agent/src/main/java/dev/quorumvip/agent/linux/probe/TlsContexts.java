@@ -60,8 +60,8 @@ final class TlsContexts {
             context.init(null, managers(trust.ca().get()), null);
             return context;
         } catch (CertificateException e) {
-            throw new FailedCheckException("TLS: the configured CA is not a valid certificate: "
-                    + OneLine.of(String.valueOf(e.getMessage()), 100));
+            throw new FailedCheckException(
+                    "TLS: the configured CA is not a valid certificate: " + OneLine.of(Reasons.rootCause(e), 100));
         } catch (GeneralSecurityException e) {
             throw new IOException("TLS cannot be set up: " + e.getMessage(), e);
         }

@@ -63,7 +63,7 @@ public final class Administrators {
             LOG.atWarn()
                     .addKeyValue("uid", uid)
                     .addKeyValue("reason", e.getMessage())
-                    .log("cannot look up a user's groups");
+                    .log("cannot run /bin/sh to look up a user's groups");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -102,7 +102,7 @@ public record Program(List<String> command, Map<String, String> environment, Dur
         try {
             return builder.start();
         } catch (IOException e) {
-            throw new IOException("cannot be started: " + cause(e), e);
+            throw new IOException("the program cannot be started: " + cause(e), e);
         }
     }
 

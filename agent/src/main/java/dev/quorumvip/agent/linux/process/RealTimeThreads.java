@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.linux.process;
 
+import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.Libc;
-import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import java.io.IOException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -21,7 +21,7 @@ public record RealTimeThreads(int priority) implements ThreadFactory {
     /**
      * Checks on a temporary thread whether this process may use the priority.
      *
-     * @throws IOException with EPERM if it neither has CAP_SYS_NICE nor a sufficient RLIMIT_RTPRIO
+     * @throws IOException with only the cause as its message: EPERM without CAP_SYS_NICE or a sufficient RLIMIT_RTPRIO
      */
     public void check() throws IOException {
         FutureTask<Boolean> trial = new FutureTask<>(() -> {
@@ -44,17 +44,19 @@ public record RealTimeThreads(int priority) implements ThreadFactory {
         return new Thread(() -> {
             try {
                 raisePriority();
-            } catch (NetlinkException e) {
-                LOG.atError().setCause(e).log("cannot set real-time priority for a thread that renews leases");
+            } catch (IOException e) {
+                LOG.atError()
+                        .setCause(e)
+                        .log("cannot set real-time priority {} for a thread that renews leases", priority);
             }
             work.run();
         });
     }
 
-    private void raisePriority() throws NetlinkException {
+    private void raisePriority() throws IOException {
         // 0 is the calling thread, although the parameter is called pid.
         if (Libc.sched_setscheduler(0, Libc.SCHED_RR | Libc.SCHED_RESET_ON_FORK, new int[] {priority}) != 0) {
-            throw new NetlinkException(Libc.errno(), "schedule a thread in real time with priority " + priority);
+            throw new IOException(Errno.describe(Libc.errno()));
         }
     }
 }

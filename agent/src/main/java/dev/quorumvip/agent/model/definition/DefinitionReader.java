@@ -174,9 +174,8 @@ public final class DefinitionReader {
         fields.check(
                 PackedAddresses.pack(addresses).length <= PackedAddresses.MOST_BYTES,
                 "addresses",
-                "a virtual IP's addresses must fit in one datagram between agents, but these IPv6 addresses differ "
-                        + "too much to be compressed. "
-                        + "Sort the addresses by subnet, or split them between two virtual IPs");
+                "these IPv6 addresses do not fit in one datagram between agents. "
+                        + "Sort them by subnet so that they compress better, or split them between two virtual IPs");
         return addresses;
     }
 
@@ -273,8 +272,8 @@ public final class DefinitionReader {
                         "healthChecks",
                         ProblemReason.INVALID_VALUE,
                         "the check '" + check.name()
-                                + "' cannot have a weight, because it connects to the virtual IP itself"
-                                + " and runs only on the holder"));
+                                + "' cannot have a weight. It connects to the virtual IP itself, so it runs only on"
+                                + " the holder. Remove the weight"));
         return checks;
     }
 

@@ -109,7 +109,7 @@ public final class EventLog {
         EventId next = after;
         boolean overrun = after.compareTo(floor) < 0;
         if (overrun) {
-            events.add(gap(floor, "this node no longer keeps earlier events"));
+            events.add(gap(floor, "earlier events are missing, because this node keeps only the most recent ones"));
             next = floor;
         }
         for (Map.Entry<EventId, ClusterEvent> event : kept.tailMap(next, false).entrySet()) {

@@ -59,7 +59,7 @@ public final class ClientPage {
             vip = (flags & HAS_VIP) == 0 ? vip : ip(in);
             client = (flags & HAS_CLIENT) == 0 ? client : ip(in);
             if (vip == null || client == null || vip.getClass() != client.getClass()) {
-                throw new PacketFormatException("an entry needs two addresses of one family", at);
+                throw new PacketFormatException("a connection's two addresses are not both IPv4 or both IPv6", at);
             }
             if ((flags & IS_NEIGHBOR) == 0) {
                 connections.add(new Connection(vip, in.u16("local port"), client, in.u16("remote port")));

@@ -176,7 +176,8 @@ final class FieldReader {
     String text(int maxBytes, String what) throws PacketFormatException {
         int length = u16("length of " + what);
         if (length > maxBytes) {
-            throw new PacketFormatException(what + " has " + length + " bytes, more than " + maxBytes, lastField);
+            throw new PacketFormatException(
+                    "the field '" + what + "' has " + length + " bytes, but the maximum is " + maxBytes, lastField);
         }
         return utf8(length, what);
     }
@@ -200,7 +201,7 @@ final class FieldReader {
         InetAddress ip = address(bytes(length, what), what, offset);
         if (ip.getAddress().length != length) {
             // Java turns ::ffff:192.0.2.1 into 192.0.2.1 (RFC 4291 §2.5.5.2); the writer never sends that form.
-            throw new PacketFormatException(what + " is an IPv4 address in IPv6 form", offset);
+            throw new PacketFormatException("the field '" + what + "' holds an IPv4 address in IPv6 form", offset);
         }
         return ip;
     }
@@ -253,7 +254,7 @@ final class FieldReader {
     private NodeId ascending(SortedMap<NodeId, ClusterAddress> before) throws PacketFormatException {
         NodeId voter = node("voter");
         if (!before.isEmpty() && voter.compareTo(before.lastKey()) <= 0) {
-            throw new PacketFormatException("voter " + voter + " is not listed in ascending ID order", lastField);
+            throw new PacketFormatException("the list of voters is not sorted by ID at voter " + voter, lastField);
         }
         return voter;
     }
@@ -315,7 +316,7 @@ final class FieldReader {
                 .mapToObj(i -> addresses.get(i).ip())
                 .toList();
         if (added.size() != Long.bitCount(mask) || added.size() == addresses.size()) {
-            throw new PacketFormatException("the message marks all addresses, or an unlisted one, as added", lastField);
+            throw new PacketFormatException("the list of added addresses is invalid", lastField);
         }
         return new Message.Amended(revision, added, code(WireCodes.CONFLICT_POLICY));
     }

@@ -66,15 +66,23 @@ public final class LogCodec {
                         "the data is not a quorum-vip " + what + ": the version field is missing");
             }
             if (version.intValue() != VERSION) {
-                throw new UnknownEntryException("a " + what + " has version " + version.intValue()
-                        + ", but this agent supports only version " + VERSION + ". " + NEWER);
+                throw new UnknownEntryException("the " + what + " has version " + version.intValue()
+                        + ", but this agent supports only version " + VERSION + writtenByNewer(what));
             }
             return StoredJson.JSON.read(tree, type);
         } catch (WrongJsonException e) {
-            throw new UnknownEntryException("a " + what + " cannot be read: " + e.getMessage() + ". " + NEWER, e);
+            String why = String.valueOf(e.getMessage());
+            int level = why.indexOf(StoredJson.NEWER_LEVEL);
+            throw new UnknownEntryException(
+                    level >= 0
+                            ? why.substring(level) + writtenByNewer(what)
+                            : "the " + what + " cannot be read (" + why + "). It is damaged, or a newer version of "
+                                    + "quorum-vip wrote it. If other nodes run a newer version, upgrade this node",
+                    e);
         }
     }
 
-    private static final String NEWER =
-            "Unless the log is damaged, it was written by a newer version of quorum-vip: upgrade this node";
+    private static String writtenByNewer(String what) {
+        return ". A newer version of quorum-vip wrote the " + what + ", so upgrade this node";
+    }
 }

@@ -18,33 +18,33 @@ public record Stay(TransitionReason despite, Reason reason) {
 
     /** For people: why it should leave, and why it does not. */
     public String text() {
-        return problem() + ", but " + obstacle();
+        return "the virtual IP stays on its node although " + problem() + ": " + obstacle();
     }
 
     /** For people: why it should leave. */
     public String problem() {
         return switch (despite) {
             case UNHEALTHY -> "a health check fails there";
-            case ADVERTISE_FAILED -> "that node cannot advertise the VIP";
+            case ADVERTISE_FAILED -> "that node cannot advertise the address";
             case DRAINED -> "that node is drained";
-            case INTERFACE_LOST -> "no other machine on the segment answers that node";
-            case NOT_SELECTED -> "the VIP's definition excludes that node";
+            case INTERFACE_LOST -> "that node cannot reach any other machine on the network segment";
+            case NOT_SELECTED -> "the virtual IP's definition excludes that node";
             case MOVED -> "a move was requested";
-            default -> "that node cannot serve the VIP";
+            default -> "that node cannot serve the virtual IP";
         };
     }
 
     /** For people: why it does not leave. */
     public String obstacle() {
         return switch (reason) {
-            case PAUSED -> "it is paused";
+            case PAUSED -> "the virtual IP is paused";
             case NO_SUCCESSOR ->
                 despite == TransitionReason.MOVED
-                        ? "the requested node cannot hold the VIP"
-                        : "no other node can hold the VIP";
+                        ? "the requested node cannot hold the virtual IP"
+                        : "no other node can hold the virtual IP";
             case NO_HIGHER_PRIORITY -> "no other node has a higher priority";
-            case NO_PREEMPTION -> "the VIP's preemption policy is 'never'";
-            case PREEMPTION_DELAYED -> "the node with a higher priority has not been stable for long enough";
+            case NO_PREEMPTION -> "the virtual IP's preemption policy is 'never'";
+            case PREEMPTION_DELAYED -> "the preemption delay of the preferred node has not passed yet";
         };
     }
 }

@@ -45,6 +45,9 @@ final class StoredJson {
             // Definitions have the same form as in REST.
             new ValueForm<>(VipDefinition.class, DefinitionWriter::write, StoredJson::definition));
 
+    /** How the message about a feature level that this agent does not know begins. */
+    static final String NEWER_LEVEL = "the cluster has feature level ";
+
     private StoredJson() {}
 
     private static VipDefinition definition(JsonNode json) throws WrongJsonException {
@@ -57,8 +60,8 @@ final class StoredJson {
 
     private static FeatureLevel level(long value) {
         if (value > FeatureLevel.NEWEST.value()) {
-            throw new IllegalArgumentException("the cluster has feature level " + value
-                    + ", but this agent supports only level " + FeatureLevel.NEWEST);
+            throw new IllegalArgumentException(
+                    NEWER_LEVEL + value + ", but this agent supports only level " + FeatureLevel.NEWEST);
         }
         return new FeatureLevel((int) value);
     }

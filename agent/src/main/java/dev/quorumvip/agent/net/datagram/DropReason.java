@@ -9,7 +9,7 @@ public enum DropReason {
     /** It does not begin with {@link DatagramHeader#MAGIC}. */
     NOT_OURS(Advice.NOT_AN_AGENT),
     /** The format of a later release. */
-    UNKNOWN_VERSION(Advice.OTHER_RELEASE),
+    UNKNOWN_VERSION("the sender runs a different release: upgrade the older agent"),
     /** The node id, the boot or the counter is out of range. */
     BAD_HEADER(Advice.NOT_AN_AGENT),
     /** It was sealed with another secret, or changed on the way. */
@@ -22,11 +22,10 @@ public enum DropReason {
     COPIED_NODE(
             "the sender has a copy of another node's data directory: run 'quorumvip reset' on the sender to make it a new node"),
     /** It is authentic, but this release does not know the message. */
-    MALFORMED(Advice.OTHER_RELEASE);
+    MALFORMED("its content cannot be read. If the sender runs a different release, upgrade the older agent");
 
     private static final class Advice {
         static final String NOT_AN_AGENT = "another program is sending to the cluster port";
-        static final String OTHER_RELEASE = "the sender runs a different release: upgrade the older agent";
     }
 
     private final String advice;

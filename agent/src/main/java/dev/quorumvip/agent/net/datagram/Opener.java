@@ -141,7 +141,9 @@ public final class Opener {
             sender = null;
         }
         if (sender != null && header.boot() < sender.boot()) {
-            return new Dropped(DropReason.OLD_BOOT, "boot " + header.boot() + " after " + sender.boot());
+            return new Dropped(
+                    DropReason.OLD_BOOT,
+                    "the datagram has boot number " + header.boot() + ", but the sender's newest is " + sender.boot());
         }
         if (sender == null || header.boot() > sender.boot()) {
             sender = new Sender(header.boot(), keys, keys.of(id, header.boot()), new ReplayWindow(), home, nowNanos);
@@ -159,7 +161,7 @@ public final class Opener {
             plain = decrypt(header, sender.key(), datagram);
         }
         if (plain == null) {
-            return new Dropped(DropReason.BAD_SEAL, "claims to be from " + id);
+            return new Dropped(DropReason.BAD_SEAL, "claims to be from node " + id);
         }
         sender.window().add(header.counter());
         senders.putLast(id, sender.heardAt(nowNanos));

@@ -49,7 +49,10 @@ record ApplyBody(VipChangeSet changes, boolean dryRun) {
         delete.stream()
                 .filter(name -> set.containsKey(name))
                 .forEach(name -> body.fields()
-                        .problem("delete", ProblemReason.INVALID_VALUE, "'" + name + "' is both set and deleted"));
+                        .problem(
+                                "delete",
+                                ProblemReason.INVALID_VALUE,
+                                "'" + name + "' is listed under both 'set' and 'delete'"));
         boolean dryRun =
                 field(body, "dryRun", JsonNode::isBoolean, "true or false").asBoolean();
         body.check();

@@ -54,8 +54,9 @@ record CertificateAccess(TlsIdentity identity) implements AccessPolicy {
         return new Access(
                 Level.PROBES,
                 client,
-                "the client certificate grants no access. Changes need the DNS name " + TlsRole.OPERATOR.dnsName()
-                        + ". Reading needs either that name or " + TlsRole.AGENT.dnsName());
+                "the client certificate grants no access. To make changes, the certificate must contain the"
+                        + " DNS name " + TlsRole.OPERATOR.dnsName() + ". To read, it must contain either that name or "
+                        + TlsRole.AGENT.dnsName());
     }
 
     private boolean isTrusted(SSLSession session, X509Certificate[] chain) {

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.net.rest.Router.Match;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,7 +43,10 @@ record Dispatcher(
                     response = HiddenHeaders.in(response);
                 }
             } catch (RuntimeException | Error e) {
-                log.atError().setCause(e).addKeyValue("reason", e.toString()).log("a REST handler failed");
+                log.atError()
+                        .setCause(e)
+                        .addKeyValue("reason", Objects.requireNonNullElse(e.getMessage(), e.toString()))
+                        .log("a REST handler failed");
                 response = Problems.internalError();
             }
             logChange(exchange, client, response);

@@ -42,7 +42,7 @@ record DqliteRoutes(ControlPlane plane, VipRequestValidator validator, SharedRea
     private static String wanted(byte[] body) throws InvalidRequestException {
         JsonNode tree = JsonBody.tree(body);
         if (!tree.isObject()) {
-            throw JsonBody.malformed("expected a JSON object with " + VIP);
+            throw JsonBody.malformed("the body must be a JSON object, such as {\"vip\":\"192.0.2.5/24\"}");
         }
         List<Map.Entry<String, JsonNode>> given = tree.properties().stream()
                 .filter(field -> field.getKey().equalsIgnoreCase(VIP))

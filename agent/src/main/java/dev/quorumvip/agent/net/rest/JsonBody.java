@@ -35,7 +35,7 @@ record JsonBody(ObjectFields fields, List<FieldProblem> problems) {
     static JsonBody read(byte[] body, String... known) throws InvalidRequestException {
         JsonNode tree = tree(body);
         if (!tree.isObject()) {
-            throw malformed("expected a JSON object with " + String.join(", ", known));
+            throw malformed("the body must be a JSON object (allowed fields: '" + String.join("', '", known) + "')");
         }
         List<FieldProblem> problems = new ArrayList<>();
         JsonBody object =

@@ -14,7 +14,8 @@ import java.util.function.LongPredicate;
  */
 record LocalUserAccess(Optional<LongPredicate> administrators, BrowserGuard browsers) implements AccessPolicy {
     private static final String ONLY_ADMINS =
-            "only root, the agent's user and the group quorumvip on the agent's machine may make changes (http-access: admins)";
+            "changes are allowed only from the agent's own machine, and only for root, "
+                    + "the agent's user and the group quorumvip (http-access: admins)";
 
     @Override
     public Access accessOf(HttpExchange exchange) {
@@ -34,8 +35,10 @@ record LocalUserAccess(Optional<LongPredicate> administrators, BrowserGuard brow
             return new Access(Level.ALL, client, "");
         }
         if (uid.isEmpty() || !administrators.get().test(uid.getAsLong())) {
-            String why = uid.isEmpty() ? unknown : "you are " + client + ": use sudo, or join the group";
-            return new Access(Level.READ_PUBLIC, client, ONLY_ADMINS + "; " + why);
+            String why = uid.isEmpty()
+                    ? "Your user is unknown: " + unknown
+                    : "You are " + client + ". Use sudo, or join the group";
+            return new Access(Level.READ_PUBLIC, client, ONLY_ADMINS + ". " + why);
         }
         // By DNS rebinding, a page could read with the rights of the administrator who runs the browser.
         return new Access(

@@ -27,12 +27,12 @@ public final class MemberLookup {
         List<MemberStatus> all = all(members, idOrName);
         if (all.size() > 1) {
             String numbers = all.stream()
-                    .map(member -> member.id() + (member.session() == SessionState.OPEN ? " (has a session)" : ""))
-                    .collect(Collectors.joining(", "));
+                    .map(member -> member.id() + (member.session() == SessionState.OPEN ? " (active)" : " (inactive)"))
+                    .collect(Collectors.joining(" or "));
             throw new ConflictException(
                     "id",
                     ProblemReason.AMBIGUOUS_NAME,
-                    "several members are called '" + idOrName + "': specify one of the member IDs " + numbers);
+                    "several members are called '" + idOrName + "'. Specify the member by its ID: " + numbers);
         }
         return find(all, idOrName);
     }

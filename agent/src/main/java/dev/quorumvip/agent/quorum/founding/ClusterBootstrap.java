@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.quorum.founding;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -69,6 +70,7 @@ public final class ClusterBootstrap {
     private @Nullable FoundingMachine founding;
     private MembershipState state;
     private String lastAnswer = "";
+    private boolean refused;
     private long answerLoggedAt;
     private boolean asking;
     private boolean done;
@@ -110,9 +112,13 @@ public final class ClusterBootstrap {
         if (state == MembershipState.FORMING) {
             return "waits for a majority of the initial peers";
         }
-        return contacts.isEmpty()
-                ? "checks whether its address already belongs to a member of a cluster"
-                : "asks " + contacts + " for admission" + (lastAnswer.isEmpty() ? "" : "; last answer: " + lastAnswer);
+        if (contacts.isEmpty()) {
+            return "is waiting briefly in case an existing cluster contacts it";
+        }
+        String asked = CommaList.of(contacts);
+        // 'quorumvip join' looks for "last answer: ".
+        return (refused ? "was refused by the cluster at " + asked : "is asking " + asked + " for admission")
+                + (lastAnswer.isEmpty() ? "" : ". The last answer: " + lastAnswer);
     }
 
     /** Takes part in founding a cluster together with others. */
@@ -192,11 +198,16 @@ public final class ClusterBootstrap {
         }
         boolean log = !reply.detail().equals(lastAnswer) || loop.now() - answerLoggedAt > LOG_AGAIN.toNanos();
         lastAnswer = reply.detail();
+        refused = reply.verdict() == JoinVerdict.REFUSED;
         if (log) {
             answerLoggedAt = loop.now();
-            (reply.verdict() == JoinVerdict.REFUSED ? LOG.atError() : LOG.atInfo())
+            (refused ? LOG.atError() : LOG.atInfo())
                     .addKeyValue("reason", reply.detail())
-                    .log("not accepted into the cluster yet: asking again");
+                    .log(
+                            refused
+                                    ? "the cluster refuses to admit this node until you fix the cause; "
+                                            + "the agent keeps asking"
+                                    : "not accepted into the cluster yet: asking again");
         }
     }
 

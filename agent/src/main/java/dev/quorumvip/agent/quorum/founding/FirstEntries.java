@@ -87,7 +87,7 @@ public final class FirstEntries {
                 LOG.atWarn()
                         .addKeyValue("vip", names.get(i))
                         .addKeyValue("reason", cause)
-                        .log("the cluster refused a VIP from the initial configuration");
+                        .log("cannot create a VIP that the configuration file defines");
             }
         }
     }

@@ -60,7 +60,8 @@ public record FoundingRecord(Optional<Ballot> promised, Optional<AcceptedFounder
         }
         Matcher record = TEXT.matcher(text);
         if (!record.matches()) {
-            throw new IllegalArgumentException("this is not a founding record: '" + text + "'");
+            throw new IllegalArgumentException(
+                    "the file 'founding-promise' in the data directory has invalid content: '" + text + "'");
         }
         Optional<Ballot> promised = Optional.of(ballot(record, 1));
         if (record.group(3) == null) {

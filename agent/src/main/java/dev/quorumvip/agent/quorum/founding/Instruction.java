@@ -55,7 +55,7 @@ public sealed interface Instruction {
                 Optional.of("this node's own address " + own + " is not among the initial peers");
             case Join(List<ClusterAddress> members)
             when members.equals(List.of(own)) ->
-                Optional.of("the list contains only this node: specify a member of the cluster");
+                Optional.of("the field 'join' contains only this node's own address: specify a member of the cluster");
             default -> Optional.empty();
         };
     }

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.quorum.founding;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.api.ProblemReason;
 import java.util.List;
 import java.util.Optional;
@@ -132,8 +133,8 @@ public final class InstructionHandler {
         return told.filter(before -> now.after(before).isEmpty())
                 .map(before -> new Refusal(
                         ProblemReason.CONFLICT,
-                        "this node was already instructed to " + verb(before)
-                                + " " + before.addresses()
+                        "this node was already instructed to " + verb(before) + " "
+                                + CommaList.of(before.addresses())
                                 + ". To cancel that instruction, empty the node's data directory"));
     }
 

@@ -151,9 +151,9 @@ public final class JoinHandler {
         return answered.values().stream()
                 .filter(node ->
                         node.lastAt - node.firstAt >= DEAF_AFTER.toNanos() && now - node.lastAt <= DEAF_AFTER.toNanos())
-                .map(node -> node.join.name() + " at " + node.join.address()
+                .map(node -> "node " + node.join.name() + " at " + node.join.address()
                         + " asks to join but does not seem to receive the replies. Open UDP port "
-                        + node.join.address().port() + " in its firewall. If that node runs 0.1.0, upgrade it")
+                        + node.join.address().port() + " in that node's firewall. If that node runs 0.1.0, upgrade it")
                 .toList();
     }
 
@@ -287,7 +287,7 @@ public final class JoinHandler {
                         + " was removed from the cluster. To join as a new member, empty its data directory";
             case NAME_TAKEN ->
                 "another member is named '" + join.name()
-                        + "': give this node another --node-name, or remove that member";
+                        + "'. Give this node another --node-name, or remove that member";
             case ADDRESS_CHANGED ->
                 "node " + join.node() + " is registered with an address other than " + join.address()
                         + ". Its data directory was copied, or its address changed. Run 'quorumvip reset' to join as a new node";

@@ -157,7 +157,7 @@ public final class Departure {
         if (!state.founded() || !isNeeded(state, staying)) {
             end();
         } else if (now - begunAt >= LIMIT.toNanos()) {
-            giveUp("this node's vote was not transferred in time");
+            giveUp("no other member replaced this node as a voter in time");
         } else if (membership.changing(state, now) && hasQuorum()) {
             movingAt = now;
             if (!waiting) {
@@ -165,7 +165,7 @@ public final class Departure {
                 LOG.info("the cluster needs this node's vote: waiting until the vote is transferred to another member");
             }
         } else if (allHaveAnswered(now) && (staying.isEmpty() || now - movingAt >= PATIENCE.toNanos())) {
-            giveUp("no other member can take over this node's vote");
+            giveUp("no other member can replace this node as a voter");
         }
     }
 
@@ -204,7 +204,7 @@ public final class Departure {
 
     private void giveUp(String reason) {
         if (consensus.applied().state().members().size() > 1) {
-            LOG.atWarn().addKeyValue("reason", reason).log("the cluster has no quorum without this node");
+            LOG.atWarn().addKeyValue("reason", reason).log("the cluster will have no quorum after this node stops");
         }
         asking = false;
         done.complete(null);

@@ -130,7 +130,7 @@ public final class MembershipController {
                 voterRules));
         if (suspectsOwnLink && step.orElse(null) instanceof Step.TransferLeadership) {
             successors.handsOverLossyLinks(now);
-            LOG.warn("this leader's links to all nodes lose many datagrams: transferring leadership");
+            LOG.warn("many datagrams are lost between this leader and every other node: transferring leadership");
         }
         step.ifPresent(this::take);
     }
@@ -175,7 +175,7 @@ public final class MembershipController {
                     successors.passOver(successor, loop.now());
                 }
                 LOG.atWarn()
-                        .addKeyValue("step", step)
+                        .addKeyValue("step", StepText.of(step))
                         .addKeyValue("reason", failure.getMessage())
                         .log("a membership change failed and will be retried");
             }
@@ -206,7 +206,7 @@ public final class MembershipController {
     private CompletableFuture<Void> propose(Command command) {
         return consensus.propose(List.of(command)).thenAccept(outcomes -> {
             if (outcomes.getFirst() instanceof Outcome.Refused(RefusalCause cause)) {
-                throw new CompletionException("the cluster refused the change: " + cause, null);
+                throw new CompletionException("the cluster refused the change: " + StepText.of(cause), null);
             }
         });
     }

@@ -44,7 +44,7 @@ record QuorumHealth(
                 : new FailureTolerance(
                         0,
                         changing,
-                        (holders.isEmpty() ? "no member" : "only " + holders.getFirst())
+                        (holders.isEmpty() ? "no member" : "only node " + holders.getFirst())
                                 + " can hold virtual IPs. Undrain a member, repair a member's interface, or add a machine");
     }
 
@@ -84,9 +84,10 @@ record QuorumHealth(
     }
 
     private String names(Collection<NodeId> nodes) {
-        return nodes.stream()
-                .map(n -> state.member(n).map(Member::name).orElse("node " + n))
-                .sorted()
-                .collect(Collectors.joining(", "));
+        return (nodes.size() == 1 ? "node " : "nodes ")
+                + nodes.stream()
+                        .map(n -> state.member(n).map(Member::name).orElse(n.toString()))
+                        .sorted()
+                        .collect(Collectors.joining(", "));
     }
 }

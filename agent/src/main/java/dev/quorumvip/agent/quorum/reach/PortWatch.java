@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.quorum.reach;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.runtime.AgentLoop;
@@ -285,7 +286,7 @@ public final class PortWatch {
         if (!blocked.isEmpty() && !blocked.equals(before)) {
             LOG.atWarn()
                     .addKeyValue("address", target.address)
-                    .addKeyValue("protocols", blocked)
+                    .addKeyValue("protocols", CommaList.of(blocked))
                     .log(
                             "a member's cluster port cannot be reached: open the port in every firewall between the nodes");
         } else if (runs && blocked.isEmpty() && !before.isEmpty()) {

@@ -298,7 +298,7 @@ public final class SessionClient {
         if (lease.doomed() && !lease.validAt(loop.now())) {
             end("a majority of voters closed this session: opening a new session");
         } else if (lease.stuckAt(loop.now())) {
-            end("a voter closed this session, and the other voters that answer are not a majority: "
+            end("this session cannot be renewed, because a voter closed it and too few other voters answer: "
                     + "opening a new session");
         } else {
             renew(liveLeader);
@@ -544,9 +544,7 @@ public final class SessionClient {
      */
     private void warnIfRefusedForLong(@Nullable Throwable failure) {
         if (failure instanceof LeaderRefusedException && ++refusals == REFUSALS_BEFORE_WARNING) {
-            LOG.atWarn()
-                    .addKeyValue("reason", failure.getMessage())
-                    .log("the leader refuses to open a session for this node");
+            LOG.atWarn().addKeyValue("reason", failure.getMessage()).log("this node cannot open a session");
         }
     }
 

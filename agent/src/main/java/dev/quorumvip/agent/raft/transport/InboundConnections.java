@@ -106,7 +106,7 @@ final class InboundConnections extends ChannelInboundHandlerAdapter {
     private void limitMemory() {
         if (open.values().stream().mapToLong(Connection::memory).sum() > MEMORY_BYTES_MAX) {
             Collections.max(open.values(), Comparator.comparingLong(Connection::memory))
-                    .refuse("too many unfinished calls and messages");
+                    .refuse("this client's unfinished requests use too much memory");
         }
     }
 
@@ -120,7 +120,7 @@ final class InboundConnections extends ChannelInboundHandlerAdapter {
                 .addKeyValue("address", peer.getAddress().getHostAddress())
                 .addKeyValue("reason", reason)
                 .addKeyValue("more", unlogged)
-                .log("refused a client of the cluster port");
+                .log("refused a connection to the cluster port");
         nextLogNanos = now + LOG_EACH.toNanos();
         unlogged = 0;
     }

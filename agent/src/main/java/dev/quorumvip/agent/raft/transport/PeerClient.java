@@ -92,7 +92,7 @@ public final class PeerClient implements AutoCloseable {
                 return call(method, request, deadline);
             }
             if (!leaderRequests.tryAcquire(limit.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new IOException("earlier requests are not answered yet");
+                throw new IOException("too many earlier requests are still waiting for an answer");
             }
             try {
                 return call(method, request, deadline);

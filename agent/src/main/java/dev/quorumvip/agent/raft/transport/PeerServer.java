@@ -171,7 +171,7 @@ public final class PeerServer implements AutoCloseable {
             this.call = call;
             this.answer = answer;
             this.connection = connection;
-            this.stall = connection.refuseAfter(FIRST_REQUEST, "a call without a complete request");
+            this.stall = connection.refuseAfter(FIRST_REQUEST, "the client did not send a complete request in time");
             connection.callsChanged(1);
             call.request(1);
         }

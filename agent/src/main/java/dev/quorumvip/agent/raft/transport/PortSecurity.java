@@ -64,7 +64,8 @@ public final class PortSecurity {
         return new PortSecurity(
                 client -> client ? identity.clientEngine() : identity.serverEngine(),
                 true,
-                "it has another cluster secret or uses certificates; configure all agents with the same credentials");
+                "the peer has another cluster secret, or uses certificate files while this agent does not. "
+                        + "Configure all agents with the same credentials");
     }
 
     /** Ends plaintext for good, also on open connections. Does nothing without keys. */
@@ -116,7 +117,7 @@ public final class PortSecurity {
     String mismatch(InetAddress peer) {
         return report(
                 peer,
-                (hasTls() ? "it does not speak TLS" : "it speaks TLS, and this agent does not")
+                (hasTls() ? "the peer does not speak TLS" : "the peer speaks TLS, and this agent does not")
                         + ": give all agents the same release, cluster secret and TLS settings");
     }
 

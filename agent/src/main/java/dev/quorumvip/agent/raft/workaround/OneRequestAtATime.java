@@ -27,7 +27,7 @@ public final class OneRequestAtATime {
     /** @throws IOException also if earlier requests take too long */
     public byte[] run(Request request) throws IOException, InterruptedException {
         if (!awaitTurn()) {
-            throw new IOException("this peer is still busy with an earlier request; its disk may be slow");
+            throw new IOException("the peer is still busy with an earlier request; its disk may be slow");
         }
         try {
             return request.answer();

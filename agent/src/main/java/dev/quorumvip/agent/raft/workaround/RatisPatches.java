@@ -78,8 +78,10 @@ public final class RatisPatches {
     /** A later JDK may forbid changes to final fields (JEP 500). */
     private static ConsensusFailure missing(String field, Exception cause) {
         return new ConsensusFailure(
-                "cannot install a work-around for a safety problem in Apache Ratis (field " + field + ": " + cause
-                        + "): use the libraries of this release. If Java is newer than version 25, also start it with "
+                "cannot install a work-around for a safety problem in Apache Ratis (field " + field
+                        + (cause instanceof NoSuchFieldException ? " does not exist" : ": " + cause)
+                        + "). Use the libraries of this release. With a Java version newer than 25, also add the "
+                        + "JVM option "
                         + "--enable-final-field-mutation=ALL-UNNAMED",
                 cause);
     }

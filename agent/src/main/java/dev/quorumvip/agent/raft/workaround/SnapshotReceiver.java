@@ -45,7 +45,7 @@ public final class SnapshotReceiver {
             return newer ? raft.installSnapshot(piece) : answerWithoutConfiguration(piece);
         }
         if (log.contains(last)) {
-            throw new IOException("this peer is still writing entry " + last.getIndex() + "; its disk may be slow");
+            throw new IOException("the peer is still writing entry " + last.getIndex() + "; its disk may be slow");
         }
         // These entries conflict with a committed one. Ratis deletes those before them when it has the snapshot.
         IOUtils.getFromFuture(log.truncate(last.getIndex()), () -> "truncating the Raft log");

@@ -9,7 +9,7 @@ public final class RaftChangeException extends Exception {
     private final Reason reason;
 
     public RaftChangeException(Reason reason, String message, @Nullable Throwable cause) {
-        super(reason + ": " + message, cause);
+        super(message, cause);
         this.reason = reason;
     }
 

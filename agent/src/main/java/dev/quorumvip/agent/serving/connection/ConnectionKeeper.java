@@ -235,9 +235,9 @@ public final class ConnectionKeeper {
             case COMPLETE -> mailer.send(from, new ListStored(page.list(), page.version()));
             case NO_ROOM ->
                 warn(
-                        "the other nodes' connection lists exceed this node's storage limit: after a failover, some "
-                                + "clients will notice the broken connection only when they send data",
-                        ListStore.MOST_PAGES + " datagrams are stored");
+                        "the other nodes report too many client connections for this node to track. After a "
+                                + "failover, some clients will hang until they send data",
+                        "the limit of " + ListStore.MOST_PAGES + " stored datagrams is reached");
             case INCOMPLETE -> {}
         }
     }

@@ -131,8 +131,8 @@ final class OwnClients {
         if (over && !overLimit) {
             LOG.atWarn()
                     .addKeyValue("limit", ConnectionKeeper.MOST_CONNECTIONS)
-                    .log("too many connections to report to the other nodes: if a VIP moves, the clients over the "
-                            + "limit will notice the broken connection only when they send data");
+                    .log("this node has too many client connections to track. After a failover, some clients will "
+                            + "hang until they send data");
         }
         overLimit = over;
         List<Connection> found =

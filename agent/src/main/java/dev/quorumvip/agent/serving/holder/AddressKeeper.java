@@ -347,7 +347,7 @@ public final class AddressKeeper {
         try {
             links.list().forEach(link -> changed(link, lease));
         } catch (IOException e) {
-            LOG.atWarn().setCause(e).log("cannot list links after events were lost");
+            LOG.atWarn().setCause(e).log("cannot list the interfaces to catch up on lost kernel notifications");
         }
         places.lookAgain();
         var unused = places.settle(lease);
@@ -401,7 +401,7 @@ public final class AddressKeeper {
         } catch (IOException e) {
             LOG.atWarn()
                     .setCause(e)
-                    .log("cannot list addresses: assuming that the kernel has reported every removed address");
+                    .log("cannot check that the VIPs are still bound: relying on the kernel's notifications instead");
             there.addAll(Binding.addresses(holdings.all()));
             there.removeAll(believedGone);
         }

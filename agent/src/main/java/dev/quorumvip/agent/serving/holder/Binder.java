@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
@@ -46,7 +47,7 @@ record Binder(
     /** This many VIPs are bound, in a millisecond or two, before the clock is read again and they are announced. */
     private static final int TOGETHER = 50;
 
-    private static final String HELD_UP = "this process was paused while it added or extended the address";
+    private static final String HELD_UP = "this process was paused while it bound or refreshed the address";
     private static final String NO_GATES =
             "either another program removed the kernel fence, or this process was paused while it updated the fence";
 
@@ -228,7 +229,7 @@ record Binder(
             }
             return open;
         } catch (IOException e) {
-            LOG.atError().addKeyValue("vip", names(all)).setCause(e).log("cannot open the kernel fence");
+            LOG.atError().addKeyValue("vip", names(all)).setCause(e).log("cannot unblock the VIP in the kernel fence");
             giveBack(all, "the kernel fence could not be set to allow the VIP's traffic");
             return true;
         }
@@ -281,9 +282,9 @@ record Binder(
             LOG.atError()
                     .addKeyValue("vip", names(some))
                     .setCause(e)
-                    .log("cannot keep the VIP without a quorum: the kernel fence blocks the VIP after the lease ends, "
-                            + "and the fence cannot be removed");
-            letGo(some, "the VIP could not be exempted from the kernel fence");
+                    .log("cannot apply 'onQuorumLoss: keep', because the kernel fence could not be turned off for "
+                            + "the VIP");
+            letGo(some, "the quorum is lost, and the agent failed to apply 'onQuorumLoss: keep'");
             return;
         }
         some.forEach(h -> holdings.kept(h, true));
@@ -415,7 +416,10 @@ record Binder(
             gates.shut(holdings.unused(ips));
         } catch (IOException e) {
             // The gates close by themselves with the lease. The addresses are removed now.
-            LOG.atWarn().addKeyValue("vip", names(of)).setCause(e).log("cannot close the kernel fence");
+            LOG.atWarn()
+                    .addKeyValue("vip", names(of))
+                    .setCause(e)
+                    .log("cannot block the VIP in the kernel fence: removing its addresses anyway");
         }
     }
 
@@ -438,7 +442,7 @@ record Binder(
                 .toList();
         if (!others.isEmpty()) {
             LOG.atWarn()
-                    .addKeyValue("address", others)
+                    .addKeyValue("address", CommaList.of(others))
                     .log("another program had added the VIP to this interface too: removed the duplicate address");
         }
         return left;

@@ -83,7 +83,7 @@ final class QuorumLossRetention {
         if (!newly.isEmpty()) {
             LOG.atWarn()
                     .addKeyValue("vip", Binder.names(newly))
-                    .log("no majority of the voters answers: keeping the VIP because of onQuorumLoss: keep. "
+                    .log("this node has no quorum, but keeps the VIP because its setting 'onQuorumLoss' is 'keep'. "
                             + "Another node may hold the VIP too");
             binder.keepWithoutLease(newly);
             listener.keptChanged(held(holdings.kept()));

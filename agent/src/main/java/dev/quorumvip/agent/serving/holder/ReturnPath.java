@@ -87,8 +87,9 @@ record ReturnPath(
 
     /** @param way the way by which replies leave instead */
     String insteadOf(String way) {
-        return "replies from virtual IP " + vip + " "
-                + gateway.map(ip -> "via its gateway " + IpText.of(ip)).orElse("to its subnet")
-                + " should leave through " + link.name() + ", but leave through " + way;
+        return "the replies from virtual IP " + vip + (gateway.isPresent() ? "" : " to its subnet")
+                + " should leave through " + link.name()
+                + gateway.map(ip -> " (via gateway " + IpText.of(ip) + ")").orElse("")
+                + ", but leave through " + way;
     }
 }

@@ -209,8 +209,10 @@ public final class ProviderAdvertiser implements Advertiser {
                             served ? Severity.WARNING : Severity.CRITICAL,
                             served ? "PROVIDER_CHECK_FAILING" : "PROVIDER_NOT_ATTACHED",
                             served
-                                    ? "the provider program cannot check whether " + vip + " is still attached"
-                                    : "the provider program has not attached " + vip + " yet; the agent is retrying",
+                                    ? "the provider program cannot check whether virtual IP " + vip
+                                            + " is still attached to this node"
+                                    : "the provider program has not yet attached virtual IP " + vip
+                                            + " to this node in the provider's network. The agent is retrying",
                             "look for 'the provider program failed' in the agent's log on the machine that holds the VIP")
                     .forVips(List.of(vip));
         }

@@ -152,7 +152,7 @@ public final class RouteAdvertiser implements Advertiser {
             LOG.atWarn()
                     .addKeyValue("vip", current.held.vip().vip())
                     .addKeyValue("reason", why.getMessage())
-                    .log("cannot add the VIP's route: retrying");
+                    .log("the VIP's route was not added: retrying");
             listener.changed();
         } else if (current.failures >= ATTEMPTS) {
             listener.failed(current.held.vip());
@@ -164,7 +164,7 @@ public final class RouteAdvertiser implements Advertiser {
                 .forEach((route, why) -> LOG.atWarn()
                         .addKeyValue("route", route)
                         .addKeyValue("reason", why.getMessage())
-                        .log("cannot remove the VIP's route: the kernel will remove the route when the address is "
+                        .log("the VIP's route was not removed: the kernel will remove it when the address is "
                                 + "removed or the route expires"));
     }
 }

@@ -88,10 +88,13 @@ final class SessionWatch {
         if (news) {
             (missing ? LOG.atWarn() : LOG.atInfo())
                     .addKeyValue(
-                            "established", now.stream().map(IpText::of).sorted().toList())
+                            "established",
+                            String.join(
+                                    ", ", now.stream().map(IpText::of).sorted().toList()))
                     .log(
                             missing
-                                    ? "a BGP session for routed VIPs is down: check the routing daemon"
+                                    ? "a BGP session for routed VIPs is down: check the routing daemon. "
+                                            + "Only the peers listed under 'established' are connected"
                                     : "BGP sessions are up");
             changed.run();
         }

@@ -112,7 +112,7 @@ class AgentConfigLoaderTest {
         assertThat(founders.flag(ConfigKey.INITIAL_PEERS, "127.0.0.1:1,127.0.0.1:2,192.0.2.1:3")
                         .problems())
                 .singleElement(as(STRING))
-                .contains("lists several addresses of this machine, [127.0.0.1:1, 127.0.0.1:2]");
+                .contains("lists several addresses of this machine (127.0.0.1:1, 127.0.0.1:2)");
         assertThat(ConfigFixture.complete()
                         .without(ConfigKey.BIND_CLUSTER)
                         .flag(ConfigKey.JOIN, "192.0.2.1:8800,127.0.0.1:8801")
@@ -220,7 +220,8 @@ class AgentConfigLoaderTest {
                         empty -> assertThat(empty).isEqualTo("labels (--labels): '=a' is not KEY=VALUE"),
                         key -> assertThat(key).startsWith("labels (--labels): '-x' is not a label key"),
                         value -> assertThat(value).startsWith("labels (--labels): 'b c' is not a label value"),
-                        two -> assertThat(two).isEqualTo("labels (--labels): sets k to two different values"),
+                        two -> assertThat(two)
+                                .isEqualTo("labels (--labels): sets the label 'k' to two different values"),
                         exec -> assertThat(exec)
                                 .isEqualTo(
                                         "allow-exec-checks (--allow-exec-checks): 'maybe' is neither true nor false"));
@@ -264,7 +265,9 @@ class AgentConfigLoaderTest {
         assertThat(ConfigFixture.complete().config(file.toString()).problems())
                 .singleElement()
                 .asString()
-                .contains("vips.api.failoverProfile is fast, but this agent's lease is 500 ms, renewed every 100 ms");
+                .contains("vips.api.failoverProfile is fast, which needs a lease of 200 ms, renewed every 40 ms."
+                        + " This agent's lease is 500 ms, renewed every 100 ms."
+                        + " Change the agent's timing to match, or remove failoverProfile");
     }
 
     private static VipDefinition founding(AgentConfig config, String vip) {
@@ -289,7 +292,8 @@ class AgentConfigLoaderTest {
                         network -> assertThat(network).startsWith("vips.web.address (" + file + " line 3): "),
                         delay ->
                                 assertThat(delay).startsWith("vips.web.lockDelay (" + file + " line 3): 'soon' is not"),
-                        twice -> assertThat(twice).contains("vips.b (", "192.0.2.60/32 is already an address of 'a'"),
+                        twice -> assertThat(twice)
+                                .contains("vips.b (", "192.0.2.60/32 is already an address of virtual IP 'a'"),
                         five -> assertThat(five)
                                 .startsWith("vips.c.body (" + file + " line 8): expected a JSON object"));
         Path list = Files.writeString(temp.resolve("list.yaml"), "vips: [a, b]\n");
@@ -384,7 +388,7 @@ class AgentConfigLoaderTest {
                         .problems())
                 .containsExactly(
                         "log-levle (" + file + " line 2): is not a known key: did you mean log-level?",
-                        "data-dir (default): is required: give --data-dir, QUORUMVIP_DATA_DIR or 'data-dir:' in the"
+                        "data-dir is required: give --data-dir, QUORUMVIP_DATA_DIR or 'data-dir:' in the"
                                 + " YAML file",
                         "bind-cluster (--bind-cluster): 0.0.0.0 is the wildcard address, which peers cannot connect to: give a specific IP address",
                         "iface (" + file
@@ -402,7 +406,7 @@ class AgentConfigLoaderTest {
                         .env("QUORUMVIP_SERVICE_HOST", "10.0.0.1")
                         .env("QUORUMVIP_PORT", "tcp://10.0.0.1:80")
                         .warnings())
-                .contains("QUORUMVIP_BIND_HTPP (QUORUMVIP_BIND_HTPP): is not a known variable and has no effect:"
+                .contains("QUORUMVIP_BIND_HTPP is not a known variable and has no effect:"
                         + " did you mean QUORUMVIP_BIND_HTTP?")
                 .noneMatch(warning -> warning.contains("SERVICE") || warning.contains("QUORUMVIP_PORT"));
     }

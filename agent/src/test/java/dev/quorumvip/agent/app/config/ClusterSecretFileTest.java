@@ -77,7 +77,7 @@ class ClusterSecretFileTest {
         assertThat(problems())
                 .singleElement()
                 .asString()
-                .startsWith(message("/proc/self/mem cannot be read: java.io.IOException"));
+                .startsWith(message("/proc/self/mem cannot be read: Input/output error"));
     }
 
     @Test

@@ -132,8 +132,8 @@ class ConfigMessagesTest {
                 arguments(
                         ConfigKey.LEASE_DURATION,
                         "200ms",
-                        "renew-interval (set by the profile balanced) is 100ms, but must be at most a fifth of the"
-                                + " lease duration of 200ms, that is 40ms: set renew-interval too"),
+                        "this value also needs a shorter renew-interval. With the profile 'balanced', renew-interval is"
+                                + " 100ms, but must be at most a fifth of the lease duration of 200ms, that is 40ms"),
                 arguments(ConfigKey.RENEW_INTERVAL, "1ms", "is 1ms, but must be at least 10ms"),
                 arguments(
                         ConfigKey.RENEW_INTERVAL,
@@ -187,10 +187,10 @@ class ConfigMessagesTest {
     @Test
     void refusesHostNameThatIsNoNodeName() {
         assertThat(ConfigFixture.complete().hostName("my_host").problems())
-                .containsExactly(
-                        "node-name (default): the host name 'my_host' is not a valid node name: use a DNS name of at most 253 characters."
-                                + " Each part must have 1 to 63 lower-case letters, digits or hyphens, and must not begin or end"
-                                + " with a hyphen; set a name with --node-name");
+                .containsExactly("node-name is not set, and the host name 'my_host' is not a valid node name."
+                        + " Set a name with --node-name: use a DNS name of at most 253 characters."
+                        + " Each part must have 1 to 63 lower-case letters, digits or hyphens, and must not begin"
+                        + " or end with a hyphen");
     }
 
     @Test
@@ -198,8 +198,8 @@ class ConfigMessagesTest {
         assertThat(ConfigFixture.complete()
                         .flag(ConfigKey.INITIAL_PEERS, "192.0.2.1:8800,192.0.2.2:8800")
                         .warnings())
-                .contains("initial-peers (--initial-peers): lists 2 peers, which tolerate no more failures than 1"
-                        + ": use an odd number of peers");
+                .contains("initial-peers (--initial-peers): lists 2 peers, but a cluster of 2 tolerates no more"
+                        + " failures than a cluster of 1: use an odd number of peers");
     }
 
     @Test
@@ -209,6 +209,23 @@ class ConfigMessagesTest {
         assertThat(fixture.load().join()).extracting(ClusterAddress::toString).containsExactly("192.0.2.2:8800");
         assertThat(fixture.warnings())
                 .contains("join (--join): 192.0.2.1:8800 is this agent's own address and is ignored");
+    }
+
+    @Test
+    void namesTheSettingInEachLoggedWarning() {
+        ConfigFixture fixture = ConfigFixture.complete()
+                .flag(ConfigKey.JOIN, "192.0.2.1:8800,192.0.2.2:8800")
+                .flag(ConfigKey.ALLOW_EXEC_CHECKS, "true")
+                .env("QUORUMVIP_IFAC", "eth0");
+
+        assertThat(fixture.loaded().warnings())
+                .map(ConfigProblem::sentence)
+                .hasSize(4)
+                .contains(
+                        "setting 'join': 192.0.2.1:8800 is this agent's own address and is ignored",
+                        "QUORUMVIP_IFAC is not a known variable and has no effect: did you mean QUORUMVIP_IFACE?")
+                .anyMatch(text -> text.startsWith("setting 'allow-exec-checks' lets anyone who"))
+                .anyMatch(text -> text.startsWith("setting 'cluster-secret-file' is not set, so anyone"));
     }
 
     @Test
@@ -226,8 +243,8 @@ class ConfigMessagesTest {
         assertThat(ConfigFixture.complete()
                         .flag(ConfigKey.INITIAL_PEERS, "192.0.2.1:8800,192.0.2.2:8800,192.0.2.3:8800")
                         .warnings())
-                .containsExactly(
-                        "cluster-secret-file (default): no secret is set, so anyone who can reach this agent's cluster port can take over its VIPs. Configure the same secret on every agent with"
-                                + " --cluster-secret-file");
+                .containsExactly("cluster-secret-file is not set, so anyone who can reach this agent's cluster port"
+                        + " can take over its VIPs. Configure the same secret on every agent with"
+                        + " --cluster-secret-file");
     }
 }

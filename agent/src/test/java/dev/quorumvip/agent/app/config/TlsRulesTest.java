@@ -43,7 +43,7 @@ class TlsRulesTest {
 
         assertThat(given(files).without(ConfigKey.TLS_KEY_FILE).problems())
                 .containsExactly(
-                        "tls-key-file (default): is required with tls-cert-file: TLS needs a certificate, a key and a CA file");
+                        "tls-key-file is required with tls-cert-file: TLS needs a certificate, a key and a CA file");
         assertThat(given(files)
                         .without(ConfigKey.TLS_CERT_FILE)
                         .without(ConfigKey.TLS_CA_FILE)

@@ -246,8 +246,7 @@ class YamlSettingsTest {
 
     @Test
     void refusesFileThatCannotBeRead() {
-        assertThat(problems())
-                .containsExactly("config (" + file + "): cannot be read: java.nio.file.NoSuchFileException: " + file);
+        assertThat(problems()).containsExactly("config (" + file + "): cannot be read: no such file or directory");
     }
 
     @Test

@@ -70,7 +70,7 @@ class AddedAddressTest {
         assertThat(bound()).containsExactly(ONE.ip(), THREE.ip());
         assertThat(bench.loop.ask(bench.cluster().segment()::warnings))
                 .containsExactly(
-                        "virtual IP web is served without its new address 192.0.2.101: the address is in use by 00:00:00:00:00:09");
+                        "the new address 192.0.2.101 of virtual IP web is not served yet: the address is in use by 00:00:00:00:00:09");
         assertThat(web().added()).contains(List.of(TWO.ip()));
 
         bench.confirmedFor(Duration.ofSeconds(10));

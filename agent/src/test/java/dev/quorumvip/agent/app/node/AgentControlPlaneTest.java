@@ -13,6 +13,7 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.NamedTiming;
 import dev.quorumvip.agent.model.events.EventLog;
 import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.RefusalCause;
 import dev.quorumvip.agent.net.rest.ConflictException;
 import dev.quorumvip.agent.net.rest.DeleteClaim;
 import dev.quorumvip.agent.net.rest.InvalidRequestException;
@@ -108,7 +109,7 @@ class AgentControlPlaneTest {
                 Optional.of(new View(List.of(status("web", owned)), List.of(), RebalanceStatus.OFF, null, 0)));
         assertThat(conflict(() -> seeing.putVip("web", other, false))).hasMessageContaining("owner 'uid-1'");
         assertThat(conflict(() -> seeing.putVip("web", owned.ownedBy(new Owner("uid-1", 4)), false)))
-                .hasMessageContaining("generation 5");
+                .hasMessageContaining("(ownerGeneration 5)");
         assertThat(conflict(() -> seeing.deleteVip("web", new DeleteClaim.Unowned())))
                 .hasMessageContaining("owner 'uid-1'");
     }
@@ -122,11 +123,18 @@ class AgentControlPlaneTest {
                 .putVip("web", later, true));
         assertThat(refused.field()).isEqualTo("gateway");
         assertThat(refused.reason()).isEqualTo(ProblemReason.FEATURE_LEVEL);
-        assertThat(refused).hasMessageContaining("member n3 runs an older release: upgrade it");
+        assertThat(refused).hasMessageContaining("member n3 runs an older release. Upgrade that member");
         assertThat(conflict(() -> planeAtLevel(new FeatureLevelStatus(1, 2, List.of(), 90_000L))
                         .putVip("web", later, false)))
                 .hasMessageContaining("rises in 91 s");
         assertThat(log.takeProposed()).isEmpty();
+    }
+
+    @Test
+    void aRefusalAfterTheCheckIsExplainedInWords() {
+        assertThat(AgentControlPlane.notApplied(RefusalCause.ADDRESS_IN_USE)).contains("is still releasing it");
+        assertThat(AgentControlPlane.notApplied(RefusalCause.OWNED))
+                .isEqualTo("the request was not applied: the cluster changed at the same time. Try again");
     }
 
     private AgentControlPlane planeAtLevel(FeatureLevelStatus level) {

@@ -14,13 +14,13 @@ class FeatureLevelTextTest {
     @Test
     void blamesALeaderThatDoesNotKnowTheLevel() {
         assertThat(FeatureLevelText.refusal(ADVERTISE, new FeatureLevelStatus(2, 2, List.of(), null)))
-                .isEqualTo("'advertise' needs feature level 3, but the cluster is at level 2:"
-                        + " the leader runs an older release. Upgrade the leader");
+                .isEqualTo("'advertise' needs feature level 3, but the cluster is at level 2."
+                        + " The leader runs an older release. Upgrade the leader");
     }
 
     @Test
     void announcesARiseThatTheLeaderKnowsOf() {
         assertThat(FeatureLevelText.refusal(ADVERTISE, new FeatureLevelStatus(2, 3, List.of(), 1_500L)))
-                .endsWith("all members support the new level, and the level rises in 2 s");
+                .endsWith("All members support the new level, so the level rises in 2 s. Try again then");
     }
 }

@@ -23,7 +23,7 @@ class ForeignSubnetsTest {
         assertThat(warnings("198.51.100.5/24", "192.0.2.5/24"))
                 .singleElement()
                 .asString()
-                .startsWith("no node is known to have an address in 198.51.100.0/24, the subnet of web:");
+                .startsWith("no node is known to have an address in 198.51.100.0/24, the subnet of virtual IP web:");
         assertThat(warnings("2001:db8::5/64")).singleElement().asString().contains("2001:db8::/64");
     }
 

@@ -41,17 +41,29 @@ class CertificateCheckTest {
 
         now = now.plus(Duration.ofHours(20));
         assertThat(check().level()).isEqualTo(Level.WARN);
+        assertThat(check().detail()).startsWith(files.certificate() + " expires soon, at 20");
         assertThat(check().mend()).contains("needs no restart");
     }
 
     @Test
     void anExpiredOneAndOneThatIsNotValidYetFail() {
         now = now.plus(Duration.ofDays(11));
+        assertThat(check().detail()).startsWith(files.certificate() + " expired at 20");
         assertThat(check().level()).isEqualTo(Level.FAIL);
 
         now = now.minus(Duration.ofDays(12));
+        assertThat(check().detail()).startsWith(files.certificate() + " is not valid yet. It becomes valid at 20");
         assertThat(check().level()).isEqualTo(Level.FAIL);
         assertThat(check().mend()).contains("clock");
+    }
+
+    @Test
+    void namesTheCaIfItExpiresFirst() throws IOException {
+        CA.issue("EC", Duration.ofDays(50_000), "agent.quorumvip").writeTo(directory, CA);
+        now = now.plus(Duration.ofDays(49_000));
+
+        assertThat(check().detail()).startsWith("the CA of " + files.certificate() + " expired at ");
+        assertThat(check().mend()).isEqualTo("renew the CA's certificate");
     }
 
     @Test

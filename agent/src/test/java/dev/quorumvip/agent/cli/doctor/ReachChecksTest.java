@@ -37,10 +37,12 @@ class ReachChecksTest {
     void kernelFenceThatCannotBeArmedIsAWarningWithItsReason() {
         assertThat(ProcessChecks.kernelFence(() -> {})).isEqualTo(Finding.ok("kernel fence", "can be armed"));
         Finding refused = ProcessChecks.kernelFence(() -> {
-            throw new IOException("make the nftables table: EPERM 1");
+            throw new IOException("cannot create the nftables table: Operation not permitted (EPERM)");
         });
         assertThat(refused.level()).isEqualTo(Level.WARN);
-        assertThat(refused.detail()).contains("EPERM 1");
+        assertThat(refused.detail())
+                .isEqualTo("is not available, so a failover takes seconds: "
+                        + "cannot create the nftables table: Operation not permitted (EPERM)");
         assertThat(refused.mend()).contains("CAP_NET_ADMIN");
     }
 

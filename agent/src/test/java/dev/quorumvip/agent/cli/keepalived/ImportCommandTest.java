@@ -220,6 +220,42 @@ class ImportCommandTest {
         assertThat(err.toString()).contains("closed.conf line 1: there is an unmatched '}'");
         assertThat(run("a=" + directory.resolve("none.conf"))).isEqualTo(1);
         assertThat(run("a=x.conf", "a=y.conf")).isEqualTo(2);
+        assertThat(err.toString()).contains("two files are given for node 'a'. Write each file as NAME=FILE");
+    }
+
+    @Test
+    void describesDifferencesBetweenMachinesInWords() throws IOException {
+        Path a = instance("a.conf", "", "priority 150;preempt_delay 30;virtual_routes {;default via 192.0.2.1;}");
+        Path b = instance(
+                "b.conf", "", "nopreempt;virtual_routes {;default via 192.0.2.2;};virtual_ipaddress {;192.0.2.6/24;}");
+        assertThat(run("a=" + a, "b=" + b)).as(err.toString()).isZero();
+        assertThat(out.toString())
+                .contains("instance 'web' has preemption mode 'never', but virtual IP 'web' is imported with "
+                        + "preemption mode 'delayed' and delay '30s' for all nodes")
+                .contains("has gateway '192.0.2.2', but virtual IP 'web' is imported with gateway '192.0.2.1'")
+                .contains("Node 'b' has 192.0.2.5/24 and 192.0.2.6/24, but the import uses 192.0.2.5/24 for all nodes")
+                .contains("not converted to a health check (on node 'a')");
+    }
+
+    @Test
+    void saysWhyAnAddressOrATrackedFileIsNotImported() throws IOException {
+        Path config = file("a.conf", """
+                track_file heavy { file /run/heavy }
+                track_file empty { weight 0 }
+                vrrp_instance web {
+                    interface eth0
+                    virtual_ipaddress { 192.0.2.5/24 192.0.2.0/24 }
+                    track_file {
+                        heavy
+                        empty
+                    }
+                }
+                """);
+        assertThat(run("a=" + config)).as(err.toString()).isZero();
+        assertThat(out.toString())
+                .contains("track_file 'heavy' is not imported, because its weight is not 0")
+                .contains("track_file 'empty' is not imported, because it names no file");
+        assertThat(err.toString()).contains("address '192.0.2.0/24' is not imported: it is the network address");
     }
 
     @ParameterizedTest

@@ -112,7 +112,7 @@ class ElectConfigLoaderTest {
         assertThat(problems(COMPLETE + "nodename: b\nhost: c\n"))
                 .singleElement()
                 .asString()
-                .contains("trigger-value", "two former names");
+                .contains("trigger-value", "under its former names 'nodename' and 'host'");
     }
 
     @Test
@@ -238,7 +238,7 @@ class ElectConfigLoaderTest {
         assertThat(problems(COMPLETE))
                 .anyMatch(text -> text.contains("CONSUL_CACERT") && text.contains("no.pem"))
                 .anyMatch(text -> text.contains("CONSUL_CLIENT_KEY") && text.contains("no.key"))
-                .anyMatch(text -> text.contains("CONSUL_HTTP_SSL") && text.contains("perhaps"));
+                .anyMatch(text -> text.equals("CONSUL_HTTP_SSL: 'perhaps' is neither true nor false"));
     }
 
     @ParameterizedTest
@@ -397,6 +397,17 @@ class ElectConfigLoaderTest {
         assertThat(problems(COMPLETE.replace("192.0.2.5", "192.0.2.256")))
                 .anyMatch(text -> text.contains("192.0.2.256"));
         assertThat(problems(COMPLETE.replace("netmask: 24", "netmask: 33"))).anyMatch(text -> text.contains("33"));
+    }
+
+    @Test
+    void reportsAnIpv6ZoneUnderTheAddress() {
+        bind = true;
+
+        assertThat(problems(COMPLETE.replace("192.0.2.5", "fe80::5%1")))
+                .singleElement()
+                .asString()
+                .startsWith("ip (")
+                .endsWith("line 6): 'fe80::5%1' has a zone: give an address without one");
     }
 
     @Test

@@ -12,12 +12,15 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
 class HttpConsulPortTest {
@@ -58,6 +61,27 @@ class HttpConsulPortTest {
     void reportsThatNobodyListens() throws IOException {
         server.close();
         assertThat(asking(Duration.ofSeconds(20)).text()).contains("connection refused. Check that Consul");
+    }
+
+    @Test
+    void saysWhyAFileCannotBeRead(@TempDir Path directory) throws IOException {
+        Path none = directory.resolve("none");
+        Path file = Files.createFile(directory.resolve("file"));
+        ConsulTlsFiles tls = new ConsulTlsFiles(
+                Optional.empty(), Optional.of(file), Optional.empty(), Optional.empty(), Optional.empty(), true);
+        URI secure = URI.create("https://127.0.0.1:" + server.getLocalPort());
+        Duration limit = Duration.ofSeconds(20);
+        try (HttpConsulPort broken =
+                new HttpConsulPort(List.of(endpoint, secure), new TokenSource.InFile(none), Optional.empty(), tls)) {
+            assertThat(catchThrowableOfType(
+                                    ConsulException.class, () -> broken.send(endpoint, "GET", "/", NOTHING, limit))
+                            .text())
+                    .isEqualTo("the token file cannot be read: " + none + ": no such file or directory");
+            assertThat(catchThrowableOfType(
+                                    ConsulException.class, () -> broken.send(secure, "GET", "/", NOTHING, limit))
+                            .text())
+                    .isEqualTo("a TLS certificate or key cannot be read: " + file + ": not a directory");
+        }
     }
 
     private ConsulException asking(Duration limit) {

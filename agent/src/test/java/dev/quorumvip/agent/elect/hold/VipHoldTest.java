@@ -188,7 +188,9 @@ class VipHoldTest {
     void endsIfItCannotRemoveTheVipThatAnotherProgramAdded() {
         addresses.fail(Call.UNBIND);
         addStrange();
-        assertThat(told).containsExactly("fault: cannot remove the VIP that another program has added to this machine");
+        assertThat(told)
+                .containsExactly("fault: another program added the VIP 192.0.2.5 to this machine, and the elector "
+                        + "failed to remove it. Check whether vip-manager is still running");
     }
 
     private void addStrange() {

@@ -30,7 +30,7 @@ class NetlinkChannelTest {
             assertThatExceptionOfType(NetlinkException.class)
                     .isThrownBy(() ->
                             channel.exchange(byIndex(NO_SUCH_INTERFACE), "look up an interface", LinkMessage::parse))
-                    .withMessage("look up an interface: ENODEV 19")
+                    .withMessage("cannot look up an interface: No such device (ENODEV)")
                     .satisfies(e -> assertThat(e.isNoSuchInterface()).isTrue());
             assertThat(channel.exchange(byIndex(1), "look up the loopback", LinkMessage::parse))
                     .hasSize(1);
@@ -44,7 +44,7 @@ class NetlinkChannelTest {
             NetlinkWriter withoutAnswer = new NetlinkWriter(Netlink.NLMSG_NOOP, Netlink.NLM_F_REQUEST);
             assertThatExceptionOfType(NetlinkException.class)
                     .isThrownBy(() -> channel.exchange(withoutAnswer, "say nothing", LinkMessage::parse))
-                    .withMessageContaining("say nothing")
+                    .withMessage("cannot say nothing: the kernel did not answer (ETIMEDOUT)")
                     .satisfies(e -> assertThat(e.errno()).isEqualTo(Errno.ETIMEDOUT));
         }
     }

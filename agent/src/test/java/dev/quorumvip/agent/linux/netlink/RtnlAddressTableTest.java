@@ -295,7 +295,7 @@ class RtnlAddressTableTest extends AddressTableContract {
     void containsTheKernelsMessage() {
         assertThatExceptionOfType(NetlinkException.class)
                 .isThrownBy(() -> table.bind(interfaceIndex, vip, 33, LIFETIME))
-                .withMessageMatching(".*EINVAL 22, ipv4: Invalid prefix length.*");
+                .withMessageMatching("cannot bind .*: ipv4: Invalid prefix length.* \\(EINVAL\\)");
     }
 
     @Test

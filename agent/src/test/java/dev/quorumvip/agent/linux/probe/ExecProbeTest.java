@@ -115,10 +115,10 @@ class ExecProbeTest {
     void reportsWhyAProgramCannotBeStarted(@TempDir Path directory) throws Exception {
         assertThat(run(LONG, "/no/such/program"))
                 .satisfies(result -> assertThat(result.outcome()).isEqualTo(ProbeOutcome.FAILED))
-                .satisfies(result ->
-                        assertThat(result.reason()).isEqualTo("cannot be started: No such file or directory"));
+                .satisfies(result -> assertThat(result.reason())
+                        .isEqualTo("the program cannot be started: No such file or directory"));
         Path file = Files.writeString(directory.resolve("file"), "no program");
-        assertThat(run(LONG, file.toString()).reason()).isEqualTo("cannot be started: Permission denied");
+        assertThat(run(LONG, file.toString()).reason()).isEqualTo("the program cannot be started: Permission denied");
     }
 
     @Test

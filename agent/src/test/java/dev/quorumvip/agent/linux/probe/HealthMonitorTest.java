@@ -106,8 +106,7 @@ class HealthMonitorTest {
         bench.update(Map.of("db", List.of(check)));
         VipChange change = bench.next();
         assertThat(change.after()).isEqualTo(VipHealth.FAILING);
-        assertThat(change.reason())
-                .contains("the check had an internal error: java.lang.IllegalStateException: broken");
+        assertThat(change.reason()).contains("the check had an internal error (see the agent's log)");
         bench.probe(check, () -> GOOD);
         assertThat(bench.next().after()).isEqualTo(VipHealth.PASSING);
     }

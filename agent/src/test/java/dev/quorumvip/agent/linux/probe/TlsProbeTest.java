@@ -149,7 +149,7 @@ class TlsProbeTest {
         try (ScriptedServer server = new ScriptedServer(ours.sockets(), status(200))) {
             assertRefused(
                     run(server, true, Optional.of(nonsense), NONE),
-                    "TLS: the configured CA is not a valid certificate: .*");
+                    "TLS: the configured CA is not a valid certificate: (?!.*Exception).+");
         }
     }
 

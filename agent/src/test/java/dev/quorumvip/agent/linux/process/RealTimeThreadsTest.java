@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorumvip.agent.linux.Libc;
-import dev.quorumvip.agent.linux.netlink.NetlinkException;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -28,8 +28,7 @@ class RealTimeThreadsTest {
     @Test
     void checksWhetherTheKernelAcceptsThePriority() {
         assertThatThrownBy(() -> new RealTimeThreads(1000).check())
-                .isInstanceOf(NetlinkException.class)
-                .hasMessageContaining("EINVAL")
-                .hasMessageContaining("priority 1000");
+                .isInstanceOf(IOException.class)
+                .hasMessage("Invalid argument (EINVAL)");
     }
 }

@@ -284,6 +284,14 @@ class LogCodecTest {
                 .hasMessageContaining("upgrade this node");
     }
 
+    @Test
+    void aNewerFeatureLevelIsNotTakenForDamage() {
+        String entry = "{\"v\":1,\"commands\":[{\"type\":\"raise-level\",\"level\":1000}]}";
+        assertThatThrownBy(() -> LogCodec.decodeEntry(entry.getBytes(UTF_8)))
+                .hasMessageStartingWith("the cluster has feature level 1000, but")
+                .hasMessageEndingWith(". A newer version of quorum-vip wrote the log entry, so upgrade this node");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -203,7 +203,7 @@ public final class FakeControlPlane implements ControlPlane {
                 && known != null
                 && known.owner().isPresent()
                 && definition.owner().isEmpty()) {
-            throw new ConflictException("owner", ProblemReason.OWNED, "it belongs to somebody");
+            throw new ConflictException("owner", ProblemReason.OWNED, "it belongs to somebody: use takeOver=true");
         }
         Set<InetAddress> wanted =
                 definition.addresses().stream().map(VipAddress::ip).collect(Collectors.toSet());
@@ -266,7 +266,7 @@ public final class FakeControlPlane implements ControlPlane {
         if (claim instanceof DeleteClaim.Unowned
                 && known != null
                 && known.owner().isPresent()) {
-            throw new ConflictException("owner", ProblemReason.OWNED, "it belongs to somebody");
+            throw new ConflictException("owner", ProblemReason.OWNED, "it belongs to somebody: use takeOver=true");
         }
         return specs.remove(name) != null;
     }

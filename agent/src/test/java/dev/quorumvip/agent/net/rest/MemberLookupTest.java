@@ -45,7 +45,8 @@ class MemberLookupTest {
         assertThat(MemberLookup.findOnly(List.of(dead), "n3")).isEqualTo(dead);
         assertThatThrownBy(() -> MemberLookup.findOnly(both, "n3"))
                 .isInstanceOf(ConflictException.class)
-                .hasMessage("several members are called 'n3': specify one of the member IDs 11, 12 (has a session)");
+                .hasMessage(
+                        "several members are called 'n3'. Specify the member by its ID: 11 (inactive) or 12 (active)");
         assertThatThrownBy(() -> MemberLookup.findOnly(both, "n4")).isInstanceOf(UnknownNameException.class);
     }
 

@@ -104,7 +104,7 @@ class PageTest {
         assertThat(text("moves")).contains("node-3 → node-1", "down, cut off or suspended", "31 ms");
 
         tell(status(List.of(vip(0, 0))));
-        browser.await(HEADLINE + " === 'vip-0 is on no machine'");
+        browser.await(HEADLINE + " === 'Virtual IP vip-0 is on no machine'");
         assertThat(text("findings")).contains("no live member has been assigned yet");
         assertThat(browser.complaints()).as("errors in the browser").isEmpty();
     }

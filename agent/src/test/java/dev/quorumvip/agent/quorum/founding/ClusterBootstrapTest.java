@@ -112,7 +112,8 @@ class ClusterBootstrapTest {
         receive(
                 A,
                 new Message.JoinReply(D, JoinVerdict.REFUSED, Optional.empty(), Optional.empty(), "the name is taken"));
-        assertThat(bootstrap.waitingFor()).contains("the name is taken");
+        assertThat(bootstrap.waitingFor())
+                .isEqualTo("was refused by the cluster at " + address(A) + ". The last answer: the name is taken");
         bench.advance(ASK_AGAIN);
         assertThat(outbox.takeAddressees(Message.Join.class)).containsExactly(address(A));
         assertThat(ended).isEmpty();

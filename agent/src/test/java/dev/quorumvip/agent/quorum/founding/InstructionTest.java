@@ -64,7 +64,8 @@ class InstructionTest {
         assertThat(new Found(addresses(2, 3)).problemFor(SELF))
                 .hasValueSatisfying(p -> assertThat(p).contains("192.0.2.1:8800 is not among the initial peers"));
         assertThat(new Join(addresses(1)).problemFor(SELF))
-                .hasValueSatisfying(p -> assertThat(p).contains("contains only this node"));
+                .hasValueSatisfying(
+                        p -> assertThat(p).contains("the field 'join' contains only this node's own address"));
         List<ClusterAddress> mixed =
                 Stream.of(SELF, ClusterAddress.parse("[2001:db8::1]:8800")).toList();
         assertThat(new Found(mixed).problemFor(SELF))

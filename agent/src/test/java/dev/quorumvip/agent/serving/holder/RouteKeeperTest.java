@@ -140,8 +140,8 @@ class RouteKeeperTest {
         bench.routes.connect(ETH1, "192.0.2.1/24");
         keep(WEB);
         assertThat(bench.keeper.answersAstray())
-                .containsExactly(
-                        "replies from virtual IP web to its subnet should leave through eth0, but leave through eth1");
+                .containsExactly("the replies from virtual IP web to its subnet should leave through eth0, "
+                        + "but leave through eth1");
         bench.routes.disconnect("192.0.2.1/24");
         bench.clock.advance(SECOND);
         keep(WEB);

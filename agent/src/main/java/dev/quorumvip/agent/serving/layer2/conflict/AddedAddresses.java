@@ -131,12 +131,13 @@ final class AddedAddresses {
     List<String> warnings() {
         return additions.values().stream()
                 .filter(addition -> !addition.cleared && addition.pauseNanos > FIRST_PAUSE.toNanos())
-                .map(addition -> "virtual IP %s is served without its new address %s: %s"
+                .map(addition -> "the new address %s of virtual IP %s is not served yet: %s"
                         .formatted(
-                                addition.vip.vip(),
                                 IpText.of(addition.ip),
+                                addition.vip.vip(),
                                 addition.conflict == null
-                                        ? "this node has no usable interface for the address, or cannot bind it (see the agent's log)"
+                                        ? "this node has no usable interface for the address, "
+                                                + "or cannot bind it (see the agent's log)"
                                         : "the address is in use by " + addition.conflict.mac()))
                 .toList();
     }

@@ -124,7 +124,8 @@ final class StrayWatch {
                     .addKeyValue("address", stray.address())
                     .addKeyValue("interface", stray.link().name())
                     .log(
-                            "the VIP's address is on this node, but no agent added it: remove the address with '{}'",
+                            "this node has a stray copy of the VIP's address, and no agent added it: "
+                                    + "remove the address with '{}'",
                             stray.remedy());
             segment.noticed(ConflictKind.SEEN_BY_WITNESS);
         }

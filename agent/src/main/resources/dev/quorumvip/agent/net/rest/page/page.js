@@ -284,7 +284,7 @@ function draw(status) {
     drawMoves();
     show(
         byId('source'),
-        `As ${status.node.name} knows it · quorum-vip ${status.node.version} · leases of ${status.timing.leaseMillis} ms`,
+        `Reported by node ${status.node.name} · quorum-vip ${status.node.version} · leases of ${status.timing.leaseMillis} ms`,
     );
 }
 

@@ -5,7 +5,7 @@ const OF_MOVE = {
     SESSION_EXPIRED: 'the holder was down, cut off or suspended',
     NODE_RESTARTED: 'the agent was restarted',
     NODE_STOPPING: 'the agent was stopped',
-    INTERFACE_LOST: 'the link was down, cut off or losing packets',
+    INTERFACE_LOST: 'the link was down, isolated or losing packets',
     BIND_FAILED: 'the address could not be added to the interface',
     VIP_CHANGED: 'the definition was changed',
     VIP_DELETED: 'it was deleted',
