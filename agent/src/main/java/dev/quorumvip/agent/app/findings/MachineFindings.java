@@ -4,6 +4,7 @@ import static dev.quorumvip.api.Severity.CRITICAL;
 import static dev.quorumvip.api.Severity.WARNING;
 
 import dev.quorumvip.agent.model.check.AllowedCommands;
+import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.api.CheckStatus;
 import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.HealthReport;
@@ -25,14 +26,12 @@ public final class MachineFindings {
 
     private static final String FAILING = "FAILING";
 
-    /** A check that fails without any result was never run. */
-    private static final String NOT_ALLOWED = "the command is not allowed on this node";
-
     private MachineFindings() {}
 
-    /** The latest result of a check, or why it fails without one; empty if it has not run yet. */
+    /** The latest result of a check, or empty if it has not run yet. Only a refused check fails without one. */
     public static String result(CheckStatus check) {
-        return Objects.requireNonNullElse(check.lastResult(), check.state().equals(FAILING) ? NOT_ALLOWED : "");
+        return Objects.requireNonNullElse(
+                check.lastResult(), check.state().equals(FAILING) ? CheckPolicy.NOT_ALLOWED : "");
     }
 
     /**
@@ -84,7 +83,7 @@ public final class MachineFindings {
 
     /** A result does not tell whether the service, the check or the agent is at fault. */
     private static String remedy(String result) {
-        return result.equals(NOT_ALLOWED)
+        return result.equals(CheckPolicy.NOT_ALLOWED)
                 ? "add the command to '" + AllowedCommands.KEY + "' in the configuration file, and reload the agent"
                 : "repair the service, or correct the check";
     }

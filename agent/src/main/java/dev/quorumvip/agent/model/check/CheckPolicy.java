@@ -8,6 +8,9 @@ import java.util.Optional;
  * @param node the node's name
  */
 public record CheckPolicy(String node, AllowedCommands allowed) {
+    /** How the reason for a refused check begins. */
+    public static final String NOT_ALLOWED = "the command is not allowed on this node";
+
     /** Whether the check counts on this node. */
     public boolean appliesTo(HealthCheck check) {
         return check.timing().nodes().isEmpty() || check.timing().nodes().contains(node);
@@ -16,8 +19,8 @@ public record CheckPolicy(String node, AllowedCommands allowed) {
     /** Why this node does not run a check, which then fails; empty if it does. */
     public Optional<String> refusal(HealthCheck check) {
         return check instanceof ExecCheck exec && !allowed.allows(exec.command())
-                ? Optional.of("the command is not allowed on this node: add " + AllowedCommands.yaml(exec.command())
-                        + " to " + AllowedCommands.KEY + " in the agent's configuration file, and reload the agent")
+                ? Optional.of(NOT_ALLOWED + ": add " + AllowedCommands.yaml(exec.command()) + " to "
+                        + AllowedCommands.KEY + " in the agent's configuration file, and reload the agent")
                 : Optional.empty();
     }
 }
