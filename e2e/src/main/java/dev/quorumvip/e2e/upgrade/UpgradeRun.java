@@ -117,6 +117,7 @@ final class UpgradeRun {
                  "healthChecks":[{"name":"agent",%s}]}""".formatted(check));
         put("/v1/vips/db", "{\"address\":\"10.77.0.60/24\",\"owner\":\"somebody\",\"ownerGeneration\":3}");
         put("/v1/vips/mail", "{\"address\":\"10.77.0.61/24\",\"lockDelay\":\"2s\"}");
+        awaitShown(VIPS.keySet().stream().map(UpgradeRun::vipKey).toList());
         report.say("founded by %s, with %s", former, VIPS.keySet());
     }
 
@@ -124,6 +125,14 @@ final class UpgradeRun {
         Node fourth = cluster.nodes().getLast();
         replacement.start(fourth, former, cluster.optionsAlone(fourth).joining(founders()));
         expect(awaitReady(cluster.nodes()), fourth + " was not let in");
+        awaitShown(List.of(memberKey(fourth.name())));
+    }
+
+    /** Status 202 means that a change is committed. The agent that took it may show it only later. */
+    private void awaitShown(List<String> keys) {
+        expect(
+                replacement.await(READY, () -> configuration().keySet().containsAll(keys)),
+                "the agent does not show all of " + keys);
     }
 
     private void put(String path, String body) {
@@ -153,15 +162,23 @@ final class UpgradeRun {
         SortedMap<String, JsonNode> all = new TreeMap<>();
         for (JsonNode vip : door().get("/v1/vips").json().path("vips")) {
             if (VIPS.containsKey(vip.path("name").asText())) {
-                all.put("virtual IP " + vip.path("name").asText(), vip.path("spec"));
+                all.put(vipKey(vip.path("name").asText()), vip.path("spec"));
             }
         }
         for (JsonNode member : door().members().toList()) {
             all.put(
-                    "member " + member.path("name").asText(),
+                    memberKey(member.path("name").asText()),
                     ((ObjectNode) member).retain("id", "name", "address", "labels", "drained"));
         }
         return all;
+    }
+
+    private static String vipKey(String name) {
+        return "virtual IP " + name;
+    }
+
+    private static String memberKey(String name) {
+        return "member " + name;
     }
 
     private void expectSame(SortedMap<String, JsonNode> before, SortedMap<String, JsonNode> after) {
