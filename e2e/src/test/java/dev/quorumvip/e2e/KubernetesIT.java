@@ -304,7 +304,7 @@ class KubernetesIT extends KubernetesFixture {
     }
 
     @Test
-    void statusIsWrittenWithTheCrdOfAnEarlierRelease() {
+    void statusIsWrittenWithTheCrdOfAnEarlierRelease() throws Exception {
         String crd = "crd/virtualips.quorumvip.io";
         String field = "/spec/versions/0/schema/openAPIV3Schema/properties/status/properties/quorum";
         kubernetes
@@ -325,6 +325,10 @@ class KubernetesIT extends KubernetesFixture {
                                 .resolveSibling("../charts/quorum-vip/crds")
                                 .normalize()
                                 .toString());
+        // This operator would leave the newer fields out for another minute, and the next test may need them.
+        assertThat(operator.terminate()).isZero();
+        operator = startOperator("operator-1");
+        awaitStatus(NAME, "has the field again", READY, status -> status.quorum() != null);
     }
 
     private static String output(dev.quorumvip.e2e.kube.OperatorReplica replica) {
