@@ -154,6 +154,10 @@ class ConnectionsIT extends ClusterFixture {
     @Test
     @Tag("thorough")
     void deletingTheVipEndsThem() throws Exception {
+        // A node that forwards packets would redirect clients to the holder that it remembers.
+        holdOn(node(2));
+        node(1).namespace()
+                .ip("neighbour", "replace", VIP6, "lladdr", node(2).mac().toString(), "dev", "eth0", "nud", "stale");
         holdOn(node(1));
         connectOnEveryPath(node(1));
         assertThat(rest(node(1)).request("DELETE", "/v1/vips/default", "").status())

@@ -80,6 +80,11 @@ public final class LinuxConnectionTable implements ConnectionTable {
     }
 
     @Override
+    public void forgetNeighbors(Set<InetAddress> ips) throws IOException {
+        NeighborTable.forget(ips);
+    }
+
+    @Override
     public Set<InetAddress> localAddresses() throws IOException {
         return RtnlAddressTable.localAddresses();
     }

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.linux.netlink;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.protocol.PacketReader;
+import dev.quorumvip.api.IpText;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.Optional;
@@ -20,9 +21,10 @@ record NeighbourEntry(int interfaceIndex, Optional<InetAddress> ip, Optional<Mac
     private static final int NDA_LLADDR = 2;
     private static final int NTF_ROUTER = 0x80;
     private static final int NUD_STALE = 0x04;
+    private static final int NUD_PERMANENT = 0x80;
 
     /** NUD_REACHABLE, NUD_STALE, NUD_DELAY, NUD_PROBE and NUD_PERMANENT. */
-    private static final int RESOLVED = 0x02 | NUD_STALE | 0x08 | 0x10 | 0x80;
+    private static final int RESOLVED = 0x02 | NUD_STALE | 0x08 | 0x10 | NUD_PERMANENT;
 
     static NetlinkWriter dump() {
         return NetlinkWriter.dump(Rtnetlink.RTM_GETNEIGH)
@@ -50,6 +52,21 @@ record NeighbourEntry(int interfaceIndex, Optional<InetAddress> ip, Optional<Mac
         return new NeighbourEntry(interfaceIndex, Optional.of(ip), mac, state, flags);
     }
 
+    /** The request that deletes this entry, which must have an IP address. */
+    NetlinkWriter deletion(int requestFlags) {
+        byte[] destination = ip.orElseThrow().getAddress();
+        return new NetlinkWriter(Rtnetlink.RTM_DELNEIGH, requestFlags)
+                .u8(destination.length == 4 ? Rtnetlink.AF_INET : Rtnetlink.AF_INET6)
+                .bytes(new byte[3]) // ndm_pad
+                .u32(interfaceIndex)
+                .bytes(new byte[4]) // ndm_state to ndm_type
+                .attribute(NDA_DST, destination);
+    }
+
+    boolean isPermanent() {
+        return (state & NUD_PERMANENT) != 0;
+    }
+
     boolean isResolved() {
         return (state & RESOLVED) != 0;
     }
@@ -60,5 +77,10 @@ record NeighbourEntry(int interfaceIndex, Optional<InetAddress> ip, Optional<Mac
 
     boolean isRouter() {
         return (flags & NTF_ROUTER) != 0;
+    }
+
+    @Override
+    public String toString() {
+        return "the neighbor entry of " + ip.map(IpText::of).orElse("another family");
     }
 }

@@ -21,6 +21,7 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Alarm;
 import java.io.IOException;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -87,6 +89,7 @@ public final class ConnectionKeeper {
 
     private final ClusterAddress self;
     private final AgentLoop loop;
+    private final ConnectionTable kernel;
     private final Member member;
     private final long list;
     private final Mailer mailer;
@@ -106,6 +109,7 @@ public final class ConnectionKeeper {
     public ConnectionKeeper(ClusterAddress self, AgentLoop loop, ConnectionTable kernel, Member member) {
         this.self = self;
         this.loop = loop;
+        this.kernel = kernel;
         this.member = member;
         this.list = loop.now();
         this.mailer = new Mailer(loop, member::send);
@@ -151,6 +155,7 @@ public final class ConnectionKeeper {
         held = now;
         takeovers.holds(now);
         addresses.forEach(leftovers::bound);
+        forgetFormerHolders(now.keySet().stream().filter(ip -> !before.containsKey(ip)));
         askClients(now.values().stream()
                 .filter(each -> each.advertised() && !each.equals(before.get(each.ip())))
                 .map(ServedAddress::ip)
@@ -167,6 +172,22 @@ public final class ConnectionKeeper {
                 failed(e);
             }
             publish();
+        }
+    }
+
+    /**
+     * The kernel keeps its neighbor entry for an address that has become its own. After the release, a machine that
+     * forwards packets would pass that outdated MAC address on to clients, in ICMPv6 redirects (RFC 4861 §8.2).
+     */
+    private void forgetFormerHolders(Stream<InetAddress> bound) {
+        Set<InetAddress> ips = bound.filter(Inet6Address.class::isInstance).collect(Collectors.toSet());
+        if (ips.isEmpty()) {
+            return;
+        }
+        try {
+            kernel.forgetNeighbors(ips);
+        } catch (IOException e) {
+            failed(e);
         }
     }
 

@@ -35,6 +35,9 @@ public interface ConnectionTable {
 
     List<NeighborEntry> neighbors() throws IOException;
 
+    /** Deletes the neighbor entries that the kernel has learned for these addresses. */
+    void forgetNeighbors(Set<InetAddress> ips) throws IOException;
+
     /** The addresses on all interfaces. */
     Set<InetAddress> localAddresses() throws IOException;
 

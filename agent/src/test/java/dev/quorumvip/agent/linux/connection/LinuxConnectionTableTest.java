@@ -80,6 +80,24 @@ class LinuxConnectionTableTest {
                         && each.mac().equals(MacAddress.parse("02:00:5e:10:00:02")));
     }
 
+    @Test
+    void forgetsLearnedNeighborsButNotPermanentOrOtherOnes() throws Exception {
+        InetAddress learned = InetAddress.ofLiteral("2001:db8::61");
+        InetAddress permanent = InetAddress.ofLiteral("2001:db8::62");
+        InetAddress other = InetAddress.ofLiteral("2001:db8::63");
+        net.ipNear("neighbour add 2001:db8::61 lladdr 02:00:5e:10:00:03 dev eth0 nud stale");
+        net.ipNear("neighbour add 2001:db8::62 lladdr 02:00:5e:10:00:03 dev eth0 nud permanent");
+        net.ipNear("neighbour add 2001:db8::63 lladdr 02:00:5e:10:00:03 dev eth0 nud stale");
+
+        assertThat(net.inNear(() -> {
+                    table.forgetNeighbors(Set.of(learned, permanent, InetAddress.ofLiteral(VIP6)));
+                    return table.neighbors();
+                }))
+                .extracting(ConnectionTable.NeighborEntry::ip)
+                .contains(permanent, other)
+                .doesNotContain(learned);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {VIP, VIP6})
     void destroysASocketButNeverTheListener(String vip) throws Exception {

@@ -41,6 +41,11 @@ final class SimulatedConnectionTable implements ConnectionTable {
     }
 
     @Override
+    public void forgetNeighbors(Set<InetAddress> ips) {
+        neighbors.removeIf(each -> ips.contains(each.ip()));
+    }
+
+    @Override
     public Set<InetAddress> localAddresses() {
         return local;
     }
