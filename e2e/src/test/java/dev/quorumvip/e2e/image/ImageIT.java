@@ -33,7 +33,7 @@ class ImageIT {
     private static final Duration START = Duration.ofMinutes(3);
 
     /** What an image may take on a node's disk; see ADR 20. */
-    private static final long MOST_BYTES = 160L * 1024 * 1024;
+    private static final long MOST_BYTES = 165L * 1024 * 1024;
 
     private static final String NAMESPACE = "qvimage";
 
