@@ -2,6 +2,7 @@ package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.app.member.PortReport;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.quorum.founding.ClusterBootstrap;
 import dev.quorumvip.api.BlockedPort;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.MemberStatus;
@@ -25,8 +26,6 @@ record Admission(AgentClient agent, ClusterAddress own, ClusterAddress member) {
     private static final Duration ANSWER = Duration.ofSeconds(6);
 
     private static final String OTHER_SECRET = "another cluster secret";
-    private static final String LAST_ANSWER = "last answer: ";
-
     /** Waits for the member's answer. Returns why this machine was not admitted; empty if it was. */
     Optional<String> refusal() throws AgentCallException {
         long begun = System.nanoTime();
@@ -42,9 +41,10 @@ record Admission(AgentClient agent, ClusterAddress own, ClusterAddress member) {
                             + " has another cluster secret. To get the correct command, run 'quorumvip members add' on that machine");
         }
         return status.warnings().stream()
-                .filter(warning -> warning.contains(LAST_ANSWER))
+                .filter(warning -> warning.contains(ClusterBootstrap.LAST_ANSWER))
                 .map(warning -> member + " did not admit this machine: "
-                        + warning.substring(warning.indexOf(LAST_ANSWER) + LAST_ANSWER.length()))
+                        + warning.substring(
+                                warning.indexOf(ClusterBootstrap.LAST_ANSWER) + ClusterBootstrap.LAST_ANSWER.length()))
                 .findFirst()
                 .or(
                         () -> Optional.of(

@@ -14,6 +14,7 @@ import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.agent.model.check.ExecCheck;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.quorum.founding.ClusterBootstrap;
 import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.MembershipState;
@@ -169,7 +170,7 @@ final class OwnFindings {
             return "wait. The agent continues by itself";
         } else if (state == MembershipState.UNFORMED) {
             return "send the instruction. In Kubernetes, the operator sends it, so read the operator's log";
-        } else if (waitingFor.contains("last answer: ")) {
+        } else if (waitingFor.contains(ClusterBootstrap.LAST_ANSWER)) {
             return "if this persists, fix what the last answer reports. The agent keeps asking";
         }
         return "if this persists, check that the other agents are running with the same secret. "

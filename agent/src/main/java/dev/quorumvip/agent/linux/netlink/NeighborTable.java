@@ -43,7 +43,7 @@ public final class NeighborTable {
         }
     }
 
-    private static Stream<NeighbourEntry> resolved(NetlinkChannel channel) throws NetlinkException {
+    static Stream<NeighbourEntry> resolved(NetlinkChannel channel) throws NetlinkException {
         return channel.exchange(NeighbourEntry.dump(), "list neighbors", NeighbourEntry::parse).stream()
                 .filter(NeighbourEntry::isResolved);
     }

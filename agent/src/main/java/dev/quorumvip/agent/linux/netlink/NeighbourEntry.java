@@ -54,13 +54,13 @@ record NeighbourEntry(int interfaceIndex, Optional<InetAddress> ip, Optional<Mac
 
     /** The request that deletes this entry, which must have an IP address. */
     NetlinkWriter deletion(int requestFlags) {
-        byte[] destination = ip.orElseThrow().getAddress();
+        InetAddress destination = ip.orElseThrow();
         return new NetlinkWriter(Rtnetlink.RTM_DELNEIGH, requestFlags)
-                .u8(destination.length == 4 ? Rtnetlink.AF_INET : Rtnetlink.AF_INET6)
+                .u8(Rtnetlink.family(destination))
                 .bytes(new byte[3]) // ndm_pad
                 .u32(interfaceIndex)
                 .bytes(new byte[4]) // ndm_state to ndm_type
-                .attribute(NDA_DST, destination);
+                .attribute(NDA_DST, destination.getAddress());
     }
 
     boolean isPermanent() {

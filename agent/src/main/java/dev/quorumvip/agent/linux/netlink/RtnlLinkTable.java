@@ -48,8 +48,8 @@ public final class RtnlLinkTable implements LinkTable, AutoCloseable {
 
     @Override
     public List<InetAddress> neighbours(int interfaceIndex) throws NetlinkException {
-        return channel.exchange(NeighbourEntry.dump(), "list neighbours", NeighbourEntry::parse).stream()
-                .filter(entry -> entry.interfaceIndex() == interfaceIndex && entry.isResolved())
+        return NeighborTable.resolved(channel)
+                .filter(entry -> entry.interfaceIndex() == interfaceIndex)
                 .sorted(Comparator.comparing(NeighbourEntry::isStale))
                 .flatMap(entry -> entry.ip().filter(ip -> entry.isRouter() || !ip.isLinkLocalAddress()).stream())
                 .toList();

@@ -34,6 +34,9 @@ import org.slf4j.LoggerFactory;
  * </ul>
  */
 public final class ClusterBootstrap {
+    /** Precedes the cluster's last answer in {@link #waitingFor}. */
+    public static final String LAST_ANSWER = "last answer: ";
+
     private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
 
     /**
@@ -116,9 +119,8 @@ public final class ClusterBootstrap {
             return "is waiting briefly in case an existing cluster contacts it";
         }
         String asked = CommaList.of(contacts);
-        // 'quorumvip join' looks for "last answer: ".
         return (refused ? "was refused by the cluster at " + asked : "is asking " + asked + " for admission")
-                + (lastAnswer.isEmpty() ? "" : ". The last answer: " + lastAnswer);
+                + (lastAnswer.isEmpty() ? "" : ". The " + LAST_ANSWER + lastAnswer);
     }
 
     /** Takes part in founding a cluster together with others. */
