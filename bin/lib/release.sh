@@ -2,10 +2,9 @@
 # Former releases, for upgrade tests and benchmarks: each is built once on a machine, from its unmodified source. Sourced after
 # toolchain.sh.
 
-# Prints 'VERSION COMMIT' for each release in the table of docs/UPGRADE.md that has a commit, oldest first.
+# Prints 'VERSION COMMIT' for each release, oldest first.
 releases() {
-    # shellcheck disable=SC2016
-    sed -n 's/^| \([0-9][0-9.]*\) | `\([0-9a-f]\{7,40\}\)` | [0-9]* |$/\1 \2/p' "$ROOT/docs/UPGRADE.md"
+    awk '/^[0-9]/ { print $1, $2 }' "$ROOT/packaging/releases.txt"
 }
 
 # shellcheck disable=SC2034

@@ -1,5 +1,5 @@
 # Helm values for a cluster whose control-plane nodes already run agents as static Pods. See docs/CONTROL-PLANE.md.
-# image: {repository: registry.example/quorum-vip, tag: 0.3.0}      # if you use a registry
+# image: {repository: registry.example/quorum-vip, tag: 0.4.0}      # if you use a registry
 agent:
   interface: eth0
   failoverProfile: balanced            # must match the static Pods' --failover-profile

@@ -77,6 +77,15 @@ class DocumentationTest {
     }
 
     @Test
+    void everyReleaseIsInTheUpgradeGuide() throws IOException {
+        List<String> rows = Files.readAllLines(CHECKOUT.resolve("packaging/releases.txt")).stream()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> "| %s | `%s` | %s |".formatted((Object[]) line.split(" ", -1)))
+                .toList();
+        assertThat(Files.readAllLines(CHECKOUT.resolve("docs/UPGRADE.md"))).containsSequence(rows);
+    }
+
+    @Test
     void everyCommandAndItsOptionsExist() throws IOException {
         List<String> unknown = new ArrayList<>();
         int commands = 0;

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/** A release in the table of docs/UPGRADE.md, as {@code bin/lib/release.sh} reads and builds it. */
+/** A release in packaging/releases.txt, as {@code bin/lib/release.sh} reads and builds it. */
 public enum FormerRelease {
     OLDEST,
     PREVIOUS;

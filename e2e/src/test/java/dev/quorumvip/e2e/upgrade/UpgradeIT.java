@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Runs {@code bin/upgrade-test} with the unmodified releases in the table of docs/UPGRADE.md. */
+/** Runs {@code bin/upgrade-test} with the unmodified releases in packaging/releases.txt. */
 @Tag("thorough")
 @Tag("long")
 @Timeout(value = UpgradeIT.LIMIT_MINUTES + 1, unit = TimeUnit.MINUTES)

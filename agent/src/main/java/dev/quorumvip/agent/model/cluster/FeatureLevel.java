@@ -24,6 +24,7 @@ package dev.quorumvip.agent.model.cluster;
  *       Holders share the connections and neighbors of their virtual IPs.
  *       With a cluster secret, Raft accepts only TLS.
  *       Checks may be {@code listening} or {@code process} and have a {@code retryInterval}; timings include the detection.
+ *   <li>4: release 0.4.0.
  * </ul>
  *
  * @param value 1 or more
@@ -34,9 +35,10 @@ public record FeatureLevel(int value) implements Comparable<FeatureLevel> {
 
     public static final FeatureLevel SECOND = new FeatureLevel(2);
     public static final FeatureLevel THIRD = new FeatureLevel(3);
+    public static final FeatureLevel FOURTH = new FeatureLevel(4);
 
     /** The highest level that this program can read. */
-    public static final FeatureLevel NEWEST = THIRD;
+    public static final FeatureLevel NEWEST = FOURTH;
 
     public FeatureLevel {
         if (value < 1) {

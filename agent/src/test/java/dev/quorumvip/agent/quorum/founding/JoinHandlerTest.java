@@ -238,7 +238,7 @@ class JoinHandlerTest {
         assertThat(log.takeProposed()).isEmpty();
         Message.JoinReply reply = onlyReply();
         assertThat(reply.verdict()).isEqualTo(JoinVerdict.REFUSED);
-        assertThat(reply.detail()).contains("feature level 3", "supports only level 1", "Install");
+        assertThat(reply.detail()).contains("feature level " + FeatureLevel.NEWEST, "supports only level 1", "Install");
     }
 
     @Test
