@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Services that another load balancer serves move to quorum-vip, as docs/LOAD-BALANCER.md says. Sourced by bin/test-cluster.
+# Services that another load balancer serves move to quorum-vip, as docs/kubernetes/LOAD-BALANCER.md says. Sourced by bin/test-cluster.
 
 # As the guide says. All at once takes until the operators have been replaced.
 PROMISED_MIGRATION=2000
@@ -75,7 +75,7 @@ YAML
     migrate mail "$SUBNET.61"
     migrate "dns dns-tcp" "$SUBNET.62"
     stop_speaking
-    by_the_guide "$ROOT" docs/LOAD-BALANCER.md 'services.withoutClass=true'
+    by_the_guide "$ROOT" docs/kubernetes/LOAD-BALANCER.md 'services.withoutClass=true'
     wait_until 60 "wiki is served" answers "$SUBNET.63"
     watched_clients
     for service in "${ELSEWHERE[@]}"; do
@@ -88,7 +88,7 @@ YAML
 migrate() {
     local addresses
     addresses=$(addresses_of "$1")
-    by_the_guide "$ROOT" docs/LOAD-BALANCER.md 'kubectl annotate service web' "s/get service web/get service ${1%% *}/; s/service web/service $1/"
+    by_the_guide "$ROOT" docs/kubernetes/LOAD-BALANCER.md 'kubectl annotate service web' "s/get service web/get service ${1%% *}/; s/service web/service $1/"
     wait_until 30 "$1 has the addresses that it had" has_addresses "$1" "$addresses"
     wait_until 10 "$2 answers" answers "$2"
 }

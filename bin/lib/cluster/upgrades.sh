@@ -160,6 +160,6 @@ services_have_kept() {
 }
 
 upgrade_by_the_guide() {
-    by_the_guide "$ROOT" docs/UPGRADE.md 'helm upgrade quorum-vip' 's/^helm upgrade.*/& --set image.tag=/'
+    by_the_guide "$ROOT" docs/machines/UPGRADE.md 'helm upgrade quorum-vip' 's/^helm upgrade.*/& --set image.tag=/'
     rolled_out deployment/quorum-vip-operator
 }

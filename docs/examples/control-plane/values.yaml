@@ -1,4 +1,4 @@
-# Helm values for a cluster whose control-plane nodes already run agents as static Pods. See docs/CONTROL-PLANE.md.
+# Helm values for a cluster whose control-plane nodes already run agents as static Pods. See docs/kubernetes/CONTROL-PLANE.md.
 # image: {repository: registry.example/quorum-vip, tag: 0.4.0}      # if you use a registry
 agent:
   interface: eth0

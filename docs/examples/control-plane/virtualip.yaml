@@ -1,4 +1,4 @@
-# Adopts the API servers' existing virtual IP. Deleting this resource removes the address. See docs/CONTROL-PLANE.md.
+# Adopts the API servers' existing virtual IP. Deleting this resource removes the address. See docs/kubernetes/CONTROL-PLANE.md.
 apiVersion: quorumvip.io/v1alpha1
 kind: VirtualIP
 metadata: {name: control-plane}

@@ -37,7 +37,7 @@ class MonitoringTest {
         ConfigMap dashboard = Chart.render("metrics.dashboard.enabled=true").only(ConfigMap.class);
         assertThat(dashboard.getMetadata().getLabels()).containsEntry("grafana_dashboard", "1");
         String json = Objects.requireNonNull(dashboard.getData().get("quorum-vip.json"));
-        String operations = Files.readString(Path.of("../docs/MONITORING.md"));
+        String operations = Files.readString(Path.of("../docs/machines/MONITORING.md"));
         Set<String> used = new TreeSet<>(metrics(json));
         used.addAll(metrics(rules().toString()));
         assertThat(used)

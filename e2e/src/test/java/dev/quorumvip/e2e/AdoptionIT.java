@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * A control plane's own virtual IP, as docs/CONTROL-PLANE.md makes it: it is served before there is an API server, and
+ * A control plane's own virtual IP, as docs/kubernetes/CONTROL-PLANE.md makes it: it is served before there is an API server, and
  * operator and resource come later.
  */
 @SuppressWarnings("NullAway.Init") // the fields are set before each test

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Three servers of Consul on nodes of their own, and two machines with an agent and an application, for electors; as
- * docs/ELECTION.md prints it. One Consul for all tests of a class, and as a rule new electors for each.
+ * docs/machines/ELECTION.md prints it. One Consul for all tests of a class, and as a rule new electors for each.
  */
 @Tag("consul")
 @TestInstance(Lifecycle.PER_CLASS)

@@ -58,7 +58,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Shows the bugs of Ratis that {@code docs/RATIS.md} lists. Each test goes past the work-around and asserts the wrong
+ * Shows the bugs of Ratis that {@code docs/internals/RATIS.md} lists. Each test goes past the work-around and asserts the wrong
  * behaviour. So it fails with a Ratis that has the fix.
  */
 @Timeout(120)

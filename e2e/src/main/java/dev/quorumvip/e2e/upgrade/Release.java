@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param home its root directory
  */
 record Release(String name, Path home) {
-    /** What 0.1.0 logs when it exits while it replaces its Raft peer (docs/UPGRADE.md). */
+    /** What 0.1.0 logs when it exits while it replaces its Raft peer (docs/machines/UPGRADE.md). */
     private static final List<String> EXITS_OF_0_1_0 = List.of("cannot be begun", "Address already in use");
 
     Release {

@@ -301,7 +301,7 @@ final class Replacement {
         Instant since = staleSince.computeIfAbsent(node, unused -> Instant.now());
         boolean lasts = since.plus(CATCHING_UP).isBefore(Instant.now());
         if (lasts) {
-            report.say("SKIPPED: the readiness of %s, a spare with a stale log (docs/UPGRADE.md)", node);
+            report.say("SKIPPED: the readiness of %s, a spare with a stale log (docs/machines/UPGRADE.md)", node);
         }
         return lasts;
     }

@@ -21,7 +21,7 @@ import java.util.Optional;
 record Security(List<String> ofAgents, List<String> ofClients) {
     static final Security SECRET_ONLY = new Security(List.of(), List.of());
 
-    /** The commands of docs/SECURITY.md. {@code $0} is a directory, {@code $1} a name for the files, {@code $2} the role. */
+    /** The commands of docs/machines/SECURITY.md. {@code $0} is a directory, {@code $1} a name for the files, {@code $2} the role. */
     private static final String ISSUE = """
             set -e
             cd "$0"

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The blocks that docs/ELECTION.md and its example print for readers to copy. */
+/** The blocks that docs/machines/ELECTION.md and its example print for readers to copy. */
 public final class Snippet {
     private static final Path DOCS = Path.of(requireNonNull(System.getProperty("quorumvip.home")), "docs");
 
@@ -20,7 +20,7 @@ public final class Snippet {
         Pattern block =
                 Pattern.compile("<!-- snippet: " + Pattern.quote(name) + " -->\\n```[a-z]*\\n(.*?)```", Pattern.DOTALL);
         try {
-            Matcher matcher = block.matcher(Files.readString(DOCS.resolve("ELECTION.md"))
+            Matcher matcher = block.matcher(Files.readString(DOCS.resolve("machines/ELECTION.md"))
                     + Files.readString(DOCS.resolve("examples/consul/README.md")));
             if (!matcher.find()) {
                 throw new IllegalArgumentException("the docs have no snippet '" + name + "'");

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -32,18 +31,7 @@ class DocumentationTest {
         List<String> broken = new ArrayList<>();
         for (MarkdownPage page : MarkdownPage.all(CHECKOUT)) {
             for (String link : page.links()) {
-                String[] parts = link.split("#", 2);
-                Path target = parts[0].isEmpty()
-                        ? page.path()
-                        : Objects.requireNonNull(page.path().getParent())
-                                .resolve(parts[0])
-                                .normalize();
-                boolean leads = Files.exists(target)
-                        && (parts.length == 1
-                                || new MarkdownPage(target, Files.readString(target))
-                                        .anchors()
-                                        .contains(parts[1]));
-                if (!leads) {
+                if (!leads(page.path(), link)) {
                     broken.add(CHECKOUT.relativize(page.path()) + ": " + link);
                 }
             }
@@ -51,27 +39,55 @@ class DocumentationTest {
         assertThat(broken).isEmpty();
     }
 
+    /** Released programs print these links, or released charts contain them. */
+    @ParameterizedTest
+    @ValueSource(strings = {
+        "docs/CONFIGURE.md#choose-a-failover-profile",
+        "docs/CONTROL-PLANE.md#afterwards",
+        "docs/KUBERNETES.md#recover-from-a-lost-majority",
+        "docs/KUBERNETES.md#remove-or-replace-nodes",
+        "docs/LOAD-BALANCER.md#pods-that-leave-with-the-address",
+        "docs/LOAD-BALANCER.md#which-node-gets-the-traffic",
+        "docs/ROUTED-NETWORKS.md",
+        "docs/UPGRADE.md#notes-on-010",
+        "docs/adr/0019-the-virtualip-resource.md"
+    })
+    void aReleasedLinkStillLeadsSomewhere(String link) throws IOException {
+        assertThat(leads(CHECKOUT.resolve("README.md"), link)).isTrue();
+    }
+
+    @Test
+    void theIndexListsEveryPage() throws IOException {
+        Path docs = CHECKOUT.resolve("docs");
+        List<String> pages = MarkdownPage.all(CHECKOUT).stream()
+                .filter(page -> page.path().startsWith(docs))
+                .map(page -> docs.relativize(page.path()).toString())
+                .filter(page -> page.contains("/") && !page.matches("adr/\\d.*"))
+                .toList();
+        assertThat(MarkdownPage.read(docs.resolve("README.md")).links()).containsAll(pages);
+    }
+
     /** The README leads to the page, and there the heading to the answer: two clicks. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            Which ports do I open in the firewall?              | NETWORK#ports                                     | firewall-cmd
-            How do I reboot a machine without an outage?        | VIPS#maintenance                                  | node drain
-            Are two machines enough?                            | CLUSTER#a-machine-that-only-votes                 | --witness
-            How does it follow my application?                  | HEALTH-CHECKS#health-checks                       | --check
-            How do I run a script when the address comes?       | CONFIGURE#run-programs-when-a-vip-comes-or-goes   | hooks:
-            Why is the address nowhere?                         | TROUBLESHOOTING#it-is-nowhere                     | quorumvip status
-            Why did it move last night?                         | TROUBLESHOOTING#it-moved-last-night               | quorumvip events
-            A machine is gone for good: what now?               | TROUBLESHOOTING#a-machine-is-dead                 | members remove
-            How do I upgrade, and go back?                      | UPGRADE#upgrade-and-uninstall                     | apt install
-            What do I alert on?                                 | MONITORING#alerts                                 | quorumvip_quorum
+            Which ports do I open in the firewall?              | machines/NETWORK#ports                                     | firewall-cmd
+            How do I reboot a machine without an outage?        | machines/VIPS#maintenance                                  | node drain
+            Are two machines enough?                            | machines/CLUSTER#a-machine-that-only-votes                 | --witness
+            How does it follow my application?                  | machines/HEALTH-CHECKS#health-checks                       | --check
+            How do I run a script when the address comes?       | machines/CONFIGURE#run-programs-when-a-vip-comes-or-goes   | hooks:
+            Why is the address nowhere?                         | machines/TROUBLESHOOTING#it-is-nowhere                     | quorumvip status
+            Why did it move last night?                         | machines/TROUBLESHOOTING#it-moved-last-night               | quorumvip events
+            A machine is gone for good: what now?               | machines/TROUBLESHOOTING#a-machine-is-dead                 | members remove
+            How do I upgrade, and go back?                      | machines/UPGRADE#upgrade-and-uninstall                     | apt install
+            What do I alert on?                                 | machines/MONITORING#alerts                                 | quorumvip_quorum
             """)
     void anAdministratorsQuestionIsAnsweredTwoClicksAway(String question, String place, String answer)
             throws IOException {
         String[] parts = place.split("#", 2);
         Path page = CHECKOUT.resolve("docs").resolve(parts[0] + ".md");
-        assertThat(new MarkdownPage(page, Files.readString(CHECKOUT.resolve("README.md"))).links())
+        assertThat(MarkdownPage.read(CHECKOUT.resolve("README.md")).links())
                 .contains("docs/" + parts[0] + ".md");
-        assertThat(new MarkdownPage(page, Files.readString(page)).section(parts[1]))
+        assertThat(MarkdownPage.read(page).section(parts[1]))
                 .as(question)
                 .contains(answer);
     }
@@ -82,7 +98,7 @@ class DocumentationTest {
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> "| %s | `%s` | %s |".formatted((Object[]) line.split(" ", -1)))
                 .toList();
-        assertThat(Files.readAllLines(CHECKOUT.resolve("docs/UPGRADE.md"))).containsSequence(rows);
+        assertThat(Files.readAllLines(CHECKOUT.resolve("docs/machines/UPGRADE.md"))).containsSequence(rows);
     }
 
     @Test
@@ -102,16 +118,15 @@ class DocumentationTest {
 
     @Test
     void everySettingIsExplained() throws IOException {
-        String page = Files.readString(CHECKOUT.resolve("docs/CONFIGURE.md"));
+        String page = Files.readString(CHECKOUT.resolve("docs/machines/CONFIGURE.md"));
         assertThat(Arrays.stream(ConfigKey.values()).map(key -> "`" + key.yaml() + "`"))
                 .allSatisfy(setting -> assertThat(page).contains(setting));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"VIPS.md", "HEALTH-CHECKS.md"})
+    @ValueSource(strings = {"machines/VIPS.md", "machines/HEALTH-CHECKS.md"})
     void everyDefinitionIsAccepted(String page) throws IOException {
-        List<String> definitions = new MarkdownPage(
-                        Path.of(page), Files.readString(CHECKOUT.resolve("docs").resolve(page)))
+        List<String> definitions = MarkdownPage.read(CHECKOUT.resolve("docs").resolve(page))
                 .blocks().stream()
                         .filter(block -> block.lines().anyMatch(line -> line.matches("address(es)?: .*")))
                         .toList();
@@ -126,7 +141,7 @@ class DocumentationTest {
     /** They are written with "…" where something else stands in the log. */
     @Test
     void everyExplainedLogLineIsLogged() throws IOException {
-        String page = Files.readString(CHECKOUT.resolve("docs/TROUBLESHOOTING.md"));
+        String page = Files.readString(CHECKOUT.resolve("docs/machines/TROUBLESHOOTING.md"));
         String sources = sources();
         List<String> gone = page.substring(page.indexOf("## Log lines"))
                 .lines()
@@ -143,7 +158,7 @@ class DocumentationTest {
 
     /** With its package where that is said, as in {@code lease.VoterTable}. */
     @ParameterizedTest
-    @ValueSource(strings = {"ARCHITECTURE.md", "SIMULATION.md", "model/README.md"})
+    @ValueSource(strings = {"internals/ARCHITECTURE.md", "internals/SIMULATION.md", "model/README.md"})
     void everyClassIsWhereThePageSays(String page) throws IOException {
         List<String> classes = new ArrayList<>();
         for (String module : List.of("agent", "agent-api", "crds", "operator", "kube-testing", "e2e")) {
@@ -161,6 +176,13 @@ class DocumentationTest {
                 .filter(name -> classes.stream().noneMatch(each -> each.endsWith("." + name)))
                 .toList();
         assertThat(gone).isEmpty();
+    }
+
+    private static boolean leads(Path from, String link) throws IOException {
+        String[] parts = link.split("#", 2);
+        Path target = parts[0].isEmpty() ? from : from.resolveSibling(parts[0]).normalize();
+        return Files.exists(target)
+                && (parts.length == 1 || MarkdownPage.read(target).anchors().contains(parts[1]));
     }
 
     private static String sources() throws IOException {

@@ -27,6 +27,10 @@ record MarkdownPage(Path path, String text) {
     private static final Pattern COMMAND =
             Pattern.compile("(?:^|[\\s;&(/])quorumvip ([a-z][a-z|-]*(?: [^;&#)]*?)?)(?=$| \\| |[;&#)])");
 
+    static MarkdownPage read(Path file) throws IOException {
+        return new MarkdownPage(file.normalize(), Files.readString(file));
+    }
+
     /** All pages of a checkout that are for readers. */
     static List<MarkdownPage> all(Path checkout) throws IOException {
         List<MarkdownPage> pages = new ArrayList<>();
@@ -36,7 +40,7 @@ record MarkdownPage(Path path, String text) {
                 for (Path file : files.filter(each -> each.toString().endsWith(".md"))
                         .sorted()
                         .toList()) {
-                    pages.add(new MarkdownPage(file.normalize(), Files.readString(file)));
+                    pages.add(read(file));
                 }
             }
         }

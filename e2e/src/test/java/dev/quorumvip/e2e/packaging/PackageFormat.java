@@ -1,6 +1,6 @@
 package dev.quorumvip.e2e.packaging;
 
-/** What a user types on a machine that has the packages in the working directory; see docs/INSTALL.md and docs/UPGRADE.md. */
+/** What a user types on a machine that has the packages in the working directory; see docs/getting-started/INSTALL.md and docs/machines/UPGRADE.md. */
 enum PackageFormat {
     DEB(
             "apt install --yes ./quorumvip_*.deb",

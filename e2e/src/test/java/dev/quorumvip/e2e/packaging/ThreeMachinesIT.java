@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three machines with systemd, from the shipped packages to a virtual IP and on, by the commands of the README and docs/CLUSTER.md.
+ * Three machines with systemd, from the shipped packages to a virtual IP and on, by the commands of the README and docs/machines/CLUSTER.md.
  * They run Debian 12 and 13, freshly installed. The first has the .deb, the second the .tar.gz, and the third, which stands for
  * Fedora, the .rpm; {@code -Dpackages.format=DEB} gives all the same one. Where mmdebstrap cannot make the machines, they begin
  * with copies of this machine's files.
@@ -150,7 +150,7 @@ class ThreeMachinesIT {
                 .contains("inactive", "disabled");
     }
 
-    /** With the files that docs/CONFIGURE.md shows. */
+    /** With the files that docs/machines/CONFIGURE.md shows. */
     @Test
     @Order(2)
     void aReloadAddsAHookThatRestartsAServiceAndABadFileChangesNothing() throws Exception {
@@ -159,7 +159,7 @@ class ThreeMachinesIT {
         String before = machine.run(process);
         machine.run("printf '[Service]\\nType=oneshot\\nExecStart=touch /root/restarted\\n'"
                 + " > /etc/systemd/system/haproxy.service");
-        String page = Files.readString(Launcher.path().resolveSibling("../docs/CONFIGURE.md"));
+        String page = Files.readString(Launcher.path().resolveSibling("../docs/machines/CONFIGURE.md"));
         Pattern.compile("(?m)^ {4}# (/etc/.*)\n((?: {4}.*\n)+)")
                 .matcher(page.split("\n### Restart a service from a hook\n", -1)[1]
                         .split("\n## ", -1)[0])

@@ -26,7 +26,7 @@ final class Explanation {
             case UNREACHABLE -> unreachable(agents);
             case NO_QUORUM ->
                 "the agents cannot reach a majority of the voters. Start the missing nodes. If those nodes are"
-                        + " permanently lost, see 'Recover from a lost majority' in docs/KUBERNETES.md";
+                        + " permanently lost, see 'Recover from a lost majority' in docs/kubernetes/KUBERNETES.md";
             case SPLIT ->
                 "the agents do not all belong to the cluster that the operator manages: "
                         + agents.stream()

@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "manifest",
         description = "Generate the files for the virtual IP of a Kubernetes control plane, or the "
-                + "configuration of a BGP daemon. To set up a control plane, see docs/CONTROL-PLANE.md.",
+                + "configuration of a BGP daemon. To set up a control plane, see docs/kubernetes/CONTROL-PLANE.md.",
         subcommands = {
             ManifestCommand.StaticPod.class,
             ManifestCommand.DaemonSet.class,
@@ -115,7 +115,7 @@ public final class ManifestCommand implements Runnable {
                         "--peers",
                         "with kubeadm, list only the first machine here, and use --join on the other machines. "
                                 + "Otherwise the first machine waits for agents that cannot start before 'kubeadm join'. "
-                                + "See " + "docs/CONTROL-PLANE.md");
+                                + "See docs/kubernetes/CONTROL-PLANE.md");
             }
             warnWithoutTls(problems);
             return reader.ofMachine(machine).with("image", reader.image(image));

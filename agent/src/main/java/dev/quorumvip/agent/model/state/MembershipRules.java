@@ -100,7 +100,7 @@ final class MembershipRules {
                 : state.refuse(RefusalCause.STALE_RECONFIGURATION);
     }
 
-    /** One voter at a time, and only once the former change has settled: docs/PROTOCOL.md, "Why never two". */
+    /** One voter at a time, and only once the former change has settled: docs/internals/PROTOCOL.md, "Why never two". */
     static Applied changeVoters(ClusterState state, Command.ChangeVoters c) {
         VoterSet current = state.currentVoters();
         if (!current.version().equals(c.from())) {

@@ -3,7 +3,7 @@ package dev.quorumvip.agent.quorum.lease;
 import dev.quorumvip.agent.model.ClockSlew;
 import java.time.Duration;
 
-/** ρ: by how much the rates of two machines' clocks may differ if NTP does not adjust them (docs/PROTOCOL.md). */
+/** ρ: by how much the rates of two machines' clocks may differ if NTP does not adjust them (docs/internals/PROTOCOL.md). */
 public final class ClockRate {
     /**
      * One part in a thousand. A quartz is off by up to about 100 parts per million, and the kernel's calibration at

@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * </pre>
  *
  * The deadline counts from the <em>send</em> time, because a voter's promise begins no earlier than that
- * (docs/PROTOCOL.md, "Why never two").
+ * (docs/internals/PROTOCOL.md, "Why never two").
  */
 public final class SessionLease {
     private final SessionId session;

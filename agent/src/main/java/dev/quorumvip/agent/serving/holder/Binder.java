@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * Either all addresses of a VIP are bound, or none; only those that are added to a held VIP are bound one by one.
  *
  * <p>The clock is read before and directly after each call that adds or extends addresses. If the deadline has passed
- * in between, because the process was suspended, they are removed again (docs/PROTOCOL.md, "With the address lifetime
+ * in between, because the process was suspended, they are removed again (docs/internals/PROTOCOL.md, "With the address lifetime
  * alone"). VIPs with {@code onQuorumLoss: keep} that are already bound are left to {@link QuorumLossRetention}.
  */
 record Binder(

@@ -201,7 +201,7 @@ class AgentMetricsTest {
         metrics.renewalRefused("STALE_VOTER_SET");
         metrics.fenceLayer("timer", true);
         metrics.watchQueue("agent", () -> 0);
-        String documentation = Files.readString(Path.of("../docs/MONITORING.md"));
+        String documentation = Files.readString(Path.of("../docs/machines/MONITORING.md"));
         List<String> names = registry.scrape()
                 .lines()
                 .filter(line -> line.startsWith("# TYPE quorumvip_"))

@@ -3,7 +3,7 @@ package dev.quorumvip.e2e.bench.report;
 import java.time.LocalDate;
 import java.util.List;
 
-/** The results with what they were got on and with, ready for docs/PERFORMANCE.md. */
+/** The results with what they were got on and with, ready for docs/reference/PERFORMANCE.md. */
 public final class MarkdownReport {
     private MarkdownReport() {}
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** A Markdown table of summaries. Its columns are explained in docs/PERFORMANCE.md. */
+/** A Markdown table of summaries. Its columns are explained in docs/reference/PERFORMANCE.md. */
 public final class ResultTable {
     private final List<Summary> summaries;
     private final List<String> references;

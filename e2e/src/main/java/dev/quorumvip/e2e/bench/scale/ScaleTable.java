@@ -5,7 +5,7 @@ import dev.quorumvip.e2e.bench.scale.Measurement.Kill;
 import java.util.List;
 import java.util.Locale;
 
-/** A Markdown table, a line for each number of virtual IPs; docs/PERFORMANCE.md explains its columns. */
+/** A Markdown table, a line for each number of virtual IPs; docs/reference/PERFORMANCE.md explains its columns. */
 final class ScaleTable {
     private static final String HEAD = """
             | VIPs | on a node | added, ms | idle CPU, % | RSS, MB | killed with | last back, ms | of the leader | others' lost | with two | interrupted |
