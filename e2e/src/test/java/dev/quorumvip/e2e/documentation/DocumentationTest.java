@@ -41,17 +41,18 @@ class DocumentationTest {
 
     /** Released programs print these links, or released charts contain them. */
     @ParameterizedTest
-    @ValueSource(strings = {
-        "docs/CONFIGURE.md#choose-a-failover-profile",
-        "docs/CONTROL-PLANE.md#afterwards",
-        "docs/KUBERNETES.md#recover-from-a-lost-majority",
-        "docs/KUBERNETES.md#remove-or-replace-nodes",
-        "docs/LOAD-BALANCER.md#pods-that-leave-with-the-address",
-        "docs/LOAD-BALANCER.md#which-node-gets-the-traffic",
-        "docs/ROUTED-NETWORKS.md",
-        "docs/UPGRADE.md#notes-on-010",
-        "docs/adr/0019-the-virtualip-resource.md"
-    })
+    @ValueSource(
+            strings = {
+                "docs/CONFIGURE.md#choose-a-failover-profile",
+                "docs/CONTROL-PLANE.md#afterwards",
+                "docs/KUBERNETES.md#recover-from-a-lost-majority",
+                "docs/KUBERNETES.md#remove-or-replace-nodes",
+                "docs/LOAD-BALANCER.md#pods-that-leave-with-the-address",
+                "docs/LOAD-BALANCER.md#which-node-gets-the-traffic",
+                "docs/ROUTED-NETWORKS.md",
+                "docs/UPGRADE.md#notes-on-010",
+                "docs/adr/0019-the-virtualip-resource.md"
+            })
     void aReleasedLinkStillLeadsSomewhere(String link) throws IOException {
         assertThat(leads(CHECKOUT.resolve("README.md"), link)).isTrue();
     }
@@ -85,11 +86,8 @@ class DocumentationTest {
             throws IOException {
         String[] parts = place.split("#", 2);
         Path page = CHECKOUT.resolve("docs").resolve(parts[0] + ".md");
-        assertThat(MarkdownPage.read(CHECKOUT.resolve("README.md")).links())
-                .contains("docs/" + parts[0] + ".md");
-        assertThat(MarkdownPage.read(page).section(parts[1]))
-                .as(question)
-                .contains(answer);
+        assertThat(MarkdownPage.read(CHECKOUT.resolve("README.md")).links()).contains("docs/" + parts[0] + ".md");
+        assertThat(MarkdownPage.read(page).section(parts[1])).as(question).contains(answer);
     }
 
     @Test
@@ -98,7 +96,8 @@ class DocumentationTest {
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> "| %s | `%s` | %s |".formatted((Object[]) line.split(" ", -1)))
                 .toList();
-        assertThat(Files.readAllLines(CHECKOUT.resolve("docs/machines/UPGRADE.md"))).containsSequence(rows);
+        assertThat(Files.readAllLines(CHECKOUT.resolve("docs/machines/UPGRADE.md")))
+                .containsSequence(rows);
     }
 
     @Test
@@ -126,10 +125,9 @@ class DocumentationTest {
     @ParameterizedTest
     @ValueSource(strings = {"machines/VIPS.md", "machines/HEALTH-CHECKS.md"})
     void everyDefinitionIsAccepted(String page) throws IOException {
-        List<String> definitions = MarkdownPage.read(CHECKOUT.resolve("docs").resolve(page))
-                .blocks().stream()
-                        .filter(block -> block.lines().anyMatch(line -> line.matches("address(es)?: .*")))
-                        .toList();
+        List<String> definitions = MarkdownPage.read(CHECKOUT.resolve("docs").resolve(page)).blocks().stream()
+                .filter(block -> block.lines().anyMatch(line -> line.matches("address(es)?: .*")))
+                .toList();
         assertThat(definitions).isNotEmpty();
         for (String definition : definitions) {
             assertThat(DefinitionReader.read(new YAMLMapper().readTree(definition)))
