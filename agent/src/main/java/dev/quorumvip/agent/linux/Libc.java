@@ -41,6 +41,7 @@ public final class Libc {
     public static final int MSG_TRUNC = 0x20;
     public static final int MSG_DONTWAIT = 0x40;
 
+    public static final int O_NONBLOCK = 0x800;
     public static final int O_CLOEXEC = 0x80000;
     public static final int CLONE_NEWNET = 0x40000000;
     public static final int CLOCK_THREAD_CPUTIME_ID = 3;
@@ -83,6 +84,10 @@ public final class Libc {
     public static native long recv(int fd, byte[] buffer, long length, int flags);
 
     public static native int open(String path, int flags);
+
+    public static native int pipe2(int[] ends, int flags);
+
+    public static native long read(int fd, byte[] buffer, long length);
 
     public static native int close(int fd);
 

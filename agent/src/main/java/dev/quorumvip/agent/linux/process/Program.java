@@ -3,11 +3,8 @@ package dev.quorumvip.agent.linux.process;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.serving.ProgramRunner;
 import dev.quorumvip.agent.serving.ProgramRunner.Ended;
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +18,7 @@ import java.util.regex.Pattern;
  * path, a language and the given variables, so that it gets neither the agent's secrets nor its terminal.
  *
  * <p>At the timeout it is killed, together with its descendants. Processes that it leaves behind when it ends by itself
- * continue.
+ * continue, and their output is discarded.
  *
  * @param command the program's absolute path and its arguments, which are used without a shell
  * @param environment variables besides path and language
@@ -56,20 +53,19 @@ public record Program(List<String> command, Map<String, String> environment, Dur
      */
     public Ended run(MonotonicClock clock) throws IOException, InterruptedException {
         long begun = clock.nanos();
-        Process process = start();
-        try {
-            return end(process, clock, begun);
-        } catch (IOException e) {
-            throw new IOException("the program's output cannot be read: " + e.getMessage(), e);
-        } finally {
-            if (process.isAlive()) {
-                ProcessTree.kill(process.toHandle());
+        try (OutputPipe output = OutputPipe.open()) {
+            Process process = start(output);
+            try {
+                return end(process, output, clock, begun);
+            } finally {
+                if (process.isAlive()) {
+                    ProcessTree.kill(process.toHandle());
+                }
             }
         }
     }
 
-    private Ended end(Process process, MonotonicClock clock, long begun) throws IOException, InterruptedException {
-        Output output = new Output(process.getInputStream());
+    private Ended end(Process process, OutputPipe output, MonotonicClock clock, long begun) throws InterruptedException {
         boolean ended = false;
         long pause = FIRST_LOOK.toNanos();
         long left = timeout.toNanos();
@@ -91,9 +87,10 @@ public record Program(List<String> command, Map<String, String> environment, Dur
         return new Ended(status, said.isEmpty() ? how : how + ": " + said);
     }
 
-    private Process start() throws IOException {
+    private Process start(OutputPipe output) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command)
                 .directory(new File("/"))
+                .redirectOutput(output.file())
                 .redirectErrorStream(true)
                 .redirectInput(NOTHING);
         builder.environment().clear();
@@ -110,43 +107,5 @@ public record Program(List<String> command, Map<String, String> environment, Dur
         String message = String.valueOf(failure.getMessage());
         Matcher matcher = CAUSE.matcher(message);
         return OneLine.of(matcher.find() ? matcher.group(1) : message, 200);
-    }
-
-    /** The start of a program's output. The rest is read and dropped. */
-    private static final class Output {
-        private static final int LONGEST = 256;
-
-        /** Of UTF-8, for so many characters. */
-        private static final int MOST_BYTES = 4 * LONGEST;
-
-        /** Between two looks at the clock. */
-        private static final int MOST_AT_ONCE = 1 << 20;
-
-        private final InputStream in;
-        private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
-
-        Output(InputStream in) {
-            this.in = in;
-        }
-
-        /**
-         * Reads the available output without waiting, because processes that the program has left behind may keep the
-         * pipe open.
-         */
-        void drain() throws IOException {
-            byte[] part = new byte[8_192];
-            for (int taken = 0; taken < MOST_AT_ONCE && in.available() > 0; ) {
-                int read = in.read(part, 0, Math.min(in.available(), part.length));
-                if (read <= 0) {
-                    return;
-                }
-                kept.write(part, 0, Math.min(read, MOST_BYTES - kept.size()));
-                taken += read;
-            }
-        }
-
-        String text() {
-            return OneLine.of(kept.toString(StandardCharsets.UTF_8), LONGEST);
-        }
     }
 }

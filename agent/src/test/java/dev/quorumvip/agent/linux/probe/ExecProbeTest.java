@@ -112,6 +112,20 @@ class ExecProbeTest {
     }
 
     @Test
+    void backgroundProcessesMayWriteAfterTheProgramHasEnded(@TempDir Path directory) throws Exception {
+        ProbeResult result = shell(
+                "cd " + directory + "; (until [ -e go ]; do sleep 0.02; done;"
+                        + " echo out && echo err > /dev/stderr && head -c 1000000 /dev/zero && touch done) &"
+                        + " echo $!; exit 5",
+                LONG);
+
+        Files.createFile(directory.resolve("go"));
+
+        awaitEnd(Long.parseLong(result.reason().substring("exit status 5: ".length())));
+        assertThat(directory.resolve("done")).exists();
+    }
+
+    @Test
     void reportsWhyAProgramCannotBeStarted(@TempDir Path directory) throws Exception {
         assertThat(run(LONG, "/no/such/program"))
                 .satisfies(result -> assertThat(result.outcome()).isEqualTo(ProbeOutcome.FAILED))

@@ -1,0 +1,90 @@
+package dev.quorumvip.agent.linux.process;
+
+import dev.quorumvip.agent.linux.Errno;
+import dev.quorumvip.agent.linux.Libc;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Collects the start of a program's output, and discards the rest.
+ *
+ * <p>The JDK closes its own pipes when a program exits, so that SIGPIPE kills the program's background processes at their
+ * next write. This pipe stays readable for as long as any process can write to it.
+ */
+final class OutputPipe implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(OutputPipe.class);
+
+    private static final int LONGEST = 256;
+
+    /** Of UTF-8, for so many characters. */
+    private static final int MOST_BYTES = 4 * LONGEST;
+
+    /** Between two looks at the clock. */
+    private static final int MOST_AT_ONCE = 1 << 20;
+
+    private final int readEnd;
+    private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+
+    private OutputPipe(int readEnd) {
+        this.readEnd = readEnd;
+    }
+
+    static OutputPipe open() throws IOException {
+        int[] ends = new int[2];
+        if (Libc.pipe2(ends, Libc.O_CLOEXEC | Libc.O_NONBLOCK) < 0) {
+            throw new IOException("the program cannot be started: " + Errno.describe(Libc.errno()));
+        }
+        Libc.close(ends[1]);
+        return new OutputPipe(ends[0]);
+    }
+
+    /** Opening this file gives a new, blocking end of the pipe, for writing or for reading. */
+    File file() {
+        return new File("/proc/self/fd/" + readEnd);
+    }
+
+    /** Reads the available output without waiting. Returns whether more may come. */
+    boolean drain() {
+        byte[] part = new byte[8_192];
+        for (int taken = 0; taken < MOST_AT_ONCE; ) {
+            int read = (int) Libc.read(readEnd, part, part.length);
+            if (read <= 0) {
+                return read < 0;
+            }
+            kept.write(part, 0, Math.min(read, MOST_BYTES - kept.size()));
+            taken += read;
+        }
+        return true;
+    }
+
+    String text() {
+        return OneLine.of(kept.toString(StandardCharsets.UTF_8), LONGEST);
+    }
+
+    /** If background processes remain, a {@code cat} discards their output. It ends with them, also after the agent. */
+    @Override
+    public void close() {
+        try {
+            if (drain()) {
+                ProcessBuilder sink = new ProcessBuilder("cat")
+                        .directory(new File("/"))
+                        .redirectInput(file())
+                        .redirectOutput(Redirect.DISCARD)
+                        .redirectError(Redirect.DISCARD);
+                sink.environment().clear();
+                sink.start();
+            }
+        } catch (IOException e) {
+            LOG.atWarn()
+                    .addKeyValue("reason", e.getMessage())
+                    .log("a program's background processes will be killed if they write output: redirect it");
+        } finally {
+            Libc.close(readEnd);
+        }
+    }
+}
