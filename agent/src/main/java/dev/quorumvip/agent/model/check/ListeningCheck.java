@@ -14,12 +14,21 @@ public record ListeningCheck(
         String name, int port, Protocol protocol, Optional<InetAddress> address, CheckTiming timing)
         implements HealthCheck {
 
-    /** Whether a socket that is bound to this address counts. An IPv6 wildcard also accepts IPv4 by default. */
-    public boolean isServedBy(InetAddress bound) {
-        return address.map(wanted -> bound.equals(wanted)
-                        || (bound.isAnyLocalAddress()
-                                && (bound instanceof Inet6Address || !(wanted instanceof Inet6Address))))
-                .orElse(!bound.isLoopbackAddress());
+    /** Whether this socket counts. */
+    public boolean isServedBy(Listener socket) {
+        return address.map(socket::accepts).orElse(!socket.bound().isLoopbackAddress());
+    }
+
+    /**
+     * A socket that listens on the port.
+     *
+     * @param ipv6Only whether it has the option IPV6_V6ONLY, without which an IPv6 wildcard also accepts IPv4
+     */
+    public record Listener(InetAddress bound, boolean ipv6Only) {
+        boolean accepts(InetAddress wanted) {
+            boolean inFamily = wanted instanceof Inet6Address ? bound instanceof Inet6Address : !ipv6Only;
+            return bound.equals(wanted) || (bound.isAnyLocalAddress() && inFamily);
+        }
     }
 
     /** The protocols whose sockets can be checked. */

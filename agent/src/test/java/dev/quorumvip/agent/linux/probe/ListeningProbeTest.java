@@ -2,6 +2,10 @@ package dev.quorumvip.agent.linux.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import dev.quorumvip.agent.linux.Libc;
+import java.nio.ByteOrder;
+import java.nio.ByteBuffer;
 import dev.quorumvip.agent.model.check.CheckTiming;
 import dev.quorumvip.agent.model.check.ListeningCheck;
 import dev.quorumvip.agent.model.check.ListeningCheck.Protocol;
@@ -20,6 +24,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ListeningProbeTest {
     /** No other test binds it, so a port that is closed here stays closed. */
     private static final InetAddress OWN = InetAddress.ofLiteral("127.83.0.1");
+
+    private static final int IPPROTO_IPV6 = 41;
+    private static final int IPV6_V6ONLY = 26;
 
     private final CheckProbes probes = new CheckProbes(OWN, System::nanoTime);
 
@@ -61,6 +68,26 @@ class ListeningProbeTest {
         }
     }
 
+    /** With libc, because Java cannot set IPV6_V6ONLY. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anIpv6WildcardServesIpv4UnlessItIsIpv6Only(boolean ipv6Only) throws Exception {
+        int socket = Libc.socket(Libc.AF_INET6, Libc.SOCK_DGRAM | Libc.SOCK_CLOEXEC, 0);
+        try {
+            byte[] option = ByteBuffer.allocate(4).order(ByteOrder.nativeOrder()).putInt(ipv6Only ? 1 : 0).array();
+            assertThat(Libc.setsockopt(socket, IPPROTO_IPV6, IPV6_V6ONLY, option, 4)).isZero();
+            byte[] name = ByteBuffer.allocate(28).order(ByteOrder.nativeOrder()).putShort((short) Libc.AF_INET6).array();
+            assertThat(Libc.bind(socket, name, name.length)).isZero();
+            assertThat(Libc.getsockname(socket, name, new int[] {name.length})).isZero();
+            int port = ByteBuffer.wrap(name).getChar(2);
+
+            assertThat(run(port, Protocol.UDP, Optional.of(OWN)).passed()).isEqualTo(!ipv6Only);
+            assertThat(run(port, Protocol.UDP, Optional.of(InetAddress.ofLiteral("2001:db8::5"))).passed()).isTrue();
+        } finally {
+            Libc.close(socket);
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         ", 0.0.0.0, true",
@@ -76,7 +103,7 @@ class ListeningProbeTest {
     })
     void countsSocketsThatClientsReach(@Nullable String wanted, String bound, boolean counts) {
         assertThat(check(80, Protocol.TCP, Optional.ofNullable(wanted).map(InetAddress::ofLiteral))
-                        .isServedBy(InetAddress.ofLiteral(bound)))
+                        .isServedBy(new ListeningCheck.Listener(InetAddress.ofLiteral(bound), false)))
                 .isEqualTo(counts);
     }
 
