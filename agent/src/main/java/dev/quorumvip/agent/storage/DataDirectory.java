@@ -2,6 +2,7 @@ package dev.quorumvip.agent.storage;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.serving.hook.HookMemory;
 import dev.quorumvip.agent.storage.StorageException.What;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -190,6 +191,11 @@ public final class DataDirectory implements AutoCloseable {
             definitions = RecordSet.definitions(path);
         }
         return definitions;
+    }
+
+    /** Reads what the hooks were last told. Call it only once. */
+    public HookMemory hookMemory() {
+        return new HookRecord(RecordSet.hooks(path));
     }
 
     /** The node that ran in this directory before, if it belonged to a cluster and was given up. */

@@ -11,13 +11,18 @@ import java.util.stream.Stream;
 
 /**
  * Keeps the records of the node that used a data directory before, in a separate directory, so that users can look at
- * them. Two stay in place, because the next node needs them: that of bound addresses, and that of recoveries.
+ * them. Those of bound addresses, recoveries and hooks stay in place, because the next node needs them.
  */
 final class FormerNode {
     private static final String DIRECTORY = "former";
 
-    private static final Set<String> STAYS =
-            Set.of(DIRECTORY, DirectoryLock.FILE_NAME, RecordSet.SUCCESSION, RecordSet.BOUND, RecordSet.RECOVERY);
+    private static final Set<String> STAYS = Set.of(
+            DIRECTORY,
+            DirectoryLock.FILE_NAME,
+            RecordSet.SUCCESSION,
+            RecordSet.BOUND,
+            RecordSet.RECOVERY,
+            RecordSet.HOOKS);
 
     private FormerNode() {}
 

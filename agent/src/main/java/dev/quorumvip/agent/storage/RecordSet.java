@@ -19,6 +19,7 @@ record RecordSet(
     static final String BOUND = "bound";
     static final String SUCCESSION = "succession";
     static final String RECOVERY = "recovery";
+    static final String HOOKS = "hook-calls";
     private static final String DEFINITIONS = "definitions";
 
     private static final StoredCounter UNCOUNTED = new StoredCounter(0);
@@ -50,16 +51,24 @@ record RecordSet(
         return DurableRecord.open(directory, RECOVERY, 1, RecoveryRecord.class);
     }
 
-    /** It is only a copy, so a corrupt one is removed. */
     static DurableRecord<SavedDefinitions> definitions(Path directory) {
+        return openCopy(directory, DEFINITIONS, SavedDefinitions.class);
+    }
+
+    static DurableRecord<HookRecord.Content> hooks(Path directory) {
+        return openCopy(directory, HOOKS, HookRecord.Content.class);
+    }
+
+    /** It is only a copy, so a corrupt one is removed. */
+    private static <T> DurableRecord<T> openCopy(Path directory, String name, Class<T> type) {
         try {
-            return DurableRecord.open(directory, DEFINITIONS, 1, SavedDefinitions.class);
+            return DurableRecord.open(directory, name, 1, type);
         } catch (StorageException e) {
             if (e.what() != StorageException.What.CORRUPT) {
                 throw e;
             }
-            DurableRecord.delete(directory.resolve(DEFINITIONS));
-            return DurableRecord.open(directory, DEFINITIONS, 1, SavedDefinitions.class);
+            DurableRecord.delete(directory.resolve(name));
+            return DurableRecord.open(directory, name, 1, type);
         }
     }
 

@@ -191,7 +191,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     }
 
     void updateHooks() {
-        parts.hooks().look(abilities::isHeld, vip -> !usable || abilities.isUnable(vip), rules::of);
+        parts.hooks().look(abilities::isHeld, vip -> !usable || abilities.isUnable(vip));
     }
 
     /** A VIP's health on this node has changed. */
@@ -377,7 +377,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
 
     @Override
     public void bound(AssignedVip vip) {
-        parts.hooks().bound(vip.vip(), vip.grant());
+        parts.hooks().bound(vip);
         // The recorded outage must include the time that a provider takes.
         if (rules.of(vip.vip()).filter(d -> d.advertise() == Advertise.PROVIDER).isEmpty()) {
             takeovers.bound(vip);
@@ -389,7 +389,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
         takeovers.bound(vip);
         takeovers.announced(vip);
         connections.advertised(vip.grant());
-        parts.hooks().isHere(vip.vip(), rules.of(vip.vip()));
+        parts.hooks().isHere(vip.vip());
     }
 
     @Override
@@ -431,6 +431,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
 
     void defined(SortedMap<String, Defined> known, SortedMap<String, VipDefinition> all, long upTo) {
         rules.learn(known);
+        parts.hooks().defined(all);
         advertiser.defined(known.values().stream().map(Defined::definition).toList(), all);
         definitions = known;
         reportAdvertising();

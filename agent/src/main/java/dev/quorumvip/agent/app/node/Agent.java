@@ -59,6 +59,7 @@ import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.fence.PortFilter;
 import dev.quorumvip.agent.serving.fence.SourceNat;
 import dev.quorumvip.agent.serving.holder.StaleAddresses;
+import dev.quorumvip.agent.serving.hook.HookMemory;
 import dev.quorumvip.agent.serving.hook.HookRunner;
 import dev.quorumvip.agent.serving.hook.HookWatch;
 import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
@@ -158,15 +159,19 @@ public final class Agent implements AutoCloseable {
      */
     public synchronized void start() throws AgentStartException {
         try {
-            // Closed last, because the user's programs may take long. The VIPs are given back before.
-            HookRunner programs =
-                    closing(new HookRunner(live.hooks(), clock, HOOKS_AT_END, Program.runner(clock), findings));
-            HookWatch hooks = new HookWatch(config.nodeName(), live.hooks().keySet(), programs::tell);
             ClusterAddress address = config.bindCluster();
             PcapFramePorts frames = new PcapFramePorts();
             OwnAddress own = new OwnAddress(address.ip(), frames);
             DataDirectory data = closing(NodeDirectory.open(
                     config, MachineMarks.ofThisMachine(address.ip()), own::otherOwner, random, wallClock));
+            // Closed late, because the user's programs may take long. The VIPs are given back before.
+            HookMemory memory = data.hookMemory();
+            HookRunner programs =
+                    closing(new HookRunner(live.hooks(), clock, HOOKS_AT_END, Program.runner(clock), memory, findings));
+            HookWatch hooks = new HookWatch(config.nodeName(), live.hooks().keySet(), memory::recall, programs::tell);
+            if (data.membership().value().isEmpty()) {
+                hooks.defined(config.foundingVips());
+            }
             NodeId self = data.identity().id();
             LOG.atInfo()
                     .addKeyValue("node", self)

@@ -1,11 +1,11 @@
 package dev.quorumvip.agent.linux.netlink;
 
+import dev.quorumvip.agent.linux.Libc;
+import dev.quorumvip.agent.model.check.ListeningCheck.Listener;
+import dev.quorumvip.agent.model.check.ListeningCheck.Protocol;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.protocol.PacketReader;
-import dev.quorumvip.agent.model.check.ListeningCheck.Listener;
 import java.util.ArrayList;
-import dev.quorumvip.agent.linux.Libc;
-import dev.quorumvip.agent.model.check.ListeningCheck.Protocol;
 import java.util.List;
 
 /**
@@ -28,7 +28,8 @@ public final class ListeningSockets {
                     : DiagSocket.find(channel, WHAT, Libc.IPPROTO_UDP, DiagSocket.TCP_CLOSE, port, 0);
             List<Listener> listeners = new ArrayList<>();
             for (DiagSocket socket : found) {
-                PacketReader only = NetlinkMessage.attributes(socket.attributes()).get(INET_DIAG_SKV6ONLY);
+                PacketReader only =
+                        NetlinkMessage.attributes(socket.attributes()).get(INET_DIAG_SKV6ONLY);
                 listeners.add(new Listener(socket.id().connection().local(), only != null && only.u8("v6only") != 0));
             }
             return listeners;

@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.linux.probe;
 
-import dev.quorumvip.agent.model.check.ListeningCheck.Listener;
 import dev.quorumvip.agent.linux.netlink.ListeningSockets;
 import dev.quorumvip.agent.model.check.ListeningCheck;
+import dev.quorumvip.agent.model.check.ListeningCheck.Listener;
 import dev.quorumvip.api.IpText;
 import java.io.IOException;
 import java.util.List;
@@ -28,6 +28,7 @@ record ListeningAttempt(ListeningCheck check) implements NetworkProbe.Attempt {
     }
 
     private static String text(Listener socket) {
-        return IpText.of(socket.bound()) + (socket.ipv6Only() && socket.bound().isAnyLocalAddress() ? " (IPv6 only)" : "");
+        return IpText.of(socket.bound())
+                + (socket.ipv6Only() && socket.bound().isAnyLocalAddress() ? " (IPv6 only)" : "");
     }
 }

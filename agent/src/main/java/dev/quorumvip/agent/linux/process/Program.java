@@ -65,7 +65,8 @@ public record Program(List<String> command, Map<String, String> environment, Dur
         }
     }
 
-    private Ended end(Process process, OutputPipe output, MonotonicClock clock, long begun) throws InterruptedException {
+    private Ended end(Process process, OutputPipe output, MonotonicClock clock, long begun)
+            throws InterruptedException {
         boolean ended = false;
         long pause = FIRST_LOOK.toNanos();
         long left = timeout.toNanos();

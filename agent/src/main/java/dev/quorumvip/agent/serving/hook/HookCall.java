@@ -25,8 +25,15 @@ public record HookCall(
         this(vip, state, priority, addresses, Optional.empty());
     }
 
-    HookCall in(HookState other) {
-        return new HookCall(vip, other, priority, addresses);
+    HookCall with(List<VipAddress> others) {
+        return new HookCall(vip, state, priority, others, grant);
+    }
+
+    /** Whether programs that have run for the earlier call must run again. */
+    boolean isChangeFrom(HookCall earlier) {
+        return state != earlier.state
+                || !grant.equals(earlier.grant)
+                || (state == HookState.MASTER && !addresses.equals(earlier.addresses));
     }
 
     /** What keepalived appends to the command of its {@code notify}. */

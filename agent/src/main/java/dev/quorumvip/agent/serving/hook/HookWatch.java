@@ -1,8 +1,9 @@
 package dev.quorumvip.agent.serving.hook;
 
-import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,50 +13,66 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Tracks the state of each virtual IP with a hook on this machine, and reports changes.
+ * Tracks the state, addresses and priority of each virtual IP with a hook on this machine, and reports changes.
  *
  * <ul>
  *   <li>At the agent's start the state is {@code BACKUP}. It is reported, because the end of the former run may not
  *       have been.
- *   <li>After a virtual IP was announced, it is {@code MASTER}. That is reported again for each new grant.
+ *   <li>After a virtual IP was announced, it is {@code MASTER}, with the addresses and the grant of its assignment.
  *   <li>When the virtual IP was missing at two renewals in a row, it is {@code BACKUP} or {@code FAULT}. After the first
  *       one, the reason may not be known yet.
+ *   <li>After a virtual IP was deleted, its last addresses and priority still apply.
  *   <li>After {@link #stop} it is {@code STOP}, and nothing more is reported.
  * </ul>
  */
 public final class HookWatch {
     private final String nodeName;
     private Set<String> vips;
+    private final Function<String, Optional<HookCall>> remembered;
     private final Consumer<HookCall> told;
     private final Map<String, HookCall> last = new HashMap<>();
     private final Map<String, HookState> found = new HashMap<>();
-    private final Map<String, GrantNumber> grants = new HashMap<>();
+    private final Map<String, AssignedVip> assignments = new HashMap<>();
+    private Map<String, VipDefinition> definitions = Map.of();
+    private Function<String, HookState> states = vip -> HookState.BACKUP;
     private boolean stopped;
 
     /**
      * @param nodeName this node's name, under which definitions have its priority
      * @param vips the virtual IPs that have a hook
+     * @param remembered as {@link HookMemory#recall}
      * @param told is given each change and must not wait
      */
-    public HookWatch(String nodeName, Set<String> vips, Consumer<HookCall> told) {
+    public HookWatch(
+            String nodeName,
+            Set<String> vips,
+            Function<String, Optional<HookCall>> remembered,
+            Consumer<HookCall> told) {
         this.nodeName = nodeName;
         this.vips = Set.copyOf(vips);
+        this.remembered = remembered;
         this.told = told;
     }
 
     /** For an agent without hooks. */
     public static HookWatch none() {
-        return new HookWatch("", Set.of(), call -> {});
+        return new HookWatch("", Set.of(), vip -> Optional.empty(), call -> {});
     }
 
     /** The agent has started and holds no virtual IP yet. */
     public void start() {
-        vips.forEach(vip -> tell(new HookCall(vip, HookState.BACKUP, VipDefinition.DEFAULT_PRIORITY, List.of())));
+        vips.forEach(vip -> report(vip, HookState.BACKUP));
     }
 
-    /** The virtual IP was bound under this grant. Call it before the state becomes {@code MASTER}. */
-    public void bound(String vip, GrantNumber grant) {
-        grants.put(vip, grant);
+    /** The definitions of all virtual IPs have changed. */
+    public void defined(Map<String, VipDefinition> all) {
+        definitions = all;
+        assignments.keySet().removeIf(vip -> !all.containsKey(vip) && states.apply(vip) != HookState.MASTER);
+    }
+
+    /** The virtual IP was bound, or has changed in place. Call it before the state becomes {@code MASTER}. */
+    public void bound(AssignedVip vip) {
+        assignments.put(vip.vip(), vip);
     }
 
     /** The virtual IPs that have a hook. */
@@ -63,59 +80,63 @@ public final class HookWatch {
         return vips;
     }
 
-    /** Replaces the virtual IPs that have a hook. {@link #look} then reports the current state of the added ones. */
+    /** Replaces the virtual IPs that have a hook, and reports the state of former and new ones again. */
     public void use(Set<String> reloaded) {
+        Set<String> all = new HashSet<>(vips);
+        all.addAll(reloaded);
         vips = Set.copyOf(reloaded);
-        last.keySet().retainAll(vips);
-        found.keySet().retainAll(vips);
+        if (!stopped) {
+            all.forEach(vip -> tell(call(vip, states.apply(vip))));
+        }
     }
 
-    /** This machine has the virtual IP on an interface now. */
-    public void isHere(String vip, Optional<VipDefinition> definition) {
-        if (!stopped && vips.contains(vip)) {
+    /** This machine has the virtual IP on an interface now. If its definition is late, the next look reports that. */
+    public void isHere(String vip) {
+        if (vips.contains(vip) && definitions.containsKey(vip)) {
             found.put(vip, HookState.MASTER);
-            come(vip, HookState.MASTER, definition);
+            report(vip, HookState.MASTER);
         }
     }
 
     /**
-     * Checks the state of each virtual IP that has a hook.
+     * Checks the state of each virtual IP that has a hook. The predicates are kept for a reload.
      *
      * @param held whether this machine has it on an interface
      * @param unable whether this machine cannot have it
-     * @param definitions the definitions that are known here
      */
-    public void look(
-            Predicate<String> held, Predicate<String> unable, Function<String, Optional<VipDefinition>> definitions) {
-        if (stopped) {
-            return;
-        }
+    public void look(Predicate<String> held, Predicate<String> unable) {
+        states = vip -> held.test(vip) ? HookState.MASTER : unable.test(vip) ? HookState.FAULT : HookState.BACKUP;
         for (String vip : vips) {
-            HookState away = unable.test(vip) ? HookState.FAULT : HookState.BACKUP;
-            HookState now = held.test(vip) ? HookState.MASTER : away;
+            HookState now = states.apply(vip);
             if (found.put(vip, now) == now || now == HookState.MASTER) {
-                come(vip, now, definitions.apply(vip));
+                report(vip, now);
             }
-        }
-    }
-
-    private void come(String vip, HookState now, Optional<VipDefinition> definition) {
-        HookCall before = last.get(vip);
-        Optional<GrantNumber> grant = now == HookState.MASTER ? Optional.ofNullable(grants.get(vip)) : Optional.empty();
-        if (before == null || before.state() != now || !before.grant().equals(grant)) {
-            tell(new HookCall(
-                    vip,
-                    now,
-                    definition.map(is -> is.priorityOf(nodeName)).orElse(VipDefinition.DEFAULT_PRIORITY),
-                    definition.map(VipDefinition::addresses).orElse(List.of()),
-                    grant));
         }
     }
 
     /** The agent is stopping and holds no virtual IP any more. */
     public void stop() {
+        vips.forEach(vip -> report(vip, HookState.STOP));
         stopped = true;
-        List.copyOf(last.values()).forEach(call -> tell(call.in(HookState.STOP)));
+    }
+
+    private void report(String vip, HookState now) {
+        HookCall call = call(vip, now);
+        if (!stopped && !call.equals(last.get(vip))) {
+            tell(call);
+        }
+    }
+
+    private HookCall call(String vip, HookState now) {
+        HookCall known = Optional.ofNullable(definitions.get(vip))
+                .map(defined -> new HookCall(vip, now, defined.priorityOf(nodeName), defined.addresses()))
+                .or(() -> Optional.ofNullable(last.get(vip)))
+                .or(() -> remembered.apply(vip))
+                .orElseGet(() -> new HookCall(vip, now, VipDefinition.DEFAULT_PRIORITY, List.of()));
+        AssignedVip assigned = now == HookState.MASTER ? assignments.get(vip) : null;
+        return assigned == null
+                ? new HookCall(vip, now, known.priority(), known.addresses())
+                : new HookCall(vip, now, known.priority(), assigned.addresses(), Optional.of(assigned.grant()));
     }
 
     private void tell(HookCall call) {

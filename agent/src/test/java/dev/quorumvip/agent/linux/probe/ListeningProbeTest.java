@@ -2,10 +2,7 @@ package dev.quorumvip.agent.linux.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import dev.quorumvip.agent.linux.Libc;
-import java.nio.ByteOrder;
-import java.nio.ByteBuffer;
 import dev.quorumvip.agent.model.check.CheckTiming;
 import dev.quorumvip.agent.model.check.ListeningCheck;
 import dev.quorumvip.agent.model.check.ListeningCheck.Protocol;
@@ -14,12 +11,15 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ListeningProbeTest {
     /** No other test binds it, so a port that is closed here stays closed. */
@@ -74,15 +74,24 @@ class ListeningProbeTest {
     void anIpv6WildcardServesIpv4UnlessItIsIpv6Only(boolean ipv6Only) throws Exception {
         int socket = Libc.socket(Libc.AF_INET6, Libc.SOCK_DGRAM | Libc.SOCK_CLOEXEC, 0);
         try {
-            byte[] option = ByteBuffer.allocate(4).order(ByteOrder.nativeOrder()).putInt(ipv6Only ? 1 : 0).array();
-            assertThat(Libc.setsockopt(socket, IPPROTO_IPV6, IPV6_V6ONLY, option, 4)).isZero();
-            byte[] name = ByteBuffer.allocate(28).order(ByteOrder.nativeOrder()).putShort((short) Libc.AF_INET6).array();
+            byte[] option = ByteBuffer.allocate(4)
+                    .order(ByteOrder.nativeOrder())
+                    .putInt(ipv6Only ? 1 : 0)
+                    .array();
+            assertThat(Libc.setsockopt(socket, IPPROTO_IPV6, IPV6_V6ONLY, option, 4))
+                    .isZero();
+            byte[] name = ByteBuffer.allocate(28)
+                    .order(ByteOrder.nativeOrder())
+                    .putShort((short) Libc.AF_INET6)
+                    .array();
             assertThat(Libc.bind(socket, name, name.length)).isZero();
             assertThat(Libc.getsockname(socket, name, new int[] {name.length})).isZero();
             int port = ByteBuffer.wrap(name).getChar(2);
 
             assertThat(run(port, Protocol.UDP, Optional.of(OWN)).passed()).isEqualTo(!ipv6Only);
-            assertThat(run(port, Protocol.UDP, Optional.of(InetAddress.ofLiteral("2001:db8::5"))).passed()).isTrue();
+            assertThat(run(port, Protocol.UDP, Optional.of(InetAddress.ofLiteral("2001:db8::5")))
+                            .passed())
+                    .isTrue();
         } finally {
             Libc.close(socket);
         }

@@ -1,0 +1,17 @@
+package dev.quorumvip.agent.serving.hook;
+
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps what the {@code BACKUP} call at the next start needs to undo earlier work. The cluster may be unreachable then, or the
+ * virtual IP deleted. Any thread may call it.
+ */
+public interface HookMemory {
+    /** The {@code BACKUP} call with the stored values; empty if there are none. */
+    Optional<HookCall> recall(String vip);
+
+    /** Stores the values durably, if they have changed. A failure is only logged. */
+    void remember(String vip, int priority, List<VipAddress> addresses);
+}
