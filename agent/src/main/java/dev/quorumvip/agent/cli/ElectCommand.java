@@ -33,8 +33,9 @@ import picocli.CommandLine.Spec;
                     + "variables, vip-manager's configuration file. "
                     + "The variables are CONSUL_HTTP_ADDR, CONSUL_HTTP_TOKEN, "
                     + "CONSUL_HTTP_TOKEN_FILE, CONSUL_HTTP_SSL, CONSUL_HTTP_SSL_VERIFY, CONSUL_CACERT, "
-                    + "CONSUL_CAPATH, CONSUL_CLIENT_CERT, CONSUL_CLIENT_KEY, CONSUL_TLS_SERVER_NAME and "
-                    + "CONSUL_NAMESPACE. Durations use Go syntax, such as 10s, 1m30s or 500ms."
+                    + "CONSUL_CAPATH, CONSUL_CLIENT_CERT, CONSUL_CLIENT_KEY, CONSUL_TLS_SERVER_NAME, "
+                    + "CONSUL_HTTP_AUTH, CONSUL_NAMESPACE and CONSUL_PARTITION. "
+                    + "Durations use Go syntax, such as 10s, 1m30s or 500ms."
         },
         modelTransformer = ElectCommand.ElectOptions.class,
         mixinStandardHelpOptions = true,
