@@ -26,6 +26,8 @@ agent:
   kernelFence: auto
   # The maximum number of voters. Must be odd. Agents that do not vote can still hold virtual IPs.
   maxVoters: 5
+  # Whether a stopping agent counts as drained. The cluster then cannot start without the node that stopped last.
+  drainOnStop: false
   zoneLabel: topology.kubernetes.io/zone
   allowExecChecks: false
   # Whether the agent can see the node's processes. Required for process health checks.

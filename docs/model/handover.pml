@@ -1,6 +1,7 @@
 /*
  * Agents that stop: quorum.membership.Departure, and the voter changes that the leader makes for them. Any agents may be
- * told to stop at any time. As long as one is not, the agents that still run must have a majority of the voters.
+ * told to stop at any time. The voters must be no fewer than at first unless a drained agent was told to. And if only drained
+ * agents were, and not all, those that still run must have a majority of the voters.
  *
  * No machine fails and no time limit ends here. The Raft group, which follows the voters, is left out. That each change
  * is safe for the leases is shown by lease.pml.
@@ -11,6 +12,9 @@
 #endif
 #ifndef FIRST_VOTERS
 #define FIRST_VOTERS MEMBERS
+#endif
+#ifndef DRAINED
+#define DRAINED MEMBERS   /* all, as with drain-on-stop */
 #endif
 #ifndef CLAIM_NO_VOTE_MOVES
 #define CLAIM_NO_VOTE_MOVES false
@@ -29,7 +33,7 @@ byte said_stays[NODES];   /* who has answered a stopping agent that it stays; th
 #ifdef BREAK_EXIT_WITH_VOTE                   /* as before 0.3.0 */
 #define may_exit(n) true
 #else
-#define may_exit(n) (!member(voters, n) || majority(said_stays[n], voters))
+#define may_exit(n) (!member(DRAINED, n) || !member(voters, n) || majority(said_stays[n], voters))
 #endif
 
 #ifdef BREAK_EXIT_WITHOUT_ASKING              /* an agent counts on all others that are still there */
@@ -44,12 +48,23 @@ byte said_stays[NODES];   /* who has answered a stopping agent that it stays; th
 #define live alive
 #endif
 
+#ifdef BREAK_STOP_COUNTS_AS_DRAIN             /* as in 0.3.0 */
+#define may_shrink true
+#else
+#define may_shrink (size(voters) % 2 == 0 || (DRAINED & alive & ~staying & voters) != 0)
+#endif
+
+#define stopped (MEMBERS & ~staying)
+#define quorum_is_owed (staying != 0 && (stopped & ~DRAINED) == 0)
+#define too_few_voters (size(voters) < size(FIRST_VOTERS) && (stopped & DRAINED) == 0)
+
 inline quorum_is_left() {
     if
-    :: staying != 0 && !majority(alive, voters) -> printf("      NO QUORUM IS LEFT\n")
+    :: quorum_is_owed && !majority(alive, voters) -> printf("      NO QUORUM IS LEFT\n")
+    :: too_few_voters -> printf("      A STOP HAS MADE THE VOTERS FEWER\n")
     :: else
     fi;
-    assert(staying == 0 || majority(alive, voters))
+    assert((!quorum_is_owed || majority(alive, voters)) && !too_few_voters)
 }
 
 /* A change takes longer than a datagram, so every agent has heard by then which others are stopping. */
@@ -86,7 +101,7 @@ proctype Agent(byte n) {
             alive = alive & ~bit(n); said_stays[n] = 0; printf("%d     exits\n", n); quorum_is_left() }
     :: d_step { one_waits && member(staying, n) && !member(voters, n) && majority(live, voters | bit(n)) ->
             change_to(voters | bit(n)) }
-    :: d_step { one_waits && !member(staying, n) && member(voters, n) && majority(live, voters & ~bit(n)) ->
+    :: d_step { one_waits && may_shrink && !member(staying, n) && member(voters, n) && majority(live, voters & ~bit(n)) ->
             change_to(voters & ~bit(n)) }
     od
 }

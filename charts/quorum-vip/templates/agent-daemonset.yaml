@@ -123,6 +123,10 @@ spec:
               value: "true"
             - name: QUORUMVIP_MAX_VOTERS
               value: {{ .Values.agent.maxVoters | quote }}
+            {{- if .Values.agent.drainOnStop }}
+            - name: QUORUMVIP_DRAIN_ON_STOP
+              value: "true"
+            {{- end }}
             - name: QUORUMVIP_ZONE_LABEL
               value: {{ .Values.agent.zoneLabel | quote }}
             - name: QUORUMVIP_FAILOVER_PROFILE

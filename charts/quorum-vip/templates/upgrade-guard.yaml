@@ -25,13 +25,20 @@ of the others at the same time, so the quorum could be lost for good. Without a 
 {{- /* Published by the operator while there is a quorum. Without it, any agent may be a voter. */}}
 {{- $roster := dig "data" dict (lookup "v1" "ConfigMap" $namespace "quorum-vip-cluster") }}
 {{- $voters := splitList "," (get $roster "voters") | compact }}
+{{- $drained := splitList "," (get $roster "drained") }}
 {{- $lost := 0 }}
+{{- $undrained := 0 }}
 {{- range $leaving }}
 {{- if has . $voters }}
 {{- $lost = add1 $lost }}
+{{- if not (has . $drained) }}
+{{- $undrained = add1 $undrained }}
 {{- end }}
 {{- end }}
-{{- if and $leaving (or (ge (mul 2 $lost) (len $voters)) (get $roster "votersChanging")) }}
+{{- end }}
+{{- /* Drained voters give up their votes when they stop, if another voter stays. */}}
+{{- $handOver := and (eq $undrained 0) (lt $lost (len $voters)) }}
+{{- if and $leaving (or (and (ge (mul 2 $lost) (len $voters)) (not $handOver)) (get $roster "votersChanging")) }}
 {{- $nodes := join " " $leaving }}
 {{- $lines := list (printf "this upgrade would stop the agents on %s at once, and could lose the quorum (voters: %s). Nothing was changed. To upgrade safely, follow these steps:" (join ", " $leaving) (join ", " $voters | default "unknown")) }}
 {{- if not $voters }}
@@ -41,8 +48,8 @@ of the others at the same time, so the quorum could be lost for good. Without a 
 {{- $lines = append $lines "- No agent would stay. First upgrade with values that select both the old and the new nodes." }}
 {{- end }}
 {{- $lines = append $lines (printf "- kubectl annotate --overwrite node %s quorumvip.io/drain=always" $nodes) }}
-{{- $lines = append $lines "- Repeat this upgrade. The upgrade is refused until other nodes have become voters, which takes a few seconds." }}
-{{- $lines = append $lines (printf "- kubectl annotate node %s quorumvip.io/drain-" $nodes) }}
+{{- $lines = append $lines "- Repeat this upgrade. The upgrade is refused until the agents on these nodes are drained, which takes a few seconds." }}
+{{- $lines = append $lines (printf "- When these agents have stopped: kubectl annotate node %s quorumvip.io/drain-" $nodes) }}
 {{- $lines = append $lines "To skip this check: --set agent.allowRemovingVoters=true" }}
 {{- fail (join "\n" $lines) }}
 {{- end }}

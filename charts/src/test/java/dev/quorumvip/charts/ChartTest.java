@@ -42,7 +42,12 @@ class ChartTest {
         return Stream.of(
                 List.of(),
                 List.of("fullnameOverride=other", "image.digest=sha256:" + "0".repeat(64)),
-                List.of("agent.ipv6=true", "agent.interface=bond0.7", "agent.maxUnavailable=10%", "agent.maxVoters=3"),
+                List.of(
+                        "agent.ipv6=true",
+                        "agent.interface=bond0.7",
+                        "agent.maxUnavailable=10%",
+                        "agent.maxVoters=3",
+                        "agent.drainOnStop=true"),
                 List.of("operator.replicas=1", "operator.hostNetwork=true", "operator.serviceAccount.name=mine"),
                 List.of("clusterSecret.existingSecret=mine", "networkPolicy.enabled=true"),
                 List.of("services=null", "agent.seLinuxOptions=null"),

@@ -7,6 +7,8 @@ import com.marcnuri.helm.UpgradeCommand;
 import dev.quorumvip.kubetesting.ApiServerExtension;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -52,11 +54,14 @@ class UpgradeGuardIT {
         assertThat(outcome.exitCode()).as(outcome.output()).isZero();
     }
 
+    /** An asterisk marks a drained voter. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', nullValues = "-", textBlock = """
             n1,n2,n3 | agent.logLevel=debug                                       | -
             n1,n2,n3 | agent.nodeSelector.host=n1                                 | node n2 n3 quorumvip.io/drain=always
             n1       | agent.nodeSelector.host=n1                                 | -
+            n1,n2*,n3  | agent.nodeSelector.host=n1                               | node n2 n3 quorumvip.io/drain=always
+            n1,n2*,n3* | agent.nodeSelector.host=n1                               | -
             n1       | agent.nodeSelector.host=n9                                 | No agent would stay
             ''       | agent.nodeSelector.host=n1                                 | First upgrade without this change
             n1,n2,n3 | agent.nodeSelector.host=n1 agent.allowRemovingVoters=true  | -
@@ -71,7 +76,14 @@ class UpgradeGuardIT {
                         .withName("quorum-vip-cluster")
                         .withNamespace("default")
                         .endMetadata()
-                        .withData(Map.of("voters", voters))
+                        .withData(Map.of(
+                                "voters",
+                                voters.replace("*", ""),
+                                "drained",
+                                Stream.of(voters.split(","))
+                                        .filter(name -> name.endsWith("*"))
+                                        .map(name -> name.replace("*", ""))
+                                        .collect(Collectors.joining(","))))
                         .build())
                 .serverSideApply();
         UpgradeCommand upgrade = Chart.helm()

@@ -78,7 +78,7 @@ class KubernetesQuorumIT extends KubernetesFixture {
     }
 
     @Test
-    void helmRefusesToNarrowTheAgentsToOneNodeUntilTheVotesHaveMoved() throws IOException {
+    void helmRefusesToNarrowTheAgentsToOneNodeUntilTheOthersAreDrained() throws IOException {
         Path kubeconfig = kubernetes.relayedKubeconfig();
         Helm chart =
                 new Helm(Launcher.path().resolveSibling("../charts/quorum-vip").normalize());
@@ -98,13 +98,14 @@ class KubernetesQuorumIT extends KubernetesFixture {
         String advice = "annotate --overwrite node n2 n3 quorumvip.io/drain=always";
         assertThatThrownBy(narrow::run).hasMessageContaining("kubectl " + advice);
         kubernetes.kubectl().run(advice.split(" "));
-        awaitTrue("n1 alone votes", SOON, () -> {
+        awaitTrue("n2 and n3 are drained", SOON, () -> {
             Map<String, String> now = published();
-            return "n1".equals(now.get("voters")) && !now.containsKey("votersChanging");
+            return "n2,n3".equals(now.get("drained")) && !now.containsKey("votersChanging");
         });
         narrow.run();
         awaitReadyOn(NAME, node(1), SOON);
-        allBut(node(1)).forEach(cluster::kill);
+        allBut(node(1)).forEach(cluster::terminate);
+        allBut(node(1)).forEach(node -> assertThat(cluster.awaitEnd(node, SOON)).hasValue(0));
 
         assertThat(awaitServed(Instant.now().plusSeconds(2), SOON)).isEqualTo(node(1));
         kubernetes.kubectl().run("annotate", "node", "n2", "n3", "quorumvip.io/drain-");

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Machines are drained or stopped until one is left. Their votes leave them first, and the last machine serves. */
+/** Machines are stopped until one is left. Drained ones hand over their votes first, and the last machine serves. Others keep them. */
 @Tag("nightly")
 class VoteHandoverIT extends ClusterFixture {
     /** After this time systemd kills an agent. */
@@ -27,12 +27,34 @@ class VoteHandoverIT extends ClusterFixture {
     }
 
     @Test
-    void twoOfThreeHandOverTheirVotesAndOneOfThreeDoesNot() {
+    void afterAShutdownTheTwoThatStoppedFirstServe() {
+        long version = rest(node(1)).status().path("voterSetVersion").asLong();
+        nodes().forEach(node -> stop(List.of(node)));
+
+        allBut(node(3)).forEach(cluster::restart);
+
+        awaitReady(allBut(node(3)));
+        assertThat(awaitServed(Instant.now(), READY)).isNotEqualTo(node(3));
+        assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
+        assertThat(rest(node(1)).status().path("voterSetVersion").asLong()).isEqualTo(version);
+    }
+
+    @Test
+    void twoDrainedOfThreeHandOverTheirVotesAndOneOfThreeDoesNot() {
         Node last = allBut(holder()).getFirst();
+        List<String> drains = allBut(last).stream()
+                .map(node -> cluster.cli(last, "node", "drain", node.name()).output())
+                .toList();
+        assertThat(drains.getFirst()).doesNotContain("depend on");
+        assertThat(drains.getLast()).contains("the cluster will depend on node " + last);
         stop(allBut(last));
         assertServesAlone(last);
 
         allBut(last).forEach(cluster::restart);
+        allBut(last)
+                .forEach(node -> assertThat(cluster.cli(last, "node", "undrain", node.name())
+                                .succeeded())
+                        .isTrue());
         awaitTrue("one failure is survived again", READY, () -> survived(last) == 1 && rests(last));
         assertThat(cluster.cli(last, "status").output()).contains("survives 1 failure");
 

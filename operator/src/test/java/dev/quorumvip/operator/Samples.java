@@ -152,6 +152,7 @@ public final class Samples {
                 Optional.of(new Roster(
                         members.stream().map(MemberStatus::name).toList(),
                         List.of(),
+                        List.of(),
                         new FailureTolerance((members.size() - 1) / 2, false, null))),
                 List.of(BALANCED),
                 2,

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.api.SessionState;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -13,6 +14,7 @@ final class MemberText {
         if (members.isEmpty()) {
             return "This node does not belong to a cluster yet.";
         }
+        boolean old = members.stream().allMatch(member -> member.session() == SessionState.UNKNOWN);
         boolean labelled = members.stream().anyMatch(member -> !member.labels().isEmpty());
         TextTable table =
                 new TextTable().row(cells(labelled, "MEMBER", "ID", "ADDRESS", "ROLE", "SESSION", "LIVE", "LABELS"));
@@ -22,12 +24,15 @@ final class MemberText {
                     member.name() + (member.self() ? " *" : ""),
                     String.valueOf(member.id()),
                     member.address(),
-                    member.role().word(),
+                    member.role().word() + (old ? " (last known)" : ""),
                     member.session().name(),
                     live(member) + (member.drained() ? ", drained" : ""),
                     labels(member)));
         }
-        return table.toString();
+        return old
+                ? table
+                        + "\nNo quorum confirms this table. Members and roles may have changed since this node last heard of them."
+                : table.toString();
     }
 
     /** The last column only where somebody has something in it. */

@@ -19,8 +19,9 @@ final class NodeCommand extends PrintingCommand {
             description =
                     "Move a node's virtual IPs to other nodes, one at a time. The node receives no new virtual IPs "
                             + "until you undrain it. If no other node can hold a virtual IP, that virtual IP does "
-                            + "not move. If the cluster needs the node's vote, the command waits until another node "
-                            + "replaces it as a voter.")
+                            + "not move. A spare replaces the node as a voter. Without a spare, the node keeps its vote. It gives "
+                            + "the vote up only if its agent stops and the quorum would otherwise end. The command says which "
+                            + "nodes the cluster will then depend on.")
     void drain(
             @Parameters(
                             paramLabel = "ID|NAME",

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.quorum.membership.Departure;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.MembershipState;
@@ -14,21 +15,50 @@ import java.util.function.Predicate;
 /** Waits until a member that was drained or removed can be switched off. Each wait returns a warning, if one is due. */
 record VoteWait(AgentClient agent, String idOrName) {
     Optional<String> afterDrain() throws AgentCallException {
-        return await(status -> named(status).stream().anyMatch(MemberStatus::drained));
+        NodeStatus status = await(now -> named(now).stream().anyMatch(MemberStatus::drained));
+        return dependence(status).or(() -> warning(status));
     }
 
     Optional<String> afterRemoval() throws AgentCallException {
-        return await(status -> named(status).stream().noneMatch(VoteWait::isLiveVoter));
+        return warning(await(status -> named(status).stream().noneMatch(VoteWait::isLiveVoter)));
     }
 
-    private Optional<String> await(Predicate<NodeStatus> applied) throws AgentCallException {
-        NodeStatus status = StatusWait.until(agent, now -> {
+    private NodeStatus await(Predicate<NodeStatus> applied) throws AgentCallException {
+        return StatusWait.until(agent, now -> {
             FailureTolerance tolerance = now.failureTolerance();
             return now.state() != MembershipState.MEMBER
                     || (tolerance == null
                             ? StatusWait.isOfOlderRelease(now)
                             : !tolerance.changing() && applied.test(now));
         });
+    }
+
+    /** Names the machines that the cluster cannot start without, once the drained ones have stopped. */
+    private Optional<String> dependence(NodeStatus status) {
+        List<MemberStatus> voters = status.members().stream()
+                .filter(member -> member.role() == Role.VOTER)
+                .toList();
+        List<MemberStatus> live = voters.stream().filter(VoteWait::isLiveVoter).toList();
+        List<String> staying = live.stream()
+                .filter(member -> !member.drained())
+                .map(MemberStatus::name)
+                .sorted()
+                .toList();
+        if (status.failureTolerance() == null
+                || status.timing().promiseMillis() > Departure.LONGEST_PROMISE.toMillis()
+                || live.size() < 2
+                || staying.size() > voters.size() / 2) {
+            return Optional.empty();
+        }
+        String machines = staying.isEmpty()
+                ? "the node that stops last"
+                : (staying.size() == 1 ? "node " : "nodes ") + String.join(", ", staying);
+        return Optional.of("WARNING  when the drained nodes have stopped, the cluster will depend on " + machines
+                + ", also after a restart, until the other nodes are back. Stop each drained agent before you switch"
+                + " its machine off, because it gives up its vote only then");
+    }
+
+    private Optional<String> warning(NodeStatus status) {
         if (status.state() != MembershipState.MEMBER) {
             return Optional.empty();
         }

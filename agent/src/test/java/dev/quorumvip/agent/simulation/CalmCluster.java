@@ -76,6 +76,12 @@ final class CalmCluster {
         world.raft.append(List.of(new Command.DrainMember(machine(number).node, true)));
     }
 
+    /** Stops the agent, and waits until it has ended. */
+    void stop(int number) {
+        machine(number).terminate();
+        world.time.passUntil(() -> !machine(number).runs());
+    }
+
     void remove(int number) {
         world.raft.append(List.of(new Command.StartRemoval(machine(number).node)));
     }

@@ -43,9 +43,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One life of an agent: the real desks on simulated ports. */
 final class SimulatedLife implements ClusterMember.Owner {
-    /** All of a small cluster, so that the voters change as often as they can. */
-    private static final VoterRules MANY_VOTERS = new VoterRules(VoterRules.MOST_VOTERS, VoterRules.DEFAULT_ZONE_LABEL);
-
     /** So short that the feature level rises in the midst of trouble. */
     private static final Duration DOWNGRADE_WINDOW = Duration.ofSeconds(1);
 
@@ -109,7 +106,8 @@ final class SimulatedLife implements ClusterMember.Owner {
                 timing(),
                 DefaultInterface.named(SimulatedKernel.INTERFACE),
                 machine.labels(),
-                MANY_VOTERS,
+                // All of a small cluster, so that the voters change as often as they can.
+                new VoterRules(VoterRules.MOST_VOTERS, VoterRules.DEFAULT_ZONE_LABEL, world.drainOnStop),
                 DOWNGRADE_WINDOW,
                 new SimulatedChecks(world, machine, this),
                 HookWatch.none(),

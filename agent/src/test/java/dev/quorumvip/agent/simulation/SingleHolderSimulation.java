@@ -65,6 +65,9 @@ final class SingleHolderSimulation {
     /** In one storm of four two machines may have a VIP beside the others: one that is kept without a quorum hurts no other. */
     private final boolean kept;
 
+    /** The setting of agents that start from now on. */
+    boolean drainOnStop;
+
     private boolean within;
     private boolean touched;
     private int checkedEntry;

@@ -163,7 +163,7 @@ class VoterChangesSimulationTest {
 
     @ParameterizedTest(name = "{1} of {0}")
     @CsvSource({"2, 1", "3, 2", "4, 3", "5, 3", "5, 4"})
-    void drainedMachinesCanBeSwitchedOff(int machines, int drained) {
+    void drainedMachinesCanBeStopped(int machines, int drained) {
         assertThat(servesAfterDrain(machines, drained, INTACT)).isTrue();
         assertThat(servesAfterDrain(machines, drained, VoterChangesSimulationTest::olderRelease))
                 .as("without the rule")
@@ -175,13 +175,76 @@ class VoterChangesSimulationTest {
         int[] off = IntStream.range(0, drained).toArray();
         IntStream.of(off).forEach(cluster::drain);
         cluster.awaitRest();
-        IntStream.of(off).forEach(number -> cluster.machine(number).kill());
+        IntStream.of(off).forEach(cluster::stop);
         return cluster.comesToServeWithout(off);
+    }
+
+    @ParameterizedTest(name = "{0} machines, {1} ms apart")
+    @CsvSource({"3, 0", "3, 700", "3, 3000", "3, 15000", "5, 3000", "5, 15000"})
+    void afterAShutdownTheMachinesThatStoppedFirstServeIfTheyAreAMajority(int machines, int apart) {
+        assertThat(servesAfterShutdown(formed(machines, INTACT), apart)).isTrue();
+        assertThat(servesAfterShutdown(drainingOnStop(machines, INTACT), apart))
+                .as("with drain-on-stop")
+                .isEqualTo(apart == 0);
+    }
+
+    private static boolean servesAfterShutdown(CalmCluster cluster, int apart) {
+        List<SimulatedMachine> machines = cluster.world.machines();
+        for (SimulatedMachine machine : machines) {
+            machine.terminate();
+            cluster.world.time.pass(Duration.ofMillis(apart));
+        }
+        cluster.await(() -> machines.stream().noneMatch(SimulatedMachine::runs));
+        machines.subList(0, machines.size() / 2 + 1).forEach(cluster.world::restart);
+        return cluster.comesToServeWithout();
+    }
+
+    @Test
+    void drainsChangeNoVotersAndTheVotesReturnWithTheMachines() {
+        CalmCluster cluster = formed(3, INTACT);
+        VoterSet before = voters(cluster);
+        cluster.drain(0);
+        cluster.drain(1);
+        cluster.awaitRest();
+        assertThat(voters(cluster)).isEqualTo(before);
+
+        cluster.stop(0);
+        cluster.stop(1);
+        assertThat(voters(cluster).members()).containsOnlyKeys(cluster.machine(2).node);
+
+        cluster.world.machines().forEach(cluster.world::restart);
+        assertThat(cluster.await(() -> voters(cluster).members().equals(before.members())))
+                .isTrue();
+    }
+
+    @Test
+    void aVoterThatReturnsCompletesAHandOverThatACrashHasInterrupted() {
+        for (int left = 2; left >= 1; left--) {
+            CalmCluster cluster = formed(3, INTACT);
+            cluster.stop(0);
+            cluster.drain(1);
+            cluster.machine(1).terminate();
+            int size = left;
+            cluster.world.time.passUntil(() -> voters(cluster).members().size() == size);
+            cluster.machine(1).kill();
+            cluster.world.time.pass(Duration.ofSeconds(5));
+
+            cluster.world.restart(cluster.machine(0));
+
+            assertThat(cluster.await(() -> cluster.state()
+                            .member(cluster.machine(1).node)
+                            .orElseThrow()
+                            .session()
+                            .isEmpty()))
+                    .as("the log accepts entries after a crash with %d voters", left)
+                    .isTrue();
+            assertThat(cluster.comesToServeWithout(1)).isTrue();
+        }
     }
 
     @ParameterizedTest(name = "all but one of {0}, {1} ms apart")
     @CsvSource({"2, 0", "3, 0", "3, 1", "3, 200", "3, 700", "3, 15000", "5, 0", "5, 400", "5, 15000"})
-    void theLastMachineServesWhenAllOthersHaveStopped(int machines, int apart) {
+    void withDrainOnStopTheLastMachineServesWhenAllOthersHaveStopped(int machines, int apart) {
         for (int last = 0; last < machines; last++) {
             assertThat(servesAfterStops(machines, last, apart, INTACT))
                     .as("machine %d", last)
@@ -193,7 +256,7 @@ class VoterChangesSimulationTest {
     }
 
     private static boolean servesAfterStops(int machines, int last, int apart, Mail mail) {
-        CalmCluster cluster = formed(machines, mail);
+        CalmCluster cluster = drainingOnStop(machines, mail);
         int[] stopped = IntStream.range(0, machines).filter(n -> n != last).toArray();
         for (int number : stopped) {
             cluster.machine(number).terminate();
@@ -226,6 +289,13 @@ class VoterChangesSimulationTest {
 
     private static CalmCluster formed(int machines, Mail mail) {
         CalmCluster cluster = new CalmCluster(machines, FailoverProfile.BALANCED, mail);
+        cluster.form(machines);
+        return cluster;
+    }
+
+    private static CalmCluster drainingOnStop(int machines, Mail mail) {
+        CalmCluster cluster = new CalmCluster(machines, FailoverProfile.BALANCED, mail);
+        cluster.world.drainOnStop = true;
         cluster.form(machines);
         return cluster;
     }

@@ -64,6 +64,11 @@ public record ConfigMapFoundingStore(KubernetesClient client, String namespace) 
         data.put("voters", roster.map(r -> String.join(",", r.voters())).orElse(null));
         data.put("spares", roster.map(r -> String.join(",", r.spares())).orElse(null));
         data.put(
+                "drained",
+                roster.filter(r -> !r.drained().isEmpty())
+                        .map(r -> String.join(",", r.drained()))
+                        .orElse(null));
+        data.put(
                 "survivesFailures",
                 roster.map(r -> String.valueOf(r.tolerance().failures())).orElse(null));
         data.put(

@@ -11,9 +11,15 @@ import java.util.TreeMap;
  * @param name its name
  * @param labels its labels
  * @param leaving why it should hold no VIPs; empty if it may
+ * @param shutsDown whether the only reason is that the machine shuts down
  */
-public record NodeFacts(String name, Map<String, String> labels, Optional<String> leaving) {
+public record NodeFacts(String name, Map<String, String> labels, Optional<String> leaving, boolean shutsDown) {
     public NodeFacts {
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
+    }
+
+    /** A node that is not shutting down. */
+    public NodeFacts(String name, Map<String, String> labels, Optional<String> leaving) {
+        this(name, labels, leaving, false);
     }
 }

@@ -81,7 +81,13 @@ public final class NodeInformer implements NodeSource, AutoCloseable {
     }
 
     static NodeFacts facts(Node node) {
-        return new NodeFacts(node.getMetadata().getName(), node.getMetadata().getLabels(), leaving(node));
+        Optional<String> leaving = leaving(node);
+        Optional<String> shutdown = shutdown(node).filter(why -> leaving.isEmpty());
+        return new NodeFacts(
+                node.getMetadata().getName(),
+                node.getMetadata().getLabels(),
+                leaving.or(() -> shutdown),
+                shutdown.isPresent());
     }
 
     private static Optional<String> leaving(Node node) {
@@ -101,8 +107,7 @@ public final class NodeInformer implements NodeSource, AutoCloseable {
                 .map(Taint::getKey)
                 .filter(GOING::contains)
                 .findFirst()
-                .map(key -> "the node has the taint " + key)
-                .or(() -> shutdown(node));
+                .map(key -> "the node has the taint " + key);
     }
 
     private static Optional<String> shutdown(Node node) {

@@ -1,5 +1,6 @@
 package dev.quorumvip.operator.members;
 
+import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.operator.agents.AgentPod;
 import java.time.Duration;
@@ -25,7 +26,8 @@ import java.util.stream.Collectors;
  * After a node was seen to have a member: the member has the node's labels, and the mark.
  * After a node was seen to be leaving (cordoned with a drain annotation, being deleted, shutting down): its member is
  *     drained. After it was not: drained no more, unless somebody else had drained it.
- * After a node was deleted while its member lives: the member is drained at once, which hands over its VIPs and its vote.
+ * After a node was deleted while its member lives: the member is drained at once, which hands over its VIPs, and its vote
+ *     at the latest when its agent stops.
  * After a node was gone for {@link #NODE_GONE}, or had no agent for {@link #AGENT_GONE}, and the member does not live:
  *     the member is removed.
  * </pre>
@@ -35,7 +37,7 @@ public final class NodeMembershipPlanner {
     public static final String NODE_LABEL = "quorumvip.io/node";
 
     /** Says of a member that it was drained because its node was leaving, and not by a person. */
-    public static final String DRAIN_LABEL = "quorumvip.io/drained-with-node";
+    public static final String DRAIN_LABEL = MemberLabels.DRAINED_WITH_NODE;
 
     /** How long a node object must be gone: a node that registers anew is away for a moment. */
     static final Duration NODE_GONE = Duration.ofSeconds(10);
@@ -130,7 +132,7 @@ public final class NodeMembershipPlanner {
         names.forEach(name -> wanted.put(name, String.valueOf(node.labels().get(name))));
         wanted.put(NODE_LABEL, "true");
         if (drainedWithNode) {
-            wanted.put(DRAIN_LABEL, "true");
+            wanted.put(DRAIN_LABEL, node.shutsDown() ? MemberLabels.SHUTDOWN : "true");
         }
         return wanted;
     }

@@ -6,35 +6,35 @@ import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.Role;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 /**
  * Which members vote.
  *
  * @param voters their names, sorted
  * @param spares the names of all other members, sorted
+ * @param drained the names of the drained members, sorted
  * @param tolerance how many more nodes may fail
  */
-public record Roster(List<String> voters, List<String> spares, FailureTolerance tolerance) {
+public record Roster(List<String> voters, List<String> spares, List<String> drained, FailureTolerance tolerance) {
     public Roster {
         voters = List.copyOf(voters);
         spares = List.copyOf(spares);
+        drained = List.copyOf(drained);
     }
 
     /** As reported by an agent that has a quorum. */
     static Roster of(NodeStatus status) {
         List<MemberStatus> members = status.members();
         return new Roster(
-                names(members, true),
-                names(members, false),
+                names(members, member -> member.role() == Role.VOTER),
+                names(members, member -> member.role() != Role.VOTER),
+                names(members, MemberStatus::drained),
                 Objects.requireNonNullElseGet(status.failureTolerance(), () -> estimate(members)));
     }
 
-    private static List<String> names(List<MemberStatus> members, boolean voting) {
-        return members.stream()
-                .filter(member -> (member.role() == Role.VOTER) == voting)
-                .map(MemberStatus::name)
-                .sorted()
-                .toList();
+    private static List<String> names(List<MemberStatus> members, Predicate<MemberStatus> which) {
+        return members.stream().filter(which).map(MemberStatus::name).sorted().toList();
     }
 
     /** For agents before 0.3.0, which do not report the number. */

@@ -72,6 +72,25 @@ class NodeMembershipPlannerTest {
     }
 
     @Test
+    void marksADrainForAShutdownSoThatTheMemberKeepsItsVote() {
+        NodeFacts shuttingDown = new NodeFacts("n1", Map.of("zone", "a"), Optional.of("off"), true);
+
+        assertThat(next(List.of(member(1, MARKED, false, true)), List.of(shuttingDown), BOTH, 0))
+                .containsExactly(
+                        new MemberStep.Label(
+                                "n1",
+                                Map.of(
+                                        "zone",
+                                        "a",
+                                        NodeMembershipPlanner.NODE_LABEL,
+                                        "true",
+                                        NodeMembershipPlanner.DRAIN_LABEL,
+                                        "shutdown"),
+                                List.of()),
+                        new MemberStep.Drain("n1", "off"));
+    }
+
+    @Test
     void endsItsOwnDrainWhenTheNodeStays() {
         assertThat(next(List.of(member(1, DRAINED_BY_US, true, true)), List.of(node(1)), BOTH, 0))
                 .containsExactly(new MemberStep.Undrain("n1"), new MemberStep.Label("n1", MARKED, List.of()));

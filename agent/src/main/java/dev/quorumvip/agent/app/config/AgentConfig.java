@@ -37,6 +37,7 @@ import org.slf4j.event.Level;
  * @param labels what VIPs may ask of this node
  * @param zoneLabel the label of members that says in which zone each is, over which voters are spread
  * @param maxVoters how many members vote at most, while this one leads; odd, 1 to 7
+ * @param drainOnStop whether a stop counts as a drain, while this one leads
  * @param downgradeWindow until so long after a restart of any member the cluster can go back to the former release, while
  *     this one leads
  * @param allowedCommands what health checks may run
@@ -66,6 +67,7 @@ public record AgentConfig(
         SortedMap<String, String> labels,
         String zoneLabel,
         int maxVoters,
+        boolean drainOnStop,
         Duration downgradeWindow,
         AllowedCommands allowedCommands,
         SortedMap<String, VipDefinition> foundingVips,

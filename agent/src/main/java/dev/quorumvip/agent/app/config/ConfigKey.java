@@ -49,6 +49,9 @@ public enum ConfigKey {
             "Node label that identifies a node's zone. The cluster spreads its voters across the zones. Use the same value on all agents. Default: "
                     + "topology.kubernetes.io/zone"),
     MAX_VOTERS("N", "Maximum number of voting members: 1, 3, 5 or 7. Use the same value on all agents. Default: 5"),
+    DRAIN_ON_STOP(
+            "true|false",
+            "Treat a stopping agent as drained, so that the last machine keeps serving when you stop the others one by one. The cluster then cannot start without that machine. Use the same value on all agents. Default: false"),
     DOWNGRADE_WINDOW(
             "TIME",
             "How long a downgrade remains possible after an upgrade. The time is counted from the last restart of any member. New features are enabled only after this time. Use the same value on all agents. Default: 5m"),
@@ -154,7 +157,7 @@ public enum ConfigKey {
 
     /** Whether the option alone, without a value, means true. */
     public boolean isSwitch() {
-        return this == AWAIT_FOUNDING || this == ALLOW_EXEC_CHECKS;
+        return this == AWAIT_FOUNDING || this == DRAIN_ON_STOP || this == ALLOW_EXEC_CHECKS;
     }
 
     /** The key of that option, if there is one. Short options are not found. */

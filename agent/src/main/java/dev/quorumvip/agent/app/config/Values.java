@@ -57,6 +57,7 @@ final class Values {
         SortedMap<String, String> labels = labels(reader);
         String zoneLabel = reader.one(ConfigKey.ZONE_LABEL, ValueSyntax::labelKey, VoterRules.DEFAULT_ZONE_LABEL);
         int maxVoters = reader.one(ConfigKey.MAX_VOTERS, ValueSyntax::voters, VoterRules.USUAL_VOTERS);
+        boolean drainOnStop = reader.one(ConfigKey.DRAIN_ON_STOP, ValueSyntax::flag, false);
         Duration downgradeWindow =
                 reader.one(ConfigKey.DOWNGRADE_WINDOW, DurationText::parse, LevelWatch.DEFAULT_DOWNGRADE_WINDOW);
         AllowedCommands allowedCommands = allowedCommands(reader);
@@ -90,6 +91,7 @@ final class Values {
                                 labels,
                                 zoneLabel,
                                 maxVoters,
+                                drainOnStop,
                                 downgradeWindow,
                                 allowedCommands,
                                 reader.yaml().vips(),

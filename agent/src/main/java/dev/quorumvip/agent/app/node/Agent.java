@@ -280,7 +280,7 @@ public final class Agent implements AutoCloseable {
                     config.timing(),
                     config.iface(),
                     new ConcurrentSkipListMap<>(live.labels()),
-                    new VoterRules(config.maxVoters(), config.zoneLabel()),
+                    new VoterRules(config.maxVoters(), config.zoneLabel(), config.drainOnStop()),
                     config.downgradeWindow(),
                     vips -> check(health, vips),
                     hooks,

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.quorum.membership;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message;
@@ -26,8 +27,8 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * After the stop has begun: tell the members, and ask whether they stay. Repeat that until the end.
  * After a majority has answered that it stays: end. That takes one round trip, and changes no voters.
- * Otherwise the leader moves the votes to members that stay. After it has: end.
- * After it is clear that no vote can be moved, or after {@link #LIMIT}: end all the same.
+ * Otherwise the leader may move votes to members that stay, see {@link VoterPlanner}. After it has: end.
+ * After it is clear that no vote can be moved, or after {@link #LIMIT}: warn that the quorum ends, and end.
  * </pre>
  *
  * Only answers to this node's own question count. So of agents that stop at the same time, the last to ask knows of all others.
@@ -39,7 +40,7 @@ public final class Departure {
     public static final Duration LIMIT = Duration.ofSeconds(8);
 
     /** Moving a vote takes one promise and a few log entries. With a longer promise it would end halfway. */
-    private static final Duration LONGEST_PROMISE = Duration.ofSeconds(5);
+    public static final Duration LONGEST_PROMISE = Duration.ofSeconds(5);
 
     private static final Duration ASK_AGAIN = Duration.ofMillis(50);
 
@@ -100,7 +101,7 @@ public final class Departure {
         ClusterState state = consensus.applied().state();
         Message.Stopping message = new Message.Stopping(clusterId, epoch);
         if (!understood && !(state.isVoter(self) && membership.movesVotes(state))) {
-            done.complete(null);
+            endUnasked(state, "a member runs a release that transfers no votes");
         } else if (state.founded() && isNeeded(state, Set.of()) && promise.compareTo(LONGEST_PROMISE) <= 0) {
             asking = true;
             ask(message);
@@ -110,9 +111,19 @@ public final class Departure {
                     outbox.send(address, message);
                 }
             });
-            done.complete(null);
+            endUnasked(state, "the lease is too long to transfer a vote during a stop");
         }
         return done;
+    }
+
+    private void endUnasked(ClusterState state, String reason) {
+        Set<NodeId> others = membership.running(loop.now());
+        others.remove(self);
+        if (state.founded() && isNeeded(state, others)) {
+            giveUp(others, reason);
+        } else {
+            end();
+        }
     }
 
     /** Another node is stopping. */
@@ -157,7 +168,7 @@ public final class Departure {
         if (!state.founded() || !isNeeded(state, staying)) {
             end();
         } else if (now - begunAt >= LIMIT.toNanos()) {
-            giveUp("no other member replaced this node as a voter in time");
+            giveUp(staying, "no other member replaced this node as a voter in time");
         } else if (membership.changing(state, now) && hasQuorum()) {
             movingAt = now;
             if (!waiting) {
@@ -165,7 +176,7 @@ public final class Departure {
                 LOG.info("the cluster needs this node's vote: waiting until the vote is transferred to another member");
             }
         } else if (allHaveAnswered(now) && (staying.isEmpty() || now - movingAt >= PATIENCE.toNanos())) {
-            giveUp("no other member can replace this node as a voter");
+            giveUp(staying, "no other member can replace this node as a voter");
         }
     }
 
@@ -202,9 +213,20 @@ public final class Departure {
         done.complete(null);
     }
 
-    private void giveUp(String reason) {
-        if (consensus.applied().state().members().size() > 1) {
-            LOG.atWarn().addKeyValue("reason", reason).log("the cluster will have no quorum after this node stops");
+    private void giveUp(Set<NodeId> staying, String reason) {
+        ClusterState state = consensus.applied().state();
+        if (state.members().size() > 1) {
+            LOG.atWarn()
+                    .addKeyValue("reason", reason)
+                    .addKeyValue(
+                            "missing_voters",
+                            CommaList.of(state.members().values().stream()
+                                    .filter(member -> state.isVoter(member.id()) && !staying.contains(member.id()))
+                                    .map(Member::name)
+                                    .sorted()
+                                    .toList()))
+                    .log("the cluster will have no quorum after this node stops: "
+                            + "it serves no virtual IP until a majority of the voters runs again");
         }
         asking = false;
         done.complete(null);

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
  * <p>A node joins the Raft group before it becomes a lease voter, and leaves it after it has stopped being one. So the
  * nodes that can expire a lease can always commit that, too. The Raft group also grows to the next odd size before the
  * voters do: a change of the voter set takes as long as a lease, and the failure of one node must not stop the log in
- * that time.
+ * that time. For the same reason it shrinks only after the voters have reached an odd size: until then, a former voter that
+ * returns can make up the majority that completes the change or rolls it back.
  *
  * <p>A proposed change of voters may commit late, when the node that it adds has already left the Raft group again.
  * Group and voters could then differ more and more, until the leader is no voter, gets no renewals and can do nothing.
@@ -100,7 +101,7 @@ public final class MembershipPlanner {
     private static Optional<Step> reconfigure(View view, VoterSet voters) {
         Optional<Step> step = trimRaft(view, voters, n -> isDeadForGood(view, n))
                 .or(() -> changeVoters(view, voters))
-                .or(() -> trimRaft(view, voters, n -> !mayVoteSoon(view, n)));
+                .or(() -> trimRaft(view, voters, n -> voters.members().size() % 2 == 1 && !mayVoteSoon(view, n)));
         if (step.isEmpty()) {
             return step;
         }

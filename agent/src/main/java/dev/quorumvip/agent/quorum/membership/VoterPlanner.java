@@ -4,7 +4,9 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.api.MemberLabels;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -20,7 +22,8 @@ import java.util.stream.Stream;
  * with the most. No change is made after which the live voters would be no majority.
  *
  * <p>A voter that is {@linkplain Availability#departing departing} is replaced by a spare that stays. Without one, it keeps
- * its vote as long as the voters that stay are a majority; otherwise the set shrinks until they are.
+ * its vote, so that any majority of the voters serves after a shutdown. The set shrinks only for a drained voter that stops
+ * when the quorum would otherwise end, and only until the voters that still run are a majority.
  */
 public final class VoterPlanner {
     private final ClusterState state;
@@ -30,6 +33,9 @@ public final class VoterPlanner {
     private final VoterRules rules;
     private final Zones zones;
     private final Set<NodeId> departing;
+
+    /** The members that no majority can count on. */
+    private final Set<NodeId> goingDown;
 
     /** The best first. */
     private final List<NodeId> spares;
@@ -68,6 +74,10 @@ public final class VoterPlanner {
         this.rules = rules;
         this.zones = new Zones(state, rules, voters.members().keySet());
         this.departing = nodes.departing(state);
+        this.goingDown = new HashSet<>(departing);
+        if (!rules.drainOnStop()) {
+            goingDown.retainAll(nodes.stopping());
+        }
         this.spares = state.members().keySet().stream()
                 .filter(n -> nodes.isSpare(state, n))
                 .sorted(Comparator.<NodeId, Boolean>comparing(departing::contains)
@@ -90,7 +100,7 @@ public final class VoterPlanner {
             }
             return canGrowBy(1) ? addSpare() : firstSafeRemoval(dispensable());
         }
-        if (hasDepartingVoter() && spares.stream().noneMatch(this::stays) && !stayingAreMajorityWith(List.of())) {
+        if (mayShrink() && spares.stream().noneMatch(this::stays) && !runningAreMajorityWith(List.of())) {
             return firstSafeRemoval(dispensable());
         }
         if (!unwanted.isEmpty()) {
@@ -114,16 +124,33 @@ public final class VoterPlanner {
         return voters().anyMatch(v -> departing.contains(v) && nodes.live().contains(v));
     }
 
-    private boolean stayingAreMajorityWith(List<NodeId> added) {
-        long staying =
-                Stream.concat(voters(), added.stream()).filter(this::stays).count();
-        return staying > (voters.members().size() + added.size()) / 2;
+    private boolean keepsRunning(NodeId node) {
+        return nodes.live().contains(node) && !goingDown.contains(node) && !isLeaving(state, node);
+    }
+
+    private boolean mayShrink() {
+        return voters().filter(v -> goingDown.contains(v) && nodes.live().contains(v))
+                .anyMatch(v -> rules.drainOnStop() || (nodes.drained().contains(v) && !onlyShutsDown(v)));
+    }
+
+    private boolean onlyShutsDown(NodeId node) {
+        return state.member(node)
+                .map(member -> member.labels().get(MemberLabels.DRAINED_WITH_NODE))
+                .filter(MemberLabels.SHUTDOWN::equals)
+                .isPresent();
+    }
+
+    private boolean runningAreMajorityWith(List<NodeId> added) {
+        long running = Stream.concat(voters(), added.stream())
+                .filter(this::keepsRunning)
+                .count();
+        return running > (voters.members().size() + added.size()) / 2;
     }
 
     private boolean canGrowBy(int more) {
         return spares.size() >= more
                 && voters.members().size() + more <= rules.most()
-                && stayingAreMajorityWith(spares.subList(0, more));
+                && runningAreMajorityWith(spares.subList(0, more));
     }
 
     private Optional<Change> addSpare() {
@@ -157,7 +184,9 @@ public final class VoterPlanner {
 
     private List<NodeId> dispensable() {
         return hasDepartingVoter()
-                ? inOrderOfRemoval(voters().filter(v -> !stays(v)))
+                ? inOrderOfRemoval(voters().filter(v -> !stays(v))).stream()
+                        .sorted(Comparator.comparing(this::keepsRunning))
+                        .toList()
                 : voters().filter(v -> !v.equals(leader))
                         .sorted(zones.mostFirst())
                         .toList();

@@ -46,6 +46,7 @@ class AgentConfigLoaderTest {
         assertThat(config.labels()).isEmpty();
         assertThat(config.zoneLabel()).isEqualTo("topology.kubernetes.io/zone");
         assertThat(config.maxVoters()).isEqualTo(5);
+        assertThat(config.drainOnStop()).isFalse();
         assertThat(config.allowedCommands().any()).isFalse();
         assertThat(config.foundingVips()).isEmpty();
         assertThat(config.clusterSecret()).isEmpty();
@@ -139,6 +140,7 @@ class AgentConfigLoaderTest {
                 .flag(ConfigKey.LABELS, "zone=a, example.org/disk=ssd, bare=")
                 .flag(ConfigKey.ZONE_LABEL, "example.org/row")
                 .flag(ConfigKey.MAX_VOTERS, "3")
+                .flag(ConfigKey.DRAIN_ON_STOP, "true")
                 .flag(ConfigKey.DOWNGRADE_WINDOW, "24h")
                 .flag(ConfigKey.ALLOW_EXEC_CHECKS, "true")
                 .flag(ConfigKey.CLUSTER_SECRET_FILE, secret.toString())
@@ -158,6 +160,7 @@ class AgentConfigLoaderTest {
         assertThat(config.labels()).isEqualTo(Map.of("zone", "a", "example.org/disk", "ssd", "bare", ""));
         assertThat(config.zoneLabel()).isEqualTo("example.org/row");
         assertThat(config.maxVoters()).isEqualTo(3);
+        assertThat(config.drainOnStop()).isTrue();
         assertThat(config.allowedCommands().any()).isTrue();
         assertThat(config.clusterSecret())
                 .contains(new ClusterSecret("0123456789abcdef".getBytes(StandardCharsets.UTF_8)));

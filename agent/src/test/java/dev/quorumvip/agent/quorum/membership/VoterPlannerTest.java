@@ -17,7 +17,9 @@ import dev.quorumvip.agent.quorum.membership.MembershipPlanner.Step;
 import dev.quorumvip.agent.quorum.membership.MembershipPlanner.Successors;
 import dev.quorumvip.agent.quorum.membership.VoterPlanner.Change;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
+import dev.quorumvip.api.MemberLabels;
 import java.util.BitSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -34,6 +36,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class VoterPlannerTest {
+    private static final VoterRules DRAIN_ON_STOP =
+            new VoterRules(VoterRules.USUAL_VOTERS, VoterRules.DEFAULT_ZONE_LABEL, true);
+
     private static final NodeId LEADER = new NodeId(1);
 
     @Test
@@ -87,7 +92,7 @@ class VoterPlannerTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 2, 8, 9, -1})
     void anEvenNumberOfVotersOrMoreThanSevenIsNoRule(int most) {
-        assertThatIllegalArgumentException().isThrownBy(() -> new VoterRules(most, "zone"));
+        assertThatIllegalArgumentException().isThrownBy(() -> new VoterRules(most, "zone", false));
     }
 
     @Test
@@ -103,7 +108,7 @@ class VoterPlannerTest {
                         available(nodes(1, 2, 3, 4, 5, 6), nodes()),
                         LEADER,
                         nodes(4),
-                        new VoterRules(7, VoterRules.DEFAULT_ZONE_LABEL)))
+                        new VoterRules(7, VoterRules.DEFAULT_ZONE_LABEL, false)))
                 .as("one that has been begun with comes first")
                 .contains(new Change.Add(new NodeId(4)));
     }
@@ -117,7 +122,7 @@ class VoterPlannerTest {
                         available(nodes(1, 2, 3, 4, 5), nodes()),
                         LEADER,
                         nodes(),
-                        new VoterRules(7, "another/label")))
+                        new VoterRules(7, "another/label", false)))
                 .as("by a label that nobody has")
                 .contains(new Change.Add(new NodeId(4)));
     }
@@ -137,27 +142,31 @@ class VoterPlannerTest {
     /** Nodes 1 to {@code members} are members, and 1 to {@code voters} vote at first. Node 1 leads. */
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
-            # case                                      | members | voters | dead | drained | stopping | unfit | voters at last
-            the only voter is drained                   | 2 | 1 |   | 1     |       |     | 2
-            the only voter stops                        | 2 | 1 |   |       | 1     |     | 2
-            the spare is drained                        | 2 | 1 |   | 2     |       |     | 1
-            both are drained                            | 2 | 1 |   | 1 2   |       |     | 1
-            a drained spare is better than none         | 2 | 1 |   | 2     | 1     |     | 2
-            the spare is dead                           | 2 | 1 | 2 | 1     |       |     | 1
-            the spare cannot be reached                 | 2 | 1 |   | 1     |       | 2   | 1
-            one of three is drained                     | 3 | 3 |   | 2     |       |     | 1 2 3
-            one of three is drained and off             | 3 | 3 | 2 | 2     |       |     | 1 2 3
-            two of three are drained                    | 3 | 3 |   | 1 2   |       |     | 3
-            one is dead and one drained                 | 3 | 3 | 3 | 1     |       |     | 2
-            two of three stop                           | 3 | 3 |   |       | 1 3   | 1 3 | 2
-            all stop                                    | 3 | 3 |   |       | 1 2 3 | 1 2 3 | 1 2 3
-            a spare replaces a drained voter            | 4 | 3 |   | 1     |       |     | 2 3 4
-            a drained spare replaces no drained voter   | 4 | 3 |   | 1 4   |       |     | 1 2 3
-            three of five are drained                   | 5 | 5 |   | 1 2 3 |       |     | 1 4 5
-            a drained member completes three            | 3 | 1 |   | 2     |       |     | 1 2 3
-            two drained members do not                  | 3 | 1 |   | 2 3   |       |     | 1
-            nor does one that cannot be reached         | 3 | 1 |   |       |       | 3   | 1
-            which is passed over                        | 4 | 1 |   |       |       | 2   | 1 3 4
+            # case                                      | members | voters | dead | drained | stopping | unfit | voters at last | with drain-on-stop
+            the only voter is drained                   | 2 | 1 |   | 1     |       |     | 2         | 2
+            the only voter stops                        | 2 | 1 |   |       | 1     |     | 2         | 2
+            the spare is drained                        | 2 | 1 |   | 2     |       |     | 1         | 1
+            both are drained                            | 2 | 1 |   | 1 2   |       |     | 1         | 1
+            a drained spare is better than none         | 2 | 1 |   | 2     | 1     |     | 2         | 2
+            the spare is dead                           | 2 | 1 | 2 | 1     |       |     | 1         | 1
+            the spare cannot be reached                 | 2 | 1 |   | 1     |       | 2   | 1         | 1
+            one of three is drained                     | 3 | 3 |   | 2     |       |     | 1 2 3     | 1 2 3
+            one of three is drained and off             | 3 | 3 | 2 | 2     |       |     | 1 2 3     | 1 2 3
+            two of three are drained                    | 3 | 3 |   | 1 2   |       |     | 1 2 3     | 3
+            one is dead and one drained                 | 3 | 3 | 3 | 1     |       |     | 1 2 3     | 2
+            two of three stop                           | 3 | 3 |   |       | 1 3   | 1 3 | 1 2 3     | 2
+            one is dead and one stops                   | 3 | 3 | 3 |       | 1     | 1   | 1 2 3     | 2
+            one is dead and a drained one stops         | 3 | 3 | 3 | 1     | 1     | 1   | 2         | 2
+            a drained one is off and another stops      | 3 | 3 | 3 | 3     | 1     | 1   | 1 2 3     | 2
+            two drained ones stop                       | 3 | 3 |   | 1 3   | 1 3   | 1 3 | 2         | 2
+            all stop                                    | 3 | 3 |   |       | 1 2 3 | 1 2 3 | 1 2 3     | 1 2 3
+            a spare replaces a drained voter            | 4 | 3 |   | 1     |       |     | 2 3 4     | 2 3 4
+            a drained spare replaces no drained voter   | 4 | 3 |   | 1 4   |       |     | 1 2 3     | 1 2 3
+            three of five are drained                   | 5 | 5 |   | 1 2 3 |       |     | 1 2 3 4 5 | 1 4 5
+            a drained member completes three            | 3 | 1 |   | 2     |       |     | 1 2 3     | 1 2 3
+            so do two                                   | 3 | 1 |   | 2 3   |       |     | 1 2 3     | 1
+            but not one that cannot  be reached         | 3 | 1 |   |       |       | 3   | 1         | 1
+            which is passed over                        | 4 | 1 |   |       |       | 2   | 1 3 4     | 1 3 4
             """)
     void votesEndUpWithMembersThatStay(
             String name,
@@ -167,16 +176,31 @@ class VoterPlannerTest {
             @Nullable String drained,
             @Nullable String stopping,
             @Nullable String unfit,
-            String atLast) {
+            String atLast,
+            String withDrainOnStop) {
         Set<NodeId> live = nodes(LongStream.rangeClosed(1, members).toArray());
         live.removeAll(listed(dead));
         Availability availability = new Availability(live, nodes(), listed(unfit), listed(drained), listed(stopping));
 
-        assertThat(votersAtLast(state(members, voters), availability)).isEqualTo(listed(atLast));
+        assertThat(votersAtLast(state(members, voters), availability, VoterRules.DEFAULT))
+                .isEqualTo(listed(atLast));
+        assertThat(votersAtLast(state(members, voters), availability, DRAIN_ON_STOP))
+                .isEqualTo(listed(withDrainOnStop));
     }
 
     @Test
-    void whateverIsDrainedTheChangesEndAndTheOthersAreAMajority() {
+    void aMemberThatIsDrainedOnlyBecauseItsMachineShutsDownKeepsItsVote() {
+        ClusterState state = state(3, 3)
+                .apply(new Command.LabelMember(
+                        new NodeId(1), new TreeMap<>(Map.of(MemberLabels.DRAINED_WITH_NODE, MemberLabels.SHUTDOWN))))
+                .state();
+        Availability availability = new Availability(nodes(1, 2), nodes(), nodes(1), nodes(1), nodes(1));
+
+        assertThat(votersAtLast(state, availability, VoterRules.DEFAULT)).isEqualTo(nodes(1, 2, 3));
+    }
+
+    @Test
+    void whateverIsDrainedTheVotersAreNoFewerUntilItStopsAndThenTheOthersAreAMajority() {
         for (int members = 2; members <= 6; members++) {
             Set<NodeId> all = nodes(LongStream.rangeClosed(1, members).toArray());
             for (int voters = 1; voters <= Math.min(members, 5); voters++) {
@@ -184,8 +208,15 @@ class VoterPlannerTest {
                     Set<NodeId> drained = nodes(BitSet.valueOf(new long[] {bits}).stream()
                             .mapToLong(n -> n + 1L)
                             .toArray());
+                    ClusterState first = state(members, voters);
                     Set<NodeId> atLast = votersAtLast(
-                            state(members, voters), new Availability(all, nodes(), nodes(), drained, nodes()));
+                            first, new Availability(all, nodes(), drained, drained, drained), VoterRules.DEFAULT);
+
+                    assertThat(votersAtLast(
+                                    first,
+                                    new Availability(all, nodes(), nodes(), drained, nodes()),
+                                    VoterRules.DEFAULT))
+                            .hasSizeGreaterThanOrEqualTo(voters - (voters + 1) % 2);
 
                     assertThat(2 * atLast.stream().filter(drained::contains).count())
                             .as("%d of %d vote, %s drained: %s", voters, members, drained, atLast)
@@ -217,12 +248,12 @@ class VoterPlannerTest {
                         changeTo(one, one.voters().orElseThrow().with(new NodeId(3), address(3)))));
     }
 
-    private static Set<NodeId> votersAtLast(ClusterState first, Availability availability) {
+    private static Set<NodeId> votersAtLast(ClusterState first, Availability availability, VoterRules rules) {
         ClusterState state = first;
         for (int changes = 0; changes < 12; changes++) {
             VoterSet voters = state.voters().orElseThrow();
             NodeId leader = voters.members().firstKey();
-            Optional<Change> change = VoterPlanner.next(state, availability, leader, Set.of(), VoterRules.DEFAULT);
+            Optional<Change> change = VoterPlanner.next(state, availability, leader, Set.of(), rules);
             if (change.isEmpty()) {
                 return voters.members().keySet();
             }
@@ -252,7 +283,7 @@ class VoterPlannerTest {
     }
 
     private static VoterRules atMost(int most) {
-        return new VoterRules(most, VoterRules.DEFAULT_ZONE_LABEL);
+        return new VoterRules(most, VoterRules.DEFAULT_ZONE_LABEL, false);
     }
 
     private static ClusterState zoned(ClusterState state, String... zones) {
@@ -368,8 +399,8 @@ class VoterPlannerTest {
                 .state();
         assertThat(step(settling, raft(1, 2, 3), nodes(1, 2, 3))).isEmpty();
         assertThat(step(settling, raft(1, 2, 3), nodes(1, 2)))
-                .as("a dead one is no help")
-                .contains(new Step.ChangeRaft(raft(1, 2)));
+                .as("a dead one may return to make up a majority")
+                .isEmpty();
     }
 
     @Test

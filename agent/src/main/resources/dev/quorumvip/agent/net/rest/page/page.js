@@ -99,7 +99,7 @@ function drawMachines(status) {
             const [state, condition] = conditionOf(member);
             const tags = [
                 status.quorum.state === 'CONFIRMED' && status.leader?.id === member.id && 'leads',
-                member.role !== 'voter' && member.role,
+                member.role !== 'voter' && (member.session === 'UNKNOWN' ? `was ${member.role}` : member.role),
                 member.self && 'serves this page',
             ];
             return { key: member.id, name: member.name, state, about: [condition, ...tags].filter(Boolean).join(' · ') };
