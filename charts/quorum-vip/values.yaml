@@ -1,4 +1,4 @@
-# README.md describes the values. Helm validates them against values.schema.json.
+# Helm validates these values against values.schema.json.
 
 nameOverride: ""
 fullnameOverride: ""
@@ -22,13 +22,17 @@ agent:
   dataDirectory: /var/lib/quorumvip
   # Whether the nodes' addresses (status.hostIP) are IPv6.
   ipv6: false
+  # fast, balanced or conservative. The profile determines the failover time.
   failoverProfile: balanced
+  # auto, required or "off". Quote "off", because YAML reads off as false.
   kernelFence: auto
   # The maximum number of voters. Must be odd. Agents that do not vote can still hold virtual IPs.
   maxVoters: 5
   # Whether a stopping agent counts as drained. The cluster then cannot start without the node that stopped last.
   drainOnStop: false
+  # The node label for spreading founders and voters across zones.
   zoneLabel: topology.kubernetes.io/zone
+  # Whether health checks may run programs in the agent's container. The container has no shell.
   allowExecChecks: false
   # Whether the agent can see the node's processes. Required for process health checks.
   hostPID: false
@@ -65,6 +69,7 @@ agent:
   extraEnv: []
 
 operator:
+  # Only one replica is active at a time.
   replicas: 2
   # The number of agents that found the cluster. Must be odd. The other agents join afterwards. If there are not enough
   # nodes, the operator uses the largest possible odd number.
@@ -111,9 +116,11 @@ operator:
     annotations: {}
 
 # The VirtualIPPools to create, as a map from name to spec. For example: {lan: {addresses: [192.0.2.100-192.0.2.120]}}
+# With helm template | kubectl apply, run the first installation twice, because the CRD must exist before the pools.
 pools: {}
 
 # Whether helm template prints the CRDs. Set it to false if your tool adds the directory crds/ itself and rejects duplicates.
+# Kustomize with includeCRDs is such a tool.
 renderCrds: true
 
 # Services of type LoadBalancer.
@@ -193,6 +200,8 @@ metrics:
       grafana_dashboard: "1"
 
 # A NetworkPolicy for the operator. NetworkPolicies do not apply to the agents, because the agents use the host network.
+# Inbound, the policy allows only probes and metrics. Outbound, it allows only agent.restPort and ports 443 and 6443.
+# If your API server uses another port, add your own policy.
 # README.md lists the firewall rules for the agents.
 networkPolicy:
   enabled: false
