@@ -89,6 +89,7 @@ class RecoveryIT extends ClusterFixture {
         label(survivor, "1");
         label(spare, "2");
         awaitSaved(spare, "rack");
+        long grant = grant(survivor);
         Outcome refused = cluster.cli(survivor, "recover", "--yes");
         assertThat(refused.output()).contains("a majority of the voters answers");
         assertThat(refused.exitCode()).isEqualTo(1);
@@ -107,6 +108,7 @@ class RecoveryIT extends ClusterFixture {
         assertThat(recovered.succeeded()).as(recovered.output()).isTrue();
         assertThat(awaitServed(Instant.now(), READY)).isEqualTo(survivor);
         assertThat(hasAddress(survivor, CONFIGURED)).isFalse();
+        assertThat(grant(survivor)).isGreaterThan(grant);
         assertThat(rack(survivor)).isEqualTo("1");
         awaitTrue(
                 "the probe finds the other machine",
@@ -122,8 +124,14 @@ class RecoveryIT extends ClusterFixture {
         assertThat(rest(survivor).members()).hasSize(1);
         assertThat(cluster.cli(lost.getFirst(), "recover", "--yes").output()).contains("recovered already");
 
+        assertThat(cluster.cli(survivor, "vip", "delete", "taken").succeeded()).isTrue();
+        Path saved = cluster.dataDir(spare).resolve("former-vips-" + rest(spare).id() + ".yaml");
         Outcome rejoined = cluster.cli(spare, "recover", "--rejoin");
         assertThat(rejoined.succeeded()).as(rejoined.output()).isTrue();
+        assertThat(rejoined.output())
+                .containsPattern("taken +missing")
+                .contains(saved.getFileName().toString());
+        assertThat(cluster.cli(spare, "apply", "-f", saved.toString()).output()).contains("taken created");
         awaitTrue("it has its label again", READY, () -> rack(spare).equals("2"));
         for (Node node : lost) {
             HttpReply reply = rest(node).request("POST", "/v1/cluster/rejoin", "");
@@ -137,6 +145,10 @@ class RecoveryIT extends ClusterFixture {
                 .doesNotContain(former);
         cluster.agent(survivor).kill();
         awaitMovedFrom(survivor, READY);
+    }
+
+    private long grant(Node node) {
+        return rest(node).get("/v1/vips/default").json().at("/holder/grant").asLong();
     }
 
     private List<Node> voters() {

@@ -4,8 +4,10 @@ import dev.quorumvip.agent.app.config.ConfigEdit;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.app.config.HostPort;
 import dev.quorumvip.agent.app.config.UnreadableTextException;
+import dev.quorumvip.agent.app.recovery.FormerVips;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.storage.DataDirectory;
+import dev.quorumvip.api.SavedVips;
 import dev.quorumvip.client.Endpoint;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** This machine's agent as a service: its files, and the service manager that runs it. */
 final class AgentService {
@@ -165,12 +168,16 @@ final class AgentService {
                         "this machine belongs to no cluster, according to " + data() + ": run 'quorumvip join'"));
     }
 
-    /** Restarts the agent at another address, as a new member that asks {@code members} to replace the former one. */
-    void startAt(ClusterAddress own, List<ClusterAddress> members) throws IOException {
+    /**
+     * Restarts the agent at another address, as a new member that asks {@code members} to replace the former one.
+     *
+     * @param saved is given the former member's VIP definitions, if it has any
+     */
+    void startAt(ClusterAddress own, List<ClusterAddress> members, Consumer<SavedVips> saved) throws IOException {
         Path data = data();
         try {
             manager.stop();
-            DataDirectory.reset(data);
+            DataDirectory.reset(data, FormerVips::save).ifPresent(saved);
         } catch (IOException e) {
             throw failure(data, e);
         }

@@ -52,7 +52,7 @@ final class ReaddressCommand extends PrintingCommand {
             throw new CommandFailedException("the new address is the same as the current cluster address " + former
                     + ". Give a different address as an argument");
         }
-        service.startAt(own, others);
+        service.startAt(own, others, saved -> print(ResetCommand.describe(saved)));
         try (NewMember member = new NewMember(service.agent(agent))) {
             if (!member.joined()) {
                 throw new CommandFailedException(

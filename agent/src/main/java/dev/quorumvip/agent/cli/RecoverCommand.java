@@ -1,20 +1,25 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.app.config.DefinitionFiles;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.MembershipState;
 import dev.quorumvip.api.QuorumState;
 import dev.quorumvip.api.Recovered;
 import dev.quorumvip.api.RecoveryPlan;
 import dev.quorumvip.api.VipList;
+import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
 import dev.quorumvip.client.RecoveryClient;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,8 +64,9 @@ final class RecoverCommand extends PrintingCommand {
 
     @Option(
             names = "--rejoin",
-            description = "Join the recovered cluster as a new member. After the "
-                    + "recovery, use this option on each of the other machines.")
+            description =
+                    "Join the recovered cluster as a new member. After the "
+                            + "recovery, use this option on each of the other machines. The machine's own VIP definitions are saved to a file for 'quorumvip apply'.")
     private boolean rejoin;
 
     private final Asking asking;
@@ -153,9 +159,46 @@ final class RecoverCommand extends PrintingCommand {
     }
 
     private void rejoin(AgentClient agent) throws AgentCallException {
+        Optional<SortedMap<String, VipSpec>> own = definitions(agent);
         Recovered recovered = new RecoveryClient(agent).rejoin();
+        Optional.ofNullable(recovered.saved()).map(ResetCommand::describe).ifPresent(this::print);
         awaitMember(agent, recovered);
         print("this machine is a member of the recovered cluster " + recovered.clusterId());
+        if (own.isPresent()) {
+            definitions(agent).ifPresent(kept -> warnOfDiscarded(own.get(), kept));
+        }
+    }
+
+    /** The agent's definitions; empty if it does not know any. */
+    private static Optional<SortedMap<String, VipSpec>> definitions(AgentClient agent) throws AgentCallException {
+        try {
+            return Optional.of(VipCommand.specs(vips(agent)));
+        } catch (AgentCallException e) {
+            if (e.status().orElse(0) == HttpURLConnection.HTTP_UNAVAILABLE) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** The cluster may have changed since the recovery, so a difference need not be a loss. */
+    private void warnOfDiscarded(SortedMap<String, VipSpec> own, SortedMap<String, VipSpec> kept) {
+        TextTable table = new TextTable().row("VIP", "DIFFERENCE");
+        own.forEach((name, spec) -> {
+            VipSpec now = kept.get(name);
+            if (now == null) {
+                table.row(name, "missing from the cluster");
+            } else if (!DefinitionFiles.differences(now, spec).isEmpty()) {
+                table.row(name, "differs in " + String.join(", ", DefinitionFiles.differences(now, spec)));
+            }
+        });
+        kept.keySet().stream()
+                .filter(name -> !own.containsKey(name))
+                .forEach(name -> table.row(name, "only in the cluster"));
+        table.ifFilled()
+                .ifPresent(differences -> print(
+                        "WARNING: this machine's definitions were discarded, and the cluster's differ from them:\n"
+                                + differences));
     }
 
     private static void awaitMember(AgentClient agent, Recovered recovered) throws AgentCallException {

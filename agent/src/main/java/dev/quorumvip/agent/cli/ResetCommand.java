@@ -1,6 +1,8 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.app.recovery.FormerVips;
 import dev.quorumvip.agent.storage.DataDirectory;
+import dev.quorumvip.api.SavedVips;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -8,9 +10,10 @@ import picocli.CommandLine.Option;
 /** {@code quorumvip reset}. */
 @Command(
         name = "reset",
-        description = "Reset a stopped agent, so that it can join a cluster as a new node. Use the command on a "
-                + "machine that was cloned, has a new address, or was removed from its cluster. The old data"
-                + " is moved to the subdirectory 'former' of the data directory.")
+        description =
+                "Reset a stopped agent, so that it can join a cluster as a new node. Use the command on a "
+                        + "machine that was cloned, has a new address, or was removed from its cluster. The old data"
+                        + " is moved to the subdirectory 'former' of the data directory. The VIP definitions are saved to a file for 'quorumvip apply'.")
 final class ResetCommand extends PrintingCommand {
     @Option(
             names = "--data-dir",
@@ -22,9 +25,17 @@ final class ResetCommand extends PrintingCommand {
 
     @Override
     void run() {
-        DataDirectory.reset(dataDir);
+        DataDirectory.reset(dataDir, FormerVips::save)
+                .map(ResetCommand::describe)
+                .ifPresent(this::print);
         print("the data directory " + dataDir
                 + " was reset, so the agent starts as a new node. Run 'quorumvip join' "
                 + "or 'quorumvip init', or start the agent with --join");
+    }
+
+    /** Names the definitions that a machine gives up, and says how to get them back. */
+    static String describe(SavedVips saved) {
+        return TextTable.clean("this machine's definitions of " + String.join(", ", saved.vips()) + " are saved in "
+                + saved.file() + ". To restore them, run 'quorumvip apply -f " + saved.file() + "'");
     }
 }

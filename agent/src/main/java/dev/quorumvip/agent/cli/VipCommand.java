@@ -67,10 +67,15 @@ final class VipCommand extends PrintingCommand {
                 });
     }
 
-    private String yaml(AgentClient client, List<VipStatus> vips) throws AgentCallException {
+    /** The definitions by name, without those of virtual IPs that are being deleted. */
+    static SortedMap<String, VipSpec> specs(List<VipStatus> vips) {
         SortedMap<String, VipSpec> specs = new TreeMap<>();
         vips.stream().filter(vip -> !vip.beingDeleted()).forEach(vip -> specs.put(vip.name(), vip.spec()));
-        String text = DefinitionFiles.text(specs).stripTrailing();
+        return specs;
+    }
+
+    private String yaml(AgentClient client, List<VipStatus> vips) throws AgentCallException {
+        String text = DefinitionFiles.text(specs(vips)).stripTrailing();
         boolean confirmed = vips.isEmpty()
                 ? client.get("/v1/cluster", ClusterStanding.class).quorum().state() == QuorumState.CONFIRMED
                 : vips.stream().allMatch(VipStatus::confirmed);

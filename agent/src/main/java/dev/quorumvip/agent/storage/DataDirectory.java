@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.serving.hook.HookMemory;
 import dev.quorumvip.agent.storage.StorageException.What;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>After {@link #giveUp}, the next open creates a new node in the directory.
  */
 public final class DataDirectory implements AutoCloseable {
-    private static final String RAFT_DIRECTORY = "raft";
+    static final String RAFT_DIRECTORY = "raft";
 
     private final Path path;
     private final DirectoryLock lock;
@@ -264,21 +266,39 @@ public final class DataDirectory implements AutoCloseable {
      * The same for the directory at {@code path}, without opening it. Any user who may write there can do it: the files
      * still belong to the directory's owner. Recoveries are forgotten too, so that the new node may join any cluster.
      *
+     * @param first runs under the lock, before anything is changed. Its result is returned
      * @throws StorageException if an agent runs on it, no agent ever ran on it, or it cannot be read or written
      */
     @SuppressWarnings("try") // the lock is held, and not used
-    public static void reset(Path path) {
+    public static <T> T reset(Path path, Function<Path, T> first) {
         if (!Files.exists(path.resolve(DirectoryLock.FILE_NAME))) {
             throw new StorageException(path, What.NOT_A_DIRECTORY, "is not the data directory of an agent", null);
         }
         try (DirectoryLock lock = DirectoryLock.take(path.toRealPath())) {
+            T result = first.apply(path.toRealPath());
             FormerNode.forget(path);
             DurableRecord<Succession> succession = RecordSet.succession(path);
             succession.write(Succession.of(RecordSet.open(path)));
             Files.setOwner(succession.path(), Files.getOwner(path));
             DurableRecord.delete(path.resolve(RecordSet.RECOVERY));
+            return result;
         } catch (IOException e) {
             throw StorageException.of(path, e);
+        }
+    }
+
+    /** The file for the VIP definitions of a node that is given up. No later node moves or deletes it. */
+    public static Path formerVips(Path directory, NodeId node) {
+        return directory.resolve(FormerNode.VIPS_PREFIX + node + ".yaml");
+    }
+
+    /** Writes {@link #formerVips} durably. */
+    public static void saveFormerVips(Path file, String text) {
+        try {
+            WholeFile.replace(file, text.getBytes(StandardCharsets.UTF_8));
+            WholeFile.sync(file.resolveSibling("."));
+        } catch (IOException e) {
+            throw StorageException.of(file, e);
         }
     }
 

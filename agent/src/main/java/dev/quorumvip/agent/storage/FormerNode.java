@@ -11,9 +11,12 @@ import java.util.stream.Stream;
 
 /**
  * Keeps the records of the node that used a data directory before, in a separate directory, so that users can look at
- * them. Those of bound addresses, recoveries and hooks stay in place, because the next node needs them.
+ * them. Those of bound addresses, recoveries and hooks stay in place, because the next node needs them. So do the
+ * VIP definitions that were saved for users.
  */
 final class FormerNode {
+    static final String VIPS_PREFIX = "former-vips-";
+
     private static final String DIRECTORY = "former";
 
     private static final Set<String> STAYS = Set.of(
@@ -49,7 +52,8 @@ final class FormerNode {
             Files.createDirectories(former);
             for (Path file : list(directory)) {
                 Path target = former.resolve(file.getFileName());
-                if (STAYS.contains(file.getFileName().toString())) {
+                String name = file.getFileName().toString();
+                if (STAYS.contains(name) || name.startsWith(VIPS_PREFIX)) {
                     continue;
                 }
                 if (Files.exists(target)) {

@@ -2,6 +2,8 @@ package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.net.rest.FakeRecoveryPlane;
 import dev.quorumvip.agent.net.rest.RunningServer;
 import java.util.Optional;
@@ -49,6 +51,32 @@ class RecoverCommandTest {
         done.succeeded();
         assertThat(done.out()).contains("10.0.0.2:8800", "WARNING: make sure", "quorumvip recover --rejoin");
         assertThat(agent.recovered).containsExactly(FakeRecoveryPlane.LOST);
+    }
+
+    @Test
+    void aRejoinNamesWhatItDiscardsAndWhereThatIsSaved() {
+        define("same", "10.0.0.1/24");
+        define("changed", "10.0.0.2/24");
+        define("created", "10.0.0.3/24");
+        agent.onRejoin = () -> {
+            server.plane.specs.remove("created");
+            define("changed", "10.0.0.4/24");
+            define("deleted", "10.0.0.5/24");
+        };
+
+        Execution done = recover(Optional.empty(), "--rejoin");
+
+        done.succeeded();
+        assertThat(done.out())
+                .contains("quorumvip apply -f /data/former-vips-11.yaml")
+                .containsPattern("changed +differs in addresses")
+                .containsPattern("created +missing from the cluster")
+                .containsPattern("deleted +only in the cluster")
+                .doesNotContain("same");
+    }
+
+    private void define(String name, String address) {
+        server.plane.specs.put(name, VipDefinition.of(VipAddress.parse(address)));
     }
 
     @Test

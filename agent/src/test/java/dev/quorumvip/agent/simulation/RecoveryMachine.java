@@ -1,20 +1,25 @@
 package dev.quorumvip.agent.simulation;
 
 import dev.quorumvip.agent.app.recovery.DefinitionRestorer;
+import dev.quorumvip.agent.app.recovery.NumberFloor;
 import dev.quorumvip.agent.app.recovery.RecoveryProtocol;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.storage.RecoveryRecord;
 import dev.quorumvip.agent.storage.RecoveryRecord.NextNode;
 import dev.quorumvip.agent.storage.SavedDefinitions;
 import dev.quorumvip.agent.testkit.ScriptedConsensus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -25,9 +30,12 @@ final class RecoveryMachine {
     /** From its start until an agent can vote or hold: a Raft peer starts, and a leader is elected. */
     private static final Duration STARTING = Duration.ofMillis(1_500);
 
+    private static final Instant TODAY = Instant.parse("2030-01-01T00:00:00Z");
+
     final ClusterAddress address;
     NodeId node;
     UUID cluster = RecoverySimulation.LOST;
+    SavedDefinitions definitions;
 
     /** No notice reaches it. */
     boolean deaf;
@@ -48,7 +56,10 @@ final class RecoveryMachine {
         this.world = world;
         this.node = new NodeId(number);
         this.address = ClusterAddress.parse("10.0.0." + number + ":8800");
-        this.wallClockOffset = world.random.nextLong(Duration.ofMinutes(1).toMillis());
+        this.definitions = world.grants.knownOf(cluster);
+        boolean clockIsSet = world.random.nextInt(4) > 0;
+        this.wallClockOffset = (clockIsSet ? TODAY.toEpochMilli() : 0)
+                + world.random.nextLong(Duration.ofMinutes(1).toMillis());
     }
 
     boolean runs() {
@@ -149,7 +160,7 @@ final class RecoveryMachine {
                 node, address, loop, (to, message) -> world.send(RecoveryMachine.this, to, message), disk, this);
         private long diskFreeAt;
         private boolean retired;
-        private boolean founded;
+        private Optional<GrantNumber> grant = Optional.empty();
         private boolean probesFirst;
 
         void run(Runnable work) {
@@ -173,19 +184,29 @@ final class RecoveryMachine {
             ScriptedConsensus log = new ScriptedConsensus();
             log.commitAtOnce();
             SessionId session = new SessionId(node, 1);
-            log.append(new Command.Found(cluster, node, "founder", address), new Command.OpenSession(session));
+            log.append(
+                    new Command.Found(cluster, node, "founder", address, numberFloor(next)),
+                    new Command.OpenSession(session));
             new DefinitionRestorer(node, loop, log, next, () -> !retired, () -> {
                         log.append(new Command.Assign("web", session, TransitionReason.VIP_CHANGED, 0));
-                        probesFirst = log.applied()
-                                        .state()
-                                        .vip("web")
-                                        .flatMap(vip -> vip.assignment())
-                                        .orElseThrow()
-                                        .probeFirst()
-                                && world.sabotage != RecoverySabotage.ADDRESS_IS_NOT_PROBED;
-                        founded = true;
+                        Assignment assignment = log.applied()
+                                .state()
+                                .vip("web")
+                                .flatMap(Vip::assignment)
+                                .orElseThrow();
+                        probesFirst =
+                                assignment.probeFirst() && world.sabotage != RecoverySabotage.ADDRESS_IS_NOT_PROBED;
+                        grant = Optional.of(assignment.grant());
                     })
                     .start();
+        }
+
+        private Optional<Long> numberFloor(NextNode next) {
+            return switch (world.sabotage) {
+                case GRANTS_RESTART -> Optional.empty();
+                case LAG_IS_IGNORED -> next.definitions().lastNumber();
+                default -> disk.flatMap(NumberFloor::of);
+            };
         }
 
         boolean hasStarted() {
@@ -197,10 +218,11 @@ final class RecoveryMachine {
                 return;
             }
             boolean may = isFounder()
-                    ? founded && (claimed || !probesFirst || !world.answersProbe(RecoveryMachine.this))
+                    ? grant.isPresent() && (claimed || !probesFirst || !world.answersProbe(RecoveryMachine.this))
                     : hasMajority() && !world.hasOtherLease(RecoveryMachine.this);
             if (may) {
                 claimed = isFounder();
+                grant.ifPresent(first -> world.grants.serves(disk.orElseThrow(), first, world::describe));
                 servesUntil = world.time.now() + world.lease.toNanos();
             }
         }
@@ -214,8 +236,7 @@ final class RecoveryMachine {
                 long now = wallClockOffset + world.time.now() / 1_000_000;
                 UUID successor = new UUID(world.random.nextLong(), world.random.nextLong());
                 boolean wasNotLost = hasMajority();
-                if (protocol.recover(survey, RecoverySimulation.DEFINITIONS, successor, now)
-                        .isEmpty()) {
+                if (protocol.recover(survey, definitions, successor, now).isEmpty()) {
                     world.recovered(wasNotLost);
                     var unused = protocol.onDisk()
                             .thenRun(() -> loop.after(Duration.ofMillis(250), () -> {
@@ -238,7 +259,7 @@ final class RecoveryMachine {
 
         @Override
         public boolean hasQuorum() {
-            return world.sabotage != RecoverySabotage.MAJORITY_IS_NOT_SEEN && (hasMajority() || founded);
+            return world.sabotage != RecoverySabotage.MAJORITY_IS_NOT_SEEN && (hasMajority() || grant.isPresent());
         }
 
         @Override
@@ -253,7 +274,7 @@ final class RecoveryMachine {
 
         @Override
         public Optional<SavedDefinitions> definitions() {
-            return Optional.of(RecoverySimulation.DEFINITIONS);
+            return Optional.of(definitions);
         }
 
         @Override

@@ -11,5 +11,9 @@ enum RecoverySabotage {
     NOTICE_IS_NOT_PERSISTED,
     RETIRED_NODE_VOTES,
     /** A founder does not hear of another recovery. */
-    BOTH_RECOVERIES_STAY
+    BOTH_RECOVERIES_STAY,
+    /** As in 0.3.0. */
+    GRANTS_RESTART,
+    /** A founder continues after the last grant that it has seen. */
+    LAG_IS_IGNORED
 }

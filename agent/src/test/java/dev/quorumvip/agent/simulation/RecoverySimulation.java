@@ -1,40 +1,27 @@
 package dev.quorumvip.agent.simulation;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.protocol.Message;
-import dev.quorumvip.agent.storage.SavedDefinitions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
 /**
- * Three or five voters lose their majority, are recovered once or twice, and come back, in virtual time. The recovery
+ * Three or five voters lose their majority, are recovered up to four times, and come back, in virtual time. The recovery
  * protocol is the real one. Leases are abstract, since {@link SingleHolderSimulation} covers them. The administrator
  * keeps their word as in {@code docs/model/recover.pml}.
  *
- * <p>It checks that two machines never serve, that a cluster with a majority is never replaced, and that in the end one
+ * <p>It checks that two machines never serve, that a cluster with a majority is never replaced, that grants go on rising, and that in the end one
  * machine serves and all others have retired.
  */
 final class RecoverySimulation {
     static final UUID LOST = new UUID(7, 7);
-    static final SavedDefinitions DEFINITIONS = new SavedDefinitions(
-            LOST,
-            1,
-            FeatureLevel.NEWEST.value(),
-            0,
-            List.of(new SavedDefinitions.Vip("web", 1, "{\"addresses\":[\"10.0.0.50/24\"]}")),
-            0,
-            List.of(),
-            Optional.empty(),
-            false);
 
     /** A cluster that had a majority was replaced. */
     static final class NeedlessRecoveryError extends AssertionError {
@@ -49,6 +36,7 @@ final class RecoverySimulation {
     final RecoverySabotage sabotage;
     final VirtualTime time = new VirtualTime(this::neverTwo);
     final Duration lease;
+    final RecoveryGrants grants;
 
     private final long seed;
     private final List<RecoveryMachine> machines;
@@ -59,6 +47,7 @@ final class RecoverySimulation {
         this.seed = seed;
         this.random = new Random(new SplittableRandom(seed).nextLong());
         this.sabotage = sabotage;
+        this.grants = new RecoveryGrants(random);
         this.lease = Duration.ofMillis(random.nextInt(300, 10_000));
         this.probesAreAnswered = random.nextInt(4) == 0;
         this.machines = IntStream.rangeClosed(1, random.nextBoolean() ? 3 : 5)
@@ -80,6 +69,29 @@ final class RecoverySimulation {
             loseMajority(order);
             comeBack();
         }
+        endFaults();
+        for (int again = random.nextInt(3); again > 0; again--) {
+            loseFounder();
+            endFaults();
+        }
+    }
+
+    /** The machine that recovers next may have the definitions of the founder's cluster, or have only heard of it. */
+    private void loseFounder() {
+        RecoveryMachine founder =
+                machines.stream().filter(RecoveryMachine::serves).findFirst().orElseThrow();
+        List<RecoveryMachine> others =
+                machines.stream().filter(m -> m != founder).toList();
+        RecoveryMachine survivor = others.get(random.nextInt(others.size()));
+        if (random.nextBoolean()) {
+            survivor.definitions = grants.knownOf(founder.cluster);
+        }
+        founder.crash();
+        recoverOn(survivor);
+        time.pass(Duration.ofSeconds(1));
+    }
+
+    private void endFaults() {
         for (RecoveryMachine machine : machines) {
             machine.deaf = false;
             machine.cutOff = false;
@@ -194,7 +206,7 @@ final class RecoverySimulation {
         }
     }
 
-    private String describe() {
+    String describe() {
         return "seed " + seed + " at " + Duration.ofNanos(time.now()) + ": " + machines;
     }
 }

@@ -21,7 +21,7 @@ class RecoverySimulationTest {
             simulation.run();
             recoveries.add(simulation.recoveries());
         }
-        assertThat(recoveries).containsExactlyInAnyOrder(1, 2);
+        assertThat(recoveries).containsExactlyInAnyOrder(1, 2, 3, 4);
     }
 
     @ParameterizedTest
@@ -35,7 +35,7 @@ class RecoverySimulationTest {
         try {
             new RecoverySimulation(seed, sabotage).run();
             return false;
-        } catch (TwoHoldersError | NeedlessRecoveryError e) {
+        } catch (TwoHoldersError | NeedlessRecoveryError | RecoveryGrants.GrantWentBackError e) {
             return true;
         } catch (NotInPlaceError e) {
             return false; // It has to show as a danger.

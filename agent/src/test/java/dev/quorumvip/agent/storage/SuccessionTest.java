@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -115,16 +116,16 @@ class SuccessionTest {
 
     @Test
     void aDirectoryIsResetFromOutside() {
-        DataDirectory.reset(path);
+        DataDirectory.reset(path, Function.identity());
         try (DataDirectory directory = open()) {
             directory.settleAt(OLD);
             isNew(directory);
             assertThatExceptionOfType(StorageException.class)
-                    .isThrownBy(() -> DataDirectory.reset(path))
+                    .isThrownBy(() -> DataDirectory.reset(path, Function.identity()))
                     .withMessageContaining("is locked by another agent");
         }
         assertThatExceptionOfType(StorageException.class)
-                .isThrownBy(() -> DataDirectory.reset(path.resolveSibling("other")))
+                .isThrownBy(() -> DataDirectory.reset(path.resolveSibling("other"), Function.identity()))
                 .withMessageContaining("not the data directory of an agent");
     }
 

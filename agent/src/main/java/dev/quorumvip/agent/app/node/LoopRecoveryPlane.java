@@ -131,7 +131,11 @@ final class LoopRecoveryPlane implements RecoveryPlane {
         RecoveryRecord record = written();
         return new Recovered(
                 record.successor().id().toString(),
-                record.retired().getLast().clusterId().toString());
+                record.retired().getLast().clusterId().toString(),
+                record.next()
+                        .filter(next -> !next.founds())
+                        .flatMap(recovery::saved)
+                        .orElse(null));
     }
 
     private boolean hasRejoined() {

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.recovery.FormerVips;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.quorum.founding.Instruction;
@@ -53,6 +54,13 @@ final class NodeDirectory {
                         .addKeyValue("former", data.identity().nodeId())
                         .addKeyValue("address", config.bindCluster())
                         .log("{}: continuing as a new node", over.get());
+                FormerVips.save(data.path())
+                        .ifPresent(
+                                saved -> LOG.atWarn()
+                                        .addKeyValue("vips", String.join(",", saved.vips()))
+                                        .addKeyValue("file", saved.file())
+                                        .log(
+                                                "saved the former node's VIP definitions: if the cluster lacks any, restore them with 'quorumvip apply -f'"));
                 if (!handsOver(data)) {
                     // Only the node right after the recovery may found its cluster.
                     DurableRecord<RecoveryRecord> recovery = data.recovery();

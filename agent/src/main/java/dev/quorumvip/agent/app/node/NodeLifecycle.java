@@ -182,7 +182,10 @@ final class NodeLifecycle implements ClusterBootstrap.Owner, ClusterMember.Owner
     private void startRaft(Membership now) {
         if (!removed) {
             // A recovered cluster starts with the VIPs of the lost one, and not with those of the configuration.
-            raft.start(now, recovery.isRecovered(now.clusterId()) ? new TreeMap<>() : config.foundingVips());
+            raft.start(
+                    now,
+                    recovery.isRecovered(now.clusterId()) ? new TreeMap<>() : config.foundingVips(),
+                    recovery.numberFloor());
         }
     }
 

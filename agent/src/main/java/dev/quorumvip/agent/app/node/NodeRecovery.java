@@ -4,9 +4,12 @@ import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.recovery.DefinitionRestorer;
+import dev.quorumvip.agent.app.recovery.FormerVips;
 import dev.quorumvip.agent.app.recovery.NewestDefinitions;
+import dev.quorumvip.agent.app.recovery.NumberFloor;
 import dev.quorumvip.agent.app.recovery.RecoveryProtocol;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.quorum.lease.ClockRate;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
@@ -19,6 +22,7 @@ import dev.quorumvip.agent.storage.SavedDefinitions;
 import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.agent.storage.VoterPromises;
 import dev.quorumvip.agent.storage.WaitingWrite;
+import dev.quorumvip.api.SavedVips;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -94,6 +98,16 @@ final class NodeRecovery implements RecoveryProtocol.Host {
         return protocol.record()
                 .flatMap(RecoveryRecord::next)
                 .filter(next -> next.former() != parts.self().value());
+    }
+
+    /** See {@link NumberFloor}. */
+    Optional<Long> numberFloor() {
+        return protocol.record().flatMap(NumberFloor::of);
+    }
+
+    /** Where the definitions that a rejoining node gives up are saved. Any thread may call it. */
+    Optional<SavedVips> saved(NextNode next) {
+        return FormerVips.describe(data.path(), new NodeId(next.former()), next.definitions());
     }
 
     /** Whether that cluster was founded by a recovery. */

@@ -111,8 +111,9 @@ final class RaftPeerSupervisor {
      * Starts a peer with this incarnation number. It replaces the former one, even if that is still starting.
      *
      * @param foundingVips the VIPs that the cluster starts with, if this node founds it
+     * @param numbersAbove see {@link Command.Found}
      */
-    void start(Membership membership, SortedMap<String, VipDefinition> foundingVips) {
+    void start(Membership membership, SortedMap<String, VipDefinition> foundingVips, Optional<Long> numbersAbove) {
         consensus.expectNext();
         consensus.use(null);
         RatisConfig peerConfig = new RatisConfig(
@@ -129,7 +130,7 @@ final class RaftPeerSupervisor {
         DefinitionsQuery definitions = new DefinitionsQuery();
         starter.start(
                 () -> new RatisConsensus(peerConfig, new Listener(), question -> answer(question, definitions)),
-                peer -> use(peer, membership, foundingVips));
+                peer -> use(peer, membership, foundingVips, numbersAbove));
     }
 
     private byte[] answer(byte[] question, DefinitionsQuery definitions) {
@@ -138,14 +139,18 @@ final class RaftPeerSupervisor {
                 : Views.answer(views, () -> loop.ask(view));
     }
 
-    private void use(RatisConsensus peer, Membership membership, SortedMap<String, VipDefinition> foundingVips) {
+    private void use(
+            RatisConsensus peer,
+            Membership membership,
+            SortedMap<String, VipDefinition> foundingVips,
+            Optional<Long> numbersAbove) {
         port.peerStarted();
         consensus.use(peer);
         consensus.useVoters(voters);
         LOG.atInfo().addKeyValue("incarnation", membership.raftIncarnation()).log("Raft peer started");
         if (foundedHere(membership)) {
-            Command.Found found =
-                    new Command.Found(membership.clusterId(), parts.self(), config.nodeName(), parts.address());
+            Command.Found found = new Command.Found(
+                    membership.clusterId(), parts.self(), config.nodeName(), parts.address(), numbersAbove);
             new FirstEntries(loop, consensus, found, foundingVips).propose();
         }
         loop.after(SETTLING, () -> Thread.ofVirtual().name("earlier-events").start(() -> tellEarlier(peer)));

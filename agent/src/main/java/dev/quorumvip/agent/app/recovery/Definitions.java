@@ -13,6 +13,7 @@ import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.storage.SavedDefinitions;
 import dev.quorumvip.api.FeatureLevelStatus;
+import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.Role;
@@ -50,7 +51,8 @@ public final class Definitions {
                         .map(m -> new SavedDefinitions.Member(m.name(), m.address(), state.isVoter(m.id())))
                         .toList(),
                 own.filter(Member::labelled).map(Member::labels),
-                own.filter(Member::drained).isPresent());
+                own.filter(Member::drained).isPresent(),
+                Optional.of(Math.max(state.lastGrant(), state.lastDefinition())));
     }
 
     /**
@@ -78,7 +80,14 @@ public final class Definitions {
                                 m.name(), ClusterAddress.parse(m.address()), m.role() == Role.VOTER))
                         .toList(),
                 own.map(MemberStatus::labels).filter(labels -> !labels.equals(configured)),
-                own.filter(MemberStatus::drained).isPresent());
+                own.filter(MemberStatus::drained).isPresent(),
+                view.vips().stream().map(Definitions::lastNumber).max(Long::compare));
+    }
+
+    private static long lastNumber(VipStatus vip) {
+        return Math.max(
+                vip.revision(),
+                Optional.ofNullable(vip.holder()).map(HolderStatus::grant).orElse(0L));
     }
 
     private static SavedDefinitions.Vip vip(String name, long revision, VipSpec spec) {
@@ -120,7 +129,7 @@ public final class Definitions {
         };
     }
 
-    private static VipSpec spec(SavedDefinitions.Vip vip) {
+    static VipSpec spec(SavedDefinitions.Vip vip) {
         try {
             return Json.read(vip.spec().getBytes(StandardCharsets.UTF_8), VipSpec.class);
         } catch (IOException e) {

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.storage.DurableRecord;
 import dev.quorumvip.agent.storage.Membership;
 import dev.quorumvip.agent.storage.SavedDefinitions;
 import dev.quorumvip.agent.storage.StorageException;
+import dev.quorumvip.agent.storage.StoredMember;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -74,7 +75,7 @@ public final class NewestDefinitions {
         disk.execute(() -> {
             Supplier<SavedDefinitions> last = unsaved.getAndSet(null);
             if (last != null) {
-                write(last.get());
+                write(last.get().forItsLevel());
             }
         });
     }
@@ -99,18 +100,23 @@ public final class NewestDefinitions {
 
     /** Reads the log and the copy, and returns the newer of the two; empty if there is neither. */
     public CompletableFuture<Optional<SavedDefinitions>> read(Membership membership) {
-        return CompletableFuture.supplyAsync(
-                () -> Stream.concat(fromLog(membership).stream(), fromCopy(membership).stream())
-                        .max(Comparator.comparingLong(SavedDefinitions::logIndex)),
-                disk);
+        return CompletableFuture.supplyAsync(() -> read(new StoredMember(self, membership, raftDirectory, copy)), disk);
     }
 
-    private Optional<SavedDefinitions> fromLog(Membership membership) {
+    /** The same on the caller's thread. */
+    static Optional<SavedDefinitions> read(StoredMember member) {
+        return Stream.concat(fromLog(member).stream(), fromCopy(member).stream())
+                .max(Comparator.comparingLong(SavedDefinitions::logIndex));
+    }
+
+    private static Optional<SavedDefinitions> fromLog(StoredMember member) {
+        Membership membership = member.membership();
         try {
-            return Optional.of(StoredLog.read(raftDirectory, membership.raftIncarnation(), membership.clusterId()))
+            return Optional.of(StoredLog.read(
+                            member.raftDirectory(), membership.raftIncarnation(), membership.clusterId()))
                     .filter(applied -> applied.state().founded())
-                    .map(applied -> Definitions.of(membership.clusterId(), self, applied));
-        } catch (IOException e) {
+                    .map(applied -> Definitions.of(membership.clusterId(), member.id(), applied));
+        } catch (IOException | IllegalStateException e) {
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())
                     .setCause(e)
@@ -119,9 +125,13 @@ public final class NewestDefinitions {
         }
     }
 
-    private Optional<SavedDefinitions> fromCopy(Membership membership) {
+    private static Optional<SavedDefinitions> fromCopy(StoredMember member) {
         try {
-            return copy.get().value().filter(saved -> saved.clusterId().equals(membership.clusterId()));
+            return member.copy()
+                    .get()
+                    .value()
+                    .filter(saved ->
+                            saved.clusterId().equals(member.membership().clusterId()));
         } catch (StorageException e) {
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())

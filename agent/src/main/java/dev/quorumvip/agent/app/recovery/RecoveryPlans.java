@@ -61,7 +61,7 @@ public final class RecoveryPlans {
         warnings.add(
                 own.members().isEmpty()
                         ? "this node has no definitions, so the new cluster starts without virtual IPs: run the recovery on another surviving member, or apply a backup afterwards"
-                        : "changes that were not replicated to this node are lost. To see the definitions that the "
+                        : "changes that were not replicated to this node are lost. A machine that has them saves them to a file when it rejoins. To see the definitions that the "
                                 + "recovery keeps, run 'quorumvip vip list -o yaml' on this node");
         peers(members, Peer::newer)
                 .ifPresent(newer ->

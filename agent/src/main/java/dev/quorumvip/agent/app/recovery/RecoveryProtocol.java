@@ -320,10 +320,9 @@ public final class RecoveryProtocol {
             MemberSurvey survey, SavedDefinitions definitions, UUID successor, long nowEpochMillis) {
         Optional<Refusal> refusal = refusal(survey);
         if (refusal.isEmpty()) {
-            long after =
-                    record.map(known -> known.successor().atEpochMillis() + 1).orElse(0L);
+
             supersede(
-                    new RecoveredCluster(successor, Math.max(nowEpochMillis, after), address),
+                    new RecoveredCluster(successor, NumberFloor.timeOfRecovery(nowEpochMillis, record), address),
                     survey,
                     Optional.of(
                             new NextNode(self.value(), true, host.longestLease().toNanos(), definitions)));
@@ -349,7 +348,7 @@ public final class RecoveryProtocol {
                             + ". Start that agent and try again. If that machine is lost, stop the agent on this "
                             + "machine, run 'quorumvip reset', and join another member");
         }
-        write(known.withNext(Optional.of(new NextNode(self.value(), false, 0, definitions))));
+        write(known.withNext(Optional.of(new NextNode(self.value(), false, 0, definitions.forItsLevel()))));
         return Optional.empty();
     }
 

@@ -25,6 +25,7 @@ package dev.quorumvip.agent.model.cluster;
  *       With a cluster secret, Raft accepts only TLS.
  *       Checks may be {@code listening} or {@code process} and have a {@code retryInterval}; timings include the detection.
  *   <li>4: release 0.4.0.
+ *       A recovered cluster continues the grant numbers and revisions of the lost one.
  * </ul>
  *
  * @param value 1 or more

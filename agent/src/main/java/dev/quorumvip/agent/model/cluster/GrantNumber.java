@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.model.cluster;
 
 /**
- * The number of one assignment: unique in the cluster's whole life and growing in log order.
+ * The number of one assignment: unique in the cluster's whole life and growing in log order, also across recoveries.
  *
  * @param value 1 or more
  */

@@ -5,8 +5,8 @@ import java.util.UUID;
 /**
  * A cluster that a recovery has founded in place of a lost one.
  *
- * @param atEpochMillis when, by its founder's wall clock. It only orders two recoveries of the same cluster, for which
- *     any order is safe
+ * @param atEpochMillis when, by its founder's wall clock. It orders two recoveries of the same cluster, for which
+ *     any order is safe, and their grant numbers
  * @param founder the survivor on which it was founded
  */
 public record RecoveredCluster(UUID id, long atEpochMillis, ClusterAddress founder) {

@@ -168,6 +168,11 @@ public record ClusterState(
             copy.members = founder;
             copy.voters = Optional.of(new VoterSet(VoterSetVersion.FIRST, voterAddresses));
             copy.settling = Optional.empty();
+            c.numbersAbove().ifPresent(floor -> {
+                copy.lastDefinition = floor;
+                copy.lastGrant = floor;
+                copy.raisedLevel = Optional.of(FeatureLevel.FOURTH);
+            });
         }));
     }
 

@@ -10,6 +10,7 @@ import dev.quorumvip.agent.model.cluster.ReconfigurationEpoch;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.json.LeftOutWhenEmpty;
 import java.net.InetAddress;
 import java.util.Collections;
 import java.util.List;
@@ -33,8 +34,23 @@ public sealed interface Command {
         return FeatureLevel.FIRST;
     }
 
-    /** The first entry of a cluster. The founder is its only member and its only voter. */
-    record Found(UUID clusterId, NodeId founder, String name, ClusterAddress address) implements Command {}
+    /**
+     * The first entry of a cluster. The founder is its only member and its only voter.
+     *
+     * @param numbersAbove after a recovery: all grants and definitions get higher numbers than this. Such a cluster
+     *     starts at feature level 4
+     */
+    record Found(
+            UUID clusterId,
+            NodeId founder,
+            String name,
+            ClusterAddress address,
+            @LeftOutWhenEmpty Optional<Long> numbersAbove)
+            implements Command {
+        public Found(UUID clusterId, NodeId founder, String name, ClusterAddress address) {
+            this(clusterId, founder, name, address, Optional.empty());
+        }
+    }
 
     /**
      * A node becomes a member. If there is a member with the same address and another id, that one has lost its data

@@ -33,8 +33,8 @@ public sealed interface VipRoute {
         /** All metrics are above this. FRR's configuration tells them from other programs' by it. */
         public static final long METRIC_FLOOR = 1_000_000;
 
-        /** FRR reads the bits above the low 24 as a distance. */
-        private static final long METRICS = 15_000_000;
+        /** How many different metrics there are. FRR reads the bits above the low 24 as a distance. */
+        public static final long METRICS = 15_000_000;
 
         /** Falls with each grant, so that routers prefer the newest holder. After 15 million grants it starts over. */
         public static long metricOf(GrantNumber grant) {

@@ -7,6 +7,8 @@ import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.ConfigFlags;
 import dev.quorumvip.agent.app.config.ConfigKey;
+import dev.quorumvip.agent.app.config.DefinitionFiles;
+import dev.quorumvip.agent.app.recovery.FormerVips;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -22,6 +24,7 @@ import dev.quorumvip.agent.storage.RecoveryRecord.NextNode;
 import dev.quorumvip.agent.storage.RecoveryRecord.Retired;
 import dev.quorumvip.agent.storage.SavedDefinitions;
 import dev.quorumvip.agent.storage.StoredInstruction;
+import dev.quorumvip.api.SavedVips;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -33,6 +36,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -130,8 +134,40 @@ class NodeDirectoryTest {
         });
         assertThat(live(config, data -> assertThat(data.recovery().value()).isPresent()))
                 .isEqualTo(first);
-        DataDirectory.reset(config.dataDir());
+        DataDirectory.reset(config.dataDir(), Function.identity());
         live(config, data -> assertThat(data.recovery().value()).isEmpty());
+    }
+
+    private static void define(DataDirectory data, String vip) {
+        List<SavedDefinitions.Vip> vips =
+                List.of(new SavedDefinitions.Vip(vip, 1, "{\"addresses\":[\"192.0.2.50/24\"]}"));
+        data.membership().write(MEMBER);
+        data.savedDefinitions()
+                .write(new SavedDefinitions(
+                        MEMBER.clusterId(), 5, 4, 0, vips, 0, List.of(), Optional.empty(), false, Optional.of(9L)));
+    }
+
+    @Test
+    void theDefinitionsOfEachNodeThatIsGivenUpStayInAFileForApply() throws Exception {
+        Path directory = awaiting(A).dataDir();
+        NodeId replaced = live(awaiting(A), data -> {
+            define(data, "web");
+            recordRecovery(data, false);
+        });
+        NodeId moved = live(awaiting(A), data -> define(data, "db"));
+        live(awaiting(B), data -> define(data, "mail"));
+        SavedVips reset = DataDirectory.reset(directory, FormerVips::save).orElseThrow();
+        live(awaiting(B), data -> {});
+
+        assertThat(DefinitionFiles.read(DataDirectory.formerVips(directory, replaced)))
+                .containsOnlyKeys("web");
+        assertThat(DefinitionFiles.read(DataDirectory.formerVips(directory, moved)))
+                .containsOnlyKeys("db");
+        assertThat(reset.vips()).containsExactly("mail");
+        assertThat(DefinitionFiles.complete(DefinitionFiles.readOne(Path.of(reset.file())))
+                        .addresses())
+                .containsExactly("192.0.2.50/24");
+        assertThat(DataDirectory.reset(directory, FormerVips::save)).isEmpty();
     }
 
     @Test
@@ -173,7 +209,7 @@ class NodeDirectoryTest {
             NodeId first = live(config(B, Map.of()), data -> {});
             assertThat(live(config(B, Map.of()), data -> {})).isEqualTo(first);
             refuses(config(A, Map.of()), first + " at " + B);
-            DataDirectory.reset(config(A, Map.of()).dataDir());
+            DataDirectory.reset(config(A, Map.of()).dataDir(), Function.identity());
         }
     }
 

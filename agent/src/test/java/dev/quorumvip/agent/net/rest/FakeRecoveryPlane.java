@@ -4,6 +4,7 @@ import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.Recovered;
 import dev.quorumvip.api.RecoveryPlan;
 import dev.quorumvip.api.RecoveryPlan.Peer;
+import dev.quorumvip.api.SavedVips;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -14,6 +15,7 @@ public final class FakeRecoveryPlane implements RecoveryPlane {
 
     public final List<UUID> recovered = new CopyOnWriteArrayList<>();
     public volatile boolean majorityAnswers;
+    public volatile Runnable onRejoin = () -> {};
 
     /** The id of the new cluster in answers. */
     public volatile String successor = new UUID(2, 2).toString();
@@ -37,11 +39,12 @@ public final class FakeRecoveryPlane implements RecoveryPlane {
                     "clusterId", ProblemReason.MAJORITY_ANSWERS, "a majority of the voters answers");
         }
         recovered.add(clusterId);
-        return rejoin();
+        return new Recovered(successor, LOST.toString());
     }
 
     @Override
     public Recovered rejoin() {
-        return new Recovered(successor, LOST.toString());
+        onRejoin.run();
+        return new Recovered(successor, LOST.toString(), new SavedVips("/data/former-vips-11.yaml", List.of("web")));
     }
 }
