@@ -47,7 +47,7 @@
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.82</bouncycastle.version>
     <helm-java.version>0.0.15</helm-java.version>
-    <kindcontainer.version>2.0.0</kindcontainer.version>
+    <testcontainers.version>2.0.2</testcontainers.version>
     <errorprone.version>2.45.0</errorprone.version>
     <nullaway.version>0.12.15</nullaway.version>
     <josdk.version>5.2.3</josdk.version>
@@ -69,7 +69,8 @@
     <unit.compiler>-XX:TieredStopAtLevel=1</unit.compiler>
     <unit.forks>2</unit.forks>
     <skipITs>false</skipITs>
-    <!-- Integration tests by their JUnit tags: "kubernetes" needs an API server, "thorough" is what only a run of all tests has. -->
+    <!-- Integration tests by their JUnit tags: "kubernetes" needs an API server, "thorough" is left out of a quick run,
+         and "size" runs only when all tests do. -->
     <it.groups>any() | none()</it.groups>
     <it.excludedGroups>thorough | kubernetes</it.excludedGroups>
   </properties>
@@ -154,9 +155,9 @@
         <version>${helm-java.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.dajudge.kindcontainer</groupId>
-        <artifactId>kindcontainer</artifactId>
-        <version>${kindcontainer.version}</version>
+        <groupId>org.testcontainers</groupId>
+        <artifactId>testcontainers</artifactId>
+        <version>${testcontainers.version}</version>
       </dependency>
       <dependency>
         <groupId>net.java.dev.jna</groupId>

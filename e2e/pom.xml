@@ -49,8 +49,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>com.dajudge.kindcontainer</groupId>
-      <artifactId>kindcontainer</artifactId>
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -7,10 +7,13 @@ releases() {
     awk '/^[0-9]/ { print $1, $2 }' "$ROOT/packaging/releases.txt"
 }
 
+# Prints the versions of the releases other than this checkout's, oldest first.
+former_releases() {
+    releases | awk -v own="$(project_version)" '$1 != own { print $1 }'
+}
+
 # shellcheck disable=SC2034
-OLDEST_RELEASE=$(releases | awk 'NR == 1 { print $1 }')
-# shellcheck disable=SC2034
-PREVIOUS_RELEASE=$(releases | awk -v own="$(project_version)" '$1 != own { last = $1 } END { print last }')
+PREVIOUS_RELEASE=$(former_releases | tail -n 1)
 
 # release_commit VERSION-OR-COMMIT : prints the full commit. Fails if the repository lacks it, as a shallow clone does.
 release_commit() {

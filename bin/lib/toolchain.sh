@@ -52,9 +52,9 @@ need_root() {
     ((EUID == 0)) || die "$1 needs root: run it with sudo, or as root in a container or virtual machine"
 }
 
-# Waits for other scripts of these that install something meanwhile; apt-get would give up.
+# Waits for other programs that install something meanwhile; apt-get would give up.
 apt_get() {
-    flock /var/lib/apt apt-get "$@"
+    flock /var/lib/apt apt-get -o DPkg::Lock::Timeout=300 "$@"
 }
 
 apt_lists_are_fresh=

@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
@@ -26,7 +26,6 @@ import org.junit.jupiter.api.TestMethodOrder;
  */
 @SuppressWarnings("NullAway.Init") // the fields are set before each test
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("nightly")
 class AdoptionIT extends KubernetesFixture {
     private static final String CONTROL_PLANE = "control-plane";
 
@@ -46,8 +45,8 @@ class AdoptionIT extends KubernetesFixture {
     }
 
     /**
-     * The first machine founds the cluster, two more join it, by their own configuration; then there is an API server, and an
-     * operator, and an agent that waits to be told.
+     * The first machine founds the cluster, two more join it, by their own configuration; then the API server learns of them,
+     * and an operator and an agent that waits for instructions start.
      */
     @Override
     void form() throws Exception {
@@ -61,15 +60,14 @@ class AdoptionIT extends KubernetesFixture {
                 secured(cluster.optionsAlone(node(1)))
                         .foundedBy(List.of(node(1)))
                         .with("--config", file.toString()));
-        awaitServed(begin, READY);
+        awaitServed(begin);
         for (Node node : List.of(node(2), node(3))) {
             cluster.start(node, secured(cluster.optionsAlone(node)).joining(List.of(node(1))));
         }
         awaitReady(nodes().subList(0, 3));
-        assertThat(cluster.awaitVoters(3, node(1), READY)).isTrue();
+        assertThat(cluster.awaitVoters(3, node(1), PATIENCE)).isTrue();
         clusterId = clusterId(node(1));
 
-        startControlPlane();
         nodes().subList(0, 3).forEach(kubernetes::registerStatic);
         startAgent(node(4));
         kubernetes.register(node(4));
@@ -84,7 +82,6 @@ class AdoptionIT extends KubernetesFixture {
         assertThat(nodes()).extracting(this::clusterId).containsOnly(clusterId);
         awaitTrue(
                 "which cluster there is is written down",
-                READY,
                 () -> kubernetes
                         .kubectl()
                         .run(
@@ -107,19 +104,15 @@ class AdoptionIT extends KubernetesFixture {
 
         apply(CONTROL_PLANE, "{addresses: [" + CIDR + "]}");
 
-        awaitCondition(CONTROL_PLANE, ConditionType.READY, "True Held", READY);
+        awaitCondition(CONTROL_PLANE, ConditionType.READY, "True Held");
         String uid = virtualIp(CONTROL_PLANE).orElseThrow().getMetadata().getUid();
         // The agent that is asked here may have applied it a moment after the leader, whom the operator reads from.
-        awaitTrue(
-                "it has its owner",
-                SOON,
-                () -> first().at("/spec/owner").asText().equals("kubernetes/" + uid));
+        awaitTrue("it has its owner", () -> first().at("/spec/owner").asText().equals("kubernetes/" + uid));
         Thread.sleep(SETTLED.toMillis());
         assertNobodyMovedIt();
-        assertThat(outageSince(before).duration()).isLessThan(unlessBusy(Duration.ofMillis(500)));
+        assertUninterrupted(holder(), before);
         awaitTrue(
                 "there is a quorum",
-                SOON,
                 () -> condition(CONTROL_PLANE, ConditionType.QUORUM_AVAILABLE).startsWith("True "));
     }
 
@@ -144,13 +137,13 @@ class AdoptionIT extends KubernetesFixture {
     @Order(4)
     void itFailsOverToAnotherMachineWithTheApiServerDead() {
         apply(CONTROL_PLANE, "{addresses: [" + CIDR + "]}");
-        awaitCondition(CONTROL_PLANE, ConditionType.READY, "True Held", READY);
+        awaitCondition(CONTROL_PLANE, ConditionType.READY, "True Held");
         Node former = holder();
         kubernetes.stop();
         cluster.kill(former);
-        awaitMovedFrom(former, SERVED_AGAIN);
+        awaitMovedFrom(former);
         kubernetes.restart();
-        awaitReadyOnHolder(CONTROL_PLANE, READY);
+        awaitReadyOnHolder(CONTROL_PLANE);
     }
 
     private void assertTaken(String manifest) {
@@ -174,15 +167,13 @@ class AdoptionIT extends KubernetesFixture {
         return rest(node(1)).get("/v1/vips/" + CONTROL_PLANE).json();
     }
 
-    /** A machine without a processor to spare may lose it while all of this starts, which is nobody's doing. */
     private void assertNobodyMovedIt() {
-        awaitServed(Instant.now(), SERVED_AGAIN);
+        awaitServed(Instant.now());
         JsonNode events = rest(node(1)).get("/v1/events?follow=false").json().path("events");
         assertThat(events.valueStream()
                         .filter(event -> event.path("type").asText().equals("transition"))
                         .map(event -> event.path("reason").asText()))
-                .containsOnlyOnce("FIRST_ASSIGNMENT")
-                .isSubsetOf("FIRST_ASSIGNMENT", "SESSION_EXPIRED");
+                .containsExactly("FIRST_ASSIGNMENT");
     }
 
     private String clusterId(Node node) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
-import dev.quorumvip.e2e.probe.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,16 +12,16 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** {@code quorumvip apply --prune} makes all changes or none, and its dry run says which. */
-class ApplyIT extends ClusterFixture {
-    @Override
-    void startAgents() {
-        cluster.found(nodes(), "--failover-profile", "conservative");
-    }
+class ApplyIT extends SharedClusterFixture {
 
     @Test
     void neitherAMistakeNorARenameInterruptsTheAddress() throws Exception {
-        awaitTrue("the newest feature level", READY, () -> rest(node(1)).hasNewestFeatureLevel());
         Node holder = holder();
+        awaitTrue(
+                "the binding is logged",
+                () -> cluster.agent(holder).output().lastIndexOf("VIP bound")
+                        > cluster.agent(holder).output().lastIndexOf("VIP removed"));
+        long bindings = bindings(holder);
         Instant begun = Instant.now();
 
         assertRefused(file("vips: {Web: {address: %s}}".formatted(cidr())), "Web");
@@ -38,7 +37,7 @@ class ApplyIT extends ClusterFixture {
         assertThat(apply(renamed, true).output()).contains("front created (dry run)", "default deleted (dry run)");
         assertThat(names()).containsExactly("default");
         assertThat(apply(renamed, false).exitCode()).isZero();
-        awaitTrue("the new name", READY, () -> names().equals(List.of("front")));
+        awaitTrue("the new name", () -> names().equals(List.of("front")));
 
         Command.Outcome manifest = apply(file("""
                 apiVersion: quorumvip.io/v1alpha1
@@ -49,7 +48,6 @@ class ApplyIT extends ClusterFixture {
         assertThat(manifest.output()).contains("web created", "front deleted");
         awaitTrue(
                 "it is held under its name",
-                READY,
                 () -> rest(node(1))
                         .get("/v1/vips/web")
                         .json()
@@ -57,16 +55,12 @@ class ApplyIT extends ClusterFixture {
                         .asText()
                         .equals("HELD"));
 
-        assertThat(holder()).isEqualTo(holder);
-        Verdict verdict = verdictSince(begun);
-        assertThat(verdict.holdings()).hasSize(1);
-        assertThat(cluster.agent(holder).output().lines().filter(line -> line.contains("VIP bound")))
-                .as("it was never bound again")
-                .hasSize(1);
+        assertUninterrupted(holder, begun);
+        assertThat(bindings(holder)).as("it was never bound again").isEqualTo(bindings);
 
         Node other = allBut(holder).getFirst();
         move("web", other);
-        assertThat(awaitMovedFrom(holder, READY)).isEqualTo(other);
+        assertThat(awaitMovedFrom(holder)).isEqualTo(other);
     }
 
     private void assertRefused(Path path, String naming) {
@@ -93,5 +87,13 @@ class ApplyIT extends ClusterFixture {
                 .valueStream()
                 .map(vip -> vip.path("name").asText())
                 .toList();
+    }
+
+    private long bindings(Node node) {
+        return cluster.agent(node)
+                .output()
+                .lines()
+                .filter(line -> line.contains("VIP bound"))
+                .count();
     }
 }

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 
 /** Agents that hold nothing until somebody tells them by REST how they get into a cluster. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("nightly")
 class AwaitFoundingIT extends ClusterFixture {
     private static final String OWNED = "{\"address\":\"%s\",\"owner\":\"uid-1\",\"ownerGeneration\":%d}";
     private static final String MOVED = "10.77.0.44";
@@ -44,8 +43,7 @@ class AwaitFoundingIT extends ClusterFixture {
         List<Node> founders = nodes().subList(0, 3);
         told(node(1), found(founders), 202, "");
         restart(node(1));
-        awaitTrue(
-                "it goes on with what it was told", READY, () -> state(node(1)).equals("FORMING"));
+        awaitTrue("it goes on with what it was told", () -> state(node(1)).equals("FORMING"));
         told(node(1), found(founders.reversed()), 202, "");
         told(node(1), found(List.of(node(1), node(2))), 409, "CONFLICT");
         told(node(1), join(node(4)), 409, "CONFLICT");
@@ -55,15 +53,14 @@ class AwaitFoundingIT extends ClusterFixture {
         awaitReady(founders);
         isUnformed(node(4));
         told(node(4), "{\"join\":[\"10.77.0.99:8800\"]}", 202, "");
-        awaitTrue(
-                "it asks somebody who is not there", READY, () -> state(node(4)).equals("JOINING"));
+        awaitTrue("it asks somebody who is not there", () -> state(node(4)).equals("JOINING"));
         told(node(4), join(node(2)), 202, "");
         told(node(4), join(node(2)), 202, "");
         awaitAllReady();
         // Two of them may have been the first voters, and until three are, both are needed.
-        awaitTrue("the three vote, and nothing of that is open", READY, () -> haveSettled(3));
+        awaitTrue("the three vote, and nothing of that is open", () -> haveSettled(3));
         assertThat(define(OWNED.formatted(cidr(), 5)).status()).isEqualTo(202);
-        awaitServed(Instant.now(), READY);
+        awaitServed(Instant.now());
         awaitKnown();
     }
 
@@ -103,7 +100,6 @@ class AwaitFoundingIT extends ClusterFixture {
         assertThat(define(OWNED.formatted(cidr(), 6)).status()).isEqualTo(202);
         awaitTrue(
                 "the new version is shown",
-                SERVED_AGAIN,
                 () -> shown().at("/spec/ownerGeneration").asLong() == 6);
         assertThat(cluster.cli(node(1), "vip", "list").output()).contains("uid-1");
         assertThat(holder()).isEqualTo(before);
@@ -124,7 +120,7 @@ class AwaitFoundingIT extends ClusterFixture {
                                 + "\"nodeSelector\":{\"example.org/edge\":\"\"}}")
                         .status())
                 .isEqualTo(202);
-        awaitTrue("the VIP is on " + chosen, SERVED_AGAIN, () -> holder().equals(chosen));
+        awaitTrue("the VIP is on " + chosen, () -> holder().equals(chosen));
         assertThat(define(OWNED.formatted(cidr(), 8)).status()).isEqualTo(202);
         assertThat(rest(node(1))
                         .request("PUT", "/v1/members/none/labels", "{\"labels\":{}}")
@@ -148,14 +144,13 @@ class AwaitFoundingIT extends ClusterFixture {
         isUnformed(moved);
         assertThat(rest(moved).id()).isNotEqualTo(formerId);
         assertThat(hasAddress(moved)).as("what it had bound before is off").isFalse();
-        awaitMovedFrom(moved, SERVED_AGAIN);
+        awaitMovedFrom(moved);
 
         told(moved, join(witness), 202, "");
         awaitAllReady();
         assertThat(clusterId(moved)).isEqualTo(its);
         awaitTrue(
                 "the former member is gone",
-                READY,
                 () -> rest(witness)
                         .members()
                         .noneMatch(member -> member.path("id").asLong() == formerId));
@@ -212,9 +207,8 @@ class AwaitFoundingIT extends ClusterFixture {
     private void awaitRest(Node node) {
         awaitTrue(
                 node + " serves REST",
-                READY,
                 () -> rest(node)
-                        .tryGet("/livez")
+                        .tryGet("/v1/status")
                         .filter(reply -> reply.status() == 200)
                         .isPresent());
     }

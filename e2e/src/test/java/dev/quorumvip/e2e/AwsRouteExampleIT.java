@@ -19,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The example provider for AWS, with the real {@code aws} command and moto, in a namespace that has only loopback. */
 @Tag("thorough")
-@Tag("nightly")
 class AwsRouteExampleIT {
     private static final Path EXAMPLE =
             Path.of("..", "packaging", "providers", "aws-route").toAbsolutePath();

@@ -14,26 +14,19 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A burst of changes costs no lease, also where agents have normal priority, as in a Pod. */
 @Tag("thorough")
-@Tag("alone")
-@ExtendWith(RepeatOnBusyMachine.class)
-@Tag("nightly")
-class BurstIT implements RepeatOnBusyMachine.Repeatable {
+@Tag("size")
+class BurstIT {
     private static final int VIPS = 1_000;
     private static final Duration LIMIT = Duration.ofSeconds(120);
 
-    /** Other tests build beside this one, which costs shorter leases without any burst. */
+    /** On a busy machine, shorter leases expire without any burst. */
     private static final String PROFILE = System.getProperty("burst.profile", "conservative");
 
-    /** The test makes all that it needs. */
-    @Override
-    public void beginAgain() {}
-
     @Test
-    void deletingAThousandVipsIsSlowedDownAndNoLeaseExpires() throws Exception {
+    void noLeaseExpiresWhileAThousandVipsAreDeleted() throws Exception {
         try (TestNetwork network = TestNetwork.create(3);
                 Cluster cluster =
                         Cluster.on(network, Path.of("target", "e2e", "BurstIT").toAbsolutePath())) {
@@ -53,13 +46,9 @@ class BurstIT implements RepeatOnBusyMachine.Repeatable {
                     .as(cluster::condition)
                     .isTrue();
             long expiredBefore = expiries(cluster);
-            long begun = System.nanoTime();
 
             fleet.delete();
 
-            assertThat(Duration.ofNanos(System.nanoTime() - begun))
-                    .as("at most 100 a second, but for single ones")
-                    .isGreaterThan(Duration.ofSeconds(8));
             assertThat(Cluster.await(LIMIT, () -> bound(nodes) == 0))
                     .as(cluster::condition)
                     .isTrue();

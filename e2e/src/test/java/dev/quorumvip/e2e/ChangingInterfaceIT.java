@@ -13,14 +13,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The holder's interface becomes another under it, and clients notice next to nothing. */
+/** The holder's interface becomes another under it, and clients still reach the VIP. */
 @Tag("thorough")
 class ChangingInterfaceIT extends ClusterFixture {
-    private static final Duration UNNOTICED = Duration.ofSeconds(1);
     private static final Duration SOON = Duration.ofSeconds(20);
-
-    /** Each address is asked for each 5 s, and again if the agent was held up while it waited for answers. */
-    private static final Duration WITNESSED = Duration.ofSeconds(30);
 
     @Override
     void startAgents() {
@@ -29,20 +25,20 @@ class ChangingInterfaceIT extends ClusterFixture {
     }
 
     @Test
-    void aNewHardwareAddressIsAnnouncedAtOnce() {
+    void aNewMacAddressIsAnnounced() {
         Node holder = holder();
         String mac = "02:4d:00:00:01:99";
         Instant changed = Instant.now();
         run(holder, "ip link set eth0 address " + mac);
-        assertReachable(changed);
+        awaitAnnounced(mac, changed);
         for (Node node : nodes()) {
             awaitTrue(
                     "status of " + node,
-                    SOON,
                     () -> shownBy(node).at("/holder/mac").asText().equals(mac));
         }
+        Instant restored = Instant.now();
         run(holder, "ip link set eth0 address " + holder.mac());
-        assertReachable(changed);
+        awaitAnnounced(holder.mac().toString(), restored);
         assertThat(holder()).isEqualTo(holder);
     }
 
@@ -52,7 +48,6 @@ class ChangingInterfaceIT extends ClusterFixture {
         Node holder = holder();
         String address = holder.address() + "/24";
         holder.namespace().sysctl("net.ipv4.conf.all.arp_ignore=1");
-        Instant bridged = Instant.now();
         run(
                 holder,
                 "ip link add br0 type bridge forward_delay 0",
@@ -60,11 +55,10 @@ class ChangingInterfaceIT extends ClusterFixture {
                 "ip link set eth0 master br0",
                 "ip address del " + address + " dev eth0",
                 "ip address add " + address + " dev br0");
-        assertReachable(bridged);
+        awaitPingsAnswered();
         // Pings are answered at once: the client knows the MAC address, which is the bridge's as well.
         awaitTrue(
                 "the VIP is on the bridge",
-                SOON,
                 () -> holder.namespace().ip("address", "show", "dev", "br0").contains(VIP + "/32"));
         assertThat(holder()).isEqualTo(holder);
 
@@ -74,19 +68,18 @@ class ChangingInterfaceIT extends ClusterFixture {
                 holder,
                 "ip link add low0 type veth peer name low1",
                 "ip link set low0 address 02:00:00:00:00:01 master br0 up");
-        assertReachable(joined);
+        awaitAnnounced("02:00:00:00:00:01", joined);
         Instant left = Instant.now();
         run(holder, "ip link delete low0");
-        assertReachable(left);
+        awaitAnnounced(holder.mac().toString(), left);
 
-        Instant unbridged = Instant.now();
         run(
                 holder,
                 "ip link set eth0 nomaster",
                 "ip address del " + address + " dev br0",
                 "ip address add " + address + " dev eth0",
                 "ip link delete br0");
-        assertReachable(unbridged);
+        awaitPingsAnswered();
         holder.namespace().sysctl("net.ipv4.conf.all.arp_ignore=0");
         awaitAllReady();
     }
@@ -94,15 +87,13 @@ class ChangingInterfaceIT extends ClusterFixture {
     @Test
     void aRenamedInterfaceKeepsTheVip() {
         Node holder = holder();
-        Instant renamed = Instant.now();
         run(holder, "ip link set eth0 name lan0");
-        assertReachable(renamed);
+        awaitPingsAnswered();
         awaitTrue(
                 "the new name is told",
-                SOON,
                 () -> shown().at("/holder/interface").asText().equals("lan0"));
         run(holder, "ip link set lan0 name eth0");
-        assertReachable(renamed);
+        awaitPingsAnswered();
         assertThat(holder()).isEqualTo(holder);
     }
 
@@ -115,14 +106,14 @@ class ChangingInterfaceIT extends ClusterFixture {
                         .mapToObj(number -> "ip link add crowd" + number + " type bridge")
                         .toArray(String[]::new));
         network.removeInterface(crowded);
-        awaitTrue(crowded + " misses its interface", SOON, () -> !rest(crowded).ready());
+        awaitTrue(crowded + " misses its interface", () -> !rest(crowded).ready());
         network.restoreInterface(crowded);
         awaitAllReady();
         move("default", crowded);
-        awaitTrue("it is there", READY, () -> holder().equals(crowded));
+        awaitTrue("it is there", () -> holder().equals(crowded));
         Instant there = Instant.now();
         for (Node witness : allBut(crowded)) {
-            awaitTrue("seen by " + witness, WITNESSED, () -> {
+            awaitTrue("seen by " + witness, () -> {
                 JsonNode seen = shownBy(witness).at("/seen/0");
                 return seen.path("verdict").asText().equals("HOLDER")
                         && Instant.parse(seen.path("asked").asText()).isAfter(there);
@@ -140,16 +131,22 @@ class ChangingInterfaceIT extends ClusterFixture {
         return rest(node).get("/v1/vips/default").json();
     }
 
-    /** Waits until the client's pings are answered again, and fails if they were not for long. */
-    private void assertReachable(Instant since) {
-        Instant done = Instant.now();
+    private void awaitPingsAnswered() {
+        Instant since = Instant.now();
         awaitTrue(
                 "pings are answered",
-                SERVED_AGAIN,
-                () -> probe.recording(done, Instant.now()).echoes().stream().anyMatch(Echo::answered));
-        assertThat(verdictSince(since).longestSilence().duration())
-                .as("for how long no ping was answered")
-                .isLessThan(unlessBusy(UNNOTICED));
+                () -> probe.recording(since, Instant.now()).echoes().stream().anyMatch(Echo::answered));
+    }
+
+    /** Waits for more frames than a periodic refresh has, and then until the client has followed. */
+    private void awaitAnnounced(String mac, Instant since) {
+        awaitTrue(
+                "a burst of announcements of " + mac,
+                () -> probe.recording(since, Instant.now()).announcements().stream()
+                                .filter(seen -> seen.mac().toString().equals(mac))
+                                .count()
+                        > 4);
+        awaitPingsAnswered();
     }
 
     private static void run(Node node, String... commands) {

@@ -1,6 +1,7 @@
 package dev.quorumvip.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.net.Node;
@@ -26,7 +27,6 @@ class ClusterPortLimitsIT extends ClusterFixture {
     private static final int CONNECTIONS_MAX = 256;
     private static final int STREAMS_MAX = 64;
     private static final int LARGE = 2_000_000;
-    private static final Duration STALLED = Duration.ofSeconds(10);
 
     /** Ends a test that waits in vain. The agent's own limits are 5 and 10 s. */
     private static final int PATIENCE_MILLIS = 40_000;
@@ -46,7 +46,9 @@ class ClusterPortLimitsIT extends ClusterFixture {
         SortedMap<String, String> settings =
                 new TreeMap<>(cluster.optionsAlone(node(1)).settings());
         settings.remove("--cluster-secret-file");
-        cluster.start(node(1), new AgentOptions(settings, List.of()));
+        cluster.start(
+                node(1),
+                new AgentOptions(settings, cluster.optionsAlone(node(1)).more()));
     }
 
     @Test
@@ -71,11 +73,8 @@ class ClusterPortLimitsIT extends ClusterFixture {
             }
         }
 
-        awaitServed(Instant.now(), SERVED_AGAIN);
-        Duration outage = outageSince(start).duration();
+        assertUninterrupted(node(1), start);
         Duration took = Duration.between(start, Instant.now());
-        System.out.printf("all refused in %d ms; longest outage %d ms%n", took.toMillis(), outage.toMillis());
-        assertThat(outage).isLessThan(unlessBusy(Duration.ofMillis(500)));
         assertThat(rest(node(1)).putVip(cidr()).status()).isEqualTo(202);
         assertThat(cluster.agent(node(1)).output().lines())
                 .noneMatch(line -> line.contains("Exception") || line.contains(" ERROR "))
@@ -99,8 +98,9 @@ class ClusterPortLimitsIT extends ClusterFixture {
     }
 
     private void streamsBeyondTheLimitAreRefused() throws Exception {
-        Instant begun = Instant.now();
-        try (Socket socket = greeted(1)) {
+        try (Socket earlier = greeted(1);
+                Socket socket = greeted(1)) {
+            earlier.getOutputStream().write(Http2Frames.call(1, LARGE));
             try {
                 for (int i = 0; i < MANY; i++) {
                     socket.getOutputStream().write(Http2Frames.call(2 * i + 1, LARGE));
@@ -109,9 +109,10 @@ class ClusterPortLimitsIT extends ClusterFixture {
                 return;
             }
             awaitEnd(socket);
-            assertThat(Duration.between(begun, Instant.now()))
-                    .as("before they count as stalled")
-                    .isLessThan(STALLED);
+            earlier.setSoTimeout(1);
+            assertThatThrownBy(() -> awaitEnd(earlier))
+                    .as("a connection that stalled earlier is still open")
+                    .isInstanceOf(SocketTimeoutException.class);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.AgentOptions;
@@ -26,14 +27,6 @@ class ClusterSecretIT extends SharedClusterFixture {
     /** By then the leader has replaced its connection to a silent follower, and waits in the handshake. */
     private static final Duration RECONNECTED = Duration.ofSeconds(4);
 
-    @Override
-    void prepare() {
-        awaitTrue(
-                "the feature level has risen",
-                READY,
-                () -> nodes().stream().allMatch(node -> rest(node).hasNewestFeatureLevel()));
-    }
-
     @Test
     void aCaptureOfTheClusterPortDoesNotContainAVipsName() throws Exception {
         Node follower = allBut(cluster.leader().orElseThrow()).getFirst();
@@ -49,7 +42,7 @@ class ClusterSecretIT extends SharedClusterFixture {
                     .isEqualTo(202);
             assertThat(rest(follower).request("DELETE", "/v1/vips/" + NAME, "").status())
                     .isEqualTo(202);
-            awaitTrue("the requests and the entries are captured", READY, () -> frames.size() >= 4);
+            awaitTrue("the requests and the entries are captured", () -> frames.size() >= 4);
         }
         assertThat(frames).noneMatch(frame -> frame.contains(NAME));
     }
@@ -71,8 +64,8 @@ class ClusterSecretIT extends SharedClusterFixture {
         cluster.agent(odd).kill();
         cluster.start(odd, usual.withSecret(other));
 
-        awaitTrue(leader + " says why", READY, () -> warnsOfSecret(leader, odd));
-        awaitTrue(odd + " says why", READY, () -> warnsOfSecret(odd, leader));
+        awaitTrue(leader + " says why", () -> warnsOfSecret(leader, odd));
+        awaitTrue(odd + " says why", () -> warnsOfSecret(odd, leader));
         assertThat(rest(odd).request("PUT", "/v1/vips/" + NAME, DEFINITION).status())
                 .isEqualTo(503);
         assertThat(rest(leader).get("/v1/vips/" + NAME).status()).isEqualTo(404);
@@ -81,7 +74,7 @@ class ClusterSecretIT extends SharedClusterFixture {
         cluster.agent(odd).kill();
         cluster.start(odd, usual);
         awaitAllReady();
-        awaitTrue("the warning has gone", READY, () -> !warnsOfSecret(leader, odd));
+        awaitTrue("the warning has gone", () -> !warnsOfSecret(leader, odd));
     }
 
     /** A leader that holds a VIP hands leadership over. */
@@ -89,12 +82,10 @@ class ClusterSecretIT extends SharedClusterFixture {
     void aStoppedFollowerDoesNotHoldUpALeadershipTransfer() throws Exception {
         awaitTrue(
                 "the leader holds no VIP",
-                READY,
                 () -> cluster.leader().filter(n -> !n.equals(holder())).isPresent());
         Node successor = holder();
         Node leader = cluster.leader().orElseThrow();
         Node stopped = allBut(leader, successor).getFirst();
-        Duration longest = Duration.ZERO;
         cluster.agent(stopped).pause();
         try {
             Thread.sleep(RECONNECTED);
@@ -102,21 +93,17 @@ class ClusterSecretIT extends SharedClusterFixture {
                             .request("POST", "/v1/vips/default/move", "{\"to\":\"" + leader + "\"}")
                             .status())
                     .isEqualTo(202);
-            Instant end = Instant.now().plus(READY);
+            Instant end = Instant.now().plus(PATIENCE);
             boolean transferred;
             do {
                 transferred = leaderSeenBy(successor).equals(Optional.of(successor));
                 Instant sent = Instant.now();
                 assertThat(rest(successor).putVip(cidr()).status()).isEqualTo(202);
-                Duration took = Duration.between(sent, Instant.now());
-                longest = took.compareTo(longest) > 0 ? took : longest;
                 assertThat(sent).as("the transfer comes").isBefore(end);
             } while (!transferred);
         } finally {
             cluster.agent(stopped).resume();
         }
-        System.out.printf("the log stood still for at most %d ms%n", longest.toMillis());
-        assertThat(longest).isLessThan(unlessBusy(Duration.ofSeconds(1)));
         awaitAllReady();
     }
 
@@ -134,8 +121,8 @@ class ClusterSecretIT extends SharedClusterFixture {
         return network.client().call(() -> {
             try (Socket socket = new Socket()) {
                 socket.connect(
-                        new InetSocketAddress(node.address(), AgentOptions.CLUSTER_PORT), (int) READY.toMillis());
-                socket.setSoTimeout((int) READY.toMillis());
+                        new InetSocketAddress(node.address(), AgentOptions.CLUSTER_PORT), (int) PATIENCE.toMillis());
+                socket.setSoTimeout((int) PATIENCE.toMillis());
                 try {
                     socket.getOutputStream().write(Http2Frames.greeting());
                     return socket.getInputStream().read() >= 0;

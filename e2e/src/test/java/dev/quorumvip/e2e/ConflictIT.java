@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,7 +10,6 @@ import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.Announcement;
 import dev.quorumvip.e2e.probe.WireProbe;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -20,25 +20,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Three agents, and a fourth machine on their segment that is no member and takes the addresses it likes. */
 @TestInstance(Lifecycle.PER_CLASS)
-@ExtendWith(RepeatOnBusyMachine.class)
 @SuppressWarnings("NullAway.Init") // the fields are set before the tests
-@Tag("nightly")
-class ConflictIT implements RepeatOnBusyMachine.Repeatable {
-    private static final Path RESULTS = Path.of("target", "e2e").toAbsolutePath();
-    private static final Duration READY = Duration.ofSeconds(90);
+class ConflictIT {
 
     /** A first claim takes 0.4 s, and a refusal is made up to three times in that time. */
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(4);
 
-    /** Each address is asked for each 5 s. */
-    private static final Duration WITNESSED = Duration.ofSeconds(30);
-
-    /** What is on the wire is in the probe's hands soon, and long before the holder announces the address without a reason. */
-    private static final Duration SEEN = Duration.ofSeconds(5);
+    /** Later, the periodic announcement would be taken for the answer to a claim. */
+    private static final Duration BEFORE_REFRESH = Duration.ofSeconds(20);
 
     private TestNetwork network;
     private Cluster cluster;
@@ -48,12 +40,12 @@ class ConflictIT implements RepeatOnBusyMachine.Repeatable {
     @BeforeAll
     void form() throws Exception {
         network = TestNetwork.create(4);
-        cluster = Cluster.on(network, RESULTS.resolve(getClass().getSimpleName()));
+        cluster = Cluster.withLongLease(network, getClass().getSimpleName());
         members = network.nodes().subList(0, 3);
         stranger = network.nodes().get(3);
         cluster.found(members);
-        assertThat(cluster.awaitVoters(3, members.getFirst(), READY)).isTrue();
-        assertThat(cluster.awaitReady(members, READY)).isTrue();
+        assertThat(cluster.awaitVoters(3, members.getFirst(), PATIENCE)).isTrue();
+        assertThat(cluster.awaitReady(members, PATIENCE)).isTrue();
     }
 
     @AfterAll
@@ -62,18 +54,12 @@ class ConflictIT implements RepeatOnBusyMachine.Repeatable {
         network.close();
     }
 
-    @Override
-    public void beginAgain() throws Exception {
-        remove();
-        form();
-    }
-
     @Test
     void whatAStrangerHasIsNotClaimedUntilItIsGone() throws Exception {
         String vip = "10.77.0.60";
         take(vip);
         put("taken", vip, "");
-        awaitTrue("the conflict is reported", READY, () -> conflict("taken").isObject());
+        awaitTrue("the conflict is reported", () -> conflict("taken").isObject());
         assertThat(conflict("taken").path("mac").asText())
                 .isEqualTo(stranger.mac().toString());
         assertThat(conflict("taken").path("address").asText()).isEqualTo(vip);
@@ -95,9 +81,8 @@ class ConflictIT implements RepeatOnBusyMachine.Repeatable {
         giveUp(vip);
         awaitTrue(
                 "the VIP is claimed once the stranger is gone",
-                READY,
                 () -> vip("taken").path("state").asText().equals("HELD"));
-        awaitTrue("the conflict is over", READY, () -> conflict("taken").isNull());
+        awaitTrue("the conflict is over", () -> conflict("taken").isNull());
     }
 
     @Test
@@ -107,10 +92,8 @@ class ConflictIT implements RepeatOnBusyMachine.Repeatable {
         take(vip);
         put("reported", vip, ",\"conflictPolicy\":\"report\"");
         awaitTrue(
-                "the VIP is held",
-                READY,
-                () -> vip("reported").path("state").asText().equals("HELD"));
-        awaitTrue("the conflict is reported", READY, () -> conflict("reported").isObject());
+                "the VIP is held", () -> vip("reported").path("state").asText().equals("HELD"));
+        awaitTrue("the conflict is reported", () -> conflict("reported").isObject());
         assertThat(conflict("reported").path("mac").asText())
                 .isEqualTo(stranger.mac().toString());
         giveUp(vip);
@@ -121,9 +104,7 @@ class ConflictIT implements RepeatOnBusyMachine.Repeatable {
         String vip = "10.77.0.62";
         put("defended", vip, "");
         awaitTrue(
-                "the VIP is held",
-                READY,
-                () -> vip("defended").path("state").asText().equals("HELD"));
+                "the VIP is held", () -> vip("defended").path("state").asText().equals("HELD"));
         Node holder =
                 members.stream().filter(node -> has(node, vip)).findFirst().orElseThrow();
         // Those who do not hold the VIP ask for it, and could be the first to report an answer.
@@ -133,20 +114,17 @@ class ConflictIT implements RepeatOnBusyMachine.Repeatable {
             take(vip);
             Instant claimed = Instant.now();
             claim(vip, holder);
-            awaitTrue(
-                    "the conflict is reported",
-                    READY,
-                    () -> conflict("defended").isObject());
+            awaitTrue("the conflict is reported", () -> conflict("defended").isObject());
             assertThat(conflict("defended").path("mac").asText())
                     .isEqualTo(stranger.mac().toString());
             assertThat(conflict("defended").path("occasion").asText()).isEqualTo("WHILE_HELD");
             assertThat(conflict("defended").path("node").asText()).isEqualTo(holder.name());
-            awaitTrue(
-                    "the holder announces it after the claim",
-                    SEEN,
-                    () -> probe.recording(claimed, Instant.now()).announcements().stream()
-                            .map(Announcement::mac)
-                            .anyMatch(holder.mac()::equals));
+            BooleanSupplier announced = () -> probe.recording(claimed, Instant.now()).announcements().stream()
+                    .map(Announcement::mac)
+                    .anyMatch(holder.mac()::equals);
+            assertThat(Cluster.await(BEFORE_REFRESH, announced))
+                    .as("the holder announces it after the claim")
+                    .isTrue();
         }
         assertThat(has(holder, vip)).as("it is not given up").isTrue();
         giveUp(vip);
@@ -158,10 +136,7 @@ class ConflictIT implements RepeatOnBusyMachine.Repeatable {
     void aNodeThatDoesNotHoldItSeesWhoAnswers() {
         String vip = "10.77.0.63";
         put("seen", vip, "");
-        awaitTrue(
-                "the VIP is held",
-                READY,
-                () -> vip("seen").path("state").asText().equals("HELD"));
+        awaitTrue("the VIP is held", () -> vip("seen").path("state").asText().equals("HELD"));
         Node holder =
                 members.stream().filter(node -> has(node, vip)).findFirst().orElseThrow();
         Node witness = members.stream()
@@ -170,7 +145,6 @@ class ConflictIT implements RepeatOnBusyMachine.Repeatable {
                 .orElseThrow();
         awaitTrue(
                 "the holder is seen",
-                WITNESSED,
                 () -> sighting(witness, "seen").path("verdict").asText().equals("HOLDER"));
         assertThat(sighting(witness, "seen").path("macs").valueStream().map(JsonNode::asText))
                 .containsExactly(holder.mac().toString());
@@ -178,17 +152,15 @@ class ConflictIT implements RepeatOnBusyMachine.Repeatable {
         take(vip); // and says nothing unless it is asked
         awaitTrue(
                 "two are seen",
-                WITNESSED,
                 () -> sighting(witness, "seen").path("verdict").asText().equals("SEVERAL"));
-        awaitTrue("the alarm is raised", WITNESSED, () -> conflict("seen").isObject());
+        awaitTrue("the alarm is raised", () -> conflict("seen").isObject());
         assertThat(conflict("seen").path("mac").asText())
                 .isEqualTo(stranger.mac().toString());
         giveUp(vip);
         awaitTrue(
                 "the holder alone is seen again",
-                WITNESSED,
                 () -> sighting(witness, "seen").path("verdict").asText().equals("HOLDER"));
-        awaitTrue("the alarm is over", WITNESSED, () -> conflict("seen").isNull());
+        awaitTrue("the alarm is over", () -> conflict("seen").isNull());
     }
 
     private void take(String ip) {
@@ -250,9 +222,7 @@ class ConflictIT implements RepeatOnBusyMachine.Repeatable {
                 .contains(" " + ip + "/");
     }
 
-    private void awaitTrue(String what, Duration limit, BooleanSupplier condition) {
-        if (!Cluster.await(limit, condition)) {
-            throw new AssertionError("not within %s: %s%n%s".formatted(limit, what, cluster.condition()));
-        }
+    private void awaitTrue(String what, BooleanSupplier condition) {
+        cluster.awaitTrue(what, condition);
     }
 }

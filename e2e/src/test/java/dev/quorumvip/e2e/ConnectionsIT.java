@@ -1,7 +1,9 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.fault.Fault;
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.NetworkNamespace;
@@ -15,7 +17,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -31,10 +35,11 @@ class ConnectionsIT extends ClusterFixture {
     private static final int REDIRECTED_PORT = 6002;
     private static final int EACH = 5;
 
-    private static final Duration SOON = Duration.ofSeconds(15);
-
     /** A holder lists a few connections several times a second, and a successor tickles them twice within this time. */
     private static final Duration SOME_ROUNDS = Duration.ofMillis(1_500);
+
+    /** Later, the client's kernel would find the new holder by itself. */
+    private static final Duration STILL_CACHED = Duration.ofSeconds(15);
 
     private final Map<String, WaitingSockets> clients = new LinkedHashMap<>();
     private final Map<String, WaitingSockets> servers = new LinkedHashMap<>();
@@ -48,12 +53,11 @@ class ConnectionsIT extends ClusterFixture {
     @Override
     void form() throws Exception {
         cluster.found(nodes().subList(0, 3), "--max-voters", "3");
-        assertThat(cluster.awaitVoters(3, node(1), READY)).isTrue();
+        assertThat(cluster.awaitVoters(3, node(1), PATIENCE)).isTrue();
         cluster.start(spare(), cluster.optionsAlone(spare()).joining(nodes().subList(0, 3)));
         awaitAllReady();
         awaitTrue(
                 "all members know feature level 3",
-                READY,
                 () -> nodes().stream().allMatch(node -> rest(node).metric("quorumvip_feature_level", "") >= 3));
         containers = PublishedService.publish(network, VIPS);
         nodes().forEach(node -> VIPS.forEach(vip -> translate(node, vip)));
@@ -89,9 +93,8 @@ class ConnectionsIT extends ClusterFixture {
         servers.clear();
     }
 
-    @Override
+    @BeforeEach
     void prepare() {
-        closeSockets();
         redefine("");
     }
 
@@ -106,7 +109,7 @@ class ConnectionsIT extends ClusterFixture {
             awaitEnded(clients);
             awaitEnded(servers);
             forwarded.send();
-            awaitTrue("the forwarded connection works", SOON, () -> outside.received() == 1);
+            awaitTrue("the forwarded connection works", () -> outside.received() == 1);
         }
     }
 
@@ -176,10 +179,9 @@ class ConnectionsIT extends ClusterFixture {
         Fault.PAUSE.inject(cluster, node(3));
         awaitTrue(
                 "the VIP has no holder",
-                SOON,
                 () -> shown().path("holder").path("name").asText().isEmpty());
         Fault.PAUSE.mend(cluster, node(3));
-        awaitServed(Instant.now(), READY);
+        awaitServed(Instant.now());
         Thread.sleep(SOME_ROUNDS);
         assertAllWork();
     }
@@ -208,11 +210,11 @@ class ConnectionsIT extends ClusterFixture {
         closeSockets();
         holdOn(node(2));
         for (String vip : VIPS) {
-            awaitTrue(
-                    "the client has the new MAC address of " + vip,
-                    SOON,
-                    () -> client.ip("neighbour", "show", "to", vip)
-                            .contains(node(2).mac().toString()));
+            BooleanSupplier follows = () -> client.ip("neighbour", "show", "to", vip)
+                    .contains(node(2).mac().toString());
+            assertThat(Cluster.await(STILL_CACHED, follows))
+                    .as("the client has the new MAC address of " + vip)
+                    .isTrue();
         }
         client.sysctl("net.ipv4.conf.eth0.drop_gratuitous_arp=0");
         client.sysctl("net.ipv6.conf.eth0.drop_unsolicited_na=0");
@@ -226,12 +228,10 @@ class ConnectionsIT extends ClusterFixture {
     private void redefine(String more) {
         awaitTrue(
                 "the definition is accepted",
-                READY,
                 () -> define(DEFINITION.formatted(more)).status() == 202);
-        awaitServed(Instant.now(), READY);
+        awaitServed(Instant.now());
         awaitTrue(
                 "all members have the definition",
-                READY,
                 () -> nodes().stream()
                                 .map(node -> rest(node)
                                         .get("/v1/vips/default")
@@ -243,7 +243,7 @@ class ConnectionsIT extends ClusterFixture {
     }
 
     private void holdOn(Node node) {
-        awaitTrue("the VIP is on " + node, READY, () -> {
+        awaitTrue("the VIP is on " + node, () -> {
             if (VIPS.stream().allMatch(vip -> hasAddress(node, vip))) {
                 return true;
             }
@@ -273,12 +273,11 @@ class ConnectionsIT extends ClusterFixture {
         }
         awaitTrue(
                 "all connections are accepted",
-                SOON,
                 () -> servers.values().stream().mapToInt(WaitingSockets::open).sum() == EACH * clients.size());
     }
 
     private static void awaitEnded(Map<String, WaitingSockets> ends) {
-        RepeatOnBusyMachine.await(SOON, () -> waiting(ends).isEmpty());
+        Cluster.await(PATIENCE, () -> waiting(ends).isEmpty());
         assertThat(waiting(ends)).as("ends that still wait").isEmpty();
     }
 
@@ -300,7 +299,6 @@ class ConnectionsIT extends ClusterFixture {
         }
         awaitTrue(
                 "the servers receive on every connection",
-                SOON,
                 () -> servers.values().stream()
                                 .mapToInt(WaitingSockets::received)
                                 .sum()

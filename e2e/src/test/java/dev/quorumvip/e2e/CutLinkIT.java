@@ -4,39 +4,40 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
-import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two nodes cannot reach each other, and both reach the third. The cluster is not shared with other tests, because it avoids
- * those two as leaders afterwards.
- */
-class CutLinkIT extends ClusterFixture {
-    private static final Duration MOVED = Duration.ofSeconds(10);
+ * Two nodes cannot reach each other, and both reach the third. */
+class CutLinkIT extends SharedClusterFixture {
+
+    /** The cluster avoids those two as leaders afterwards. */
+    @Override
+    boolean leavesItUsable() {
+        return false;
+    }
 
     @Test
     void aNodeThatTheLeaderDoesNotReachTakesWritesAndVips() {
         Node holder = holder();
         awaitTrue(
                 "another node than the holder leads",
-                READY,
                 () -> leaderSeenBy(holder).filter(node -> !node.equals(holder)).isPresent());
         Node leader = leaderSeenBy(holder).orElseThrow();
         Node third = allBut(holder, leader).getFirst();
 
         cut(leader, holder, "tcp");
         try {
-            awaitTrue("the holder takes a write", MOVED, () -> takesAWrite(holder));
+            awaitTrue("the holder takes a write", () -> takesAWrite(holder));
 
             cut(leader, holder, "udp");
-            awaitTrue("the third node leads", MOVED, () -> leaderSeenBy(third).equals(Optional.of(third)));
+            awaitTrue("the third node leads", () -> leaderSeenBy(third).equals(Optional.of(third)));
             assertThat(holder()).isEqualTo(holder);
 
             move("default", leader);
-            assertThat(awaitMovedFrom(holder, MOVED)).isEqualTo(leader);
+            assertThat(awaitMovedFrom(holder)).isEqualTo(leader);
             move("default", holder);
-            assertThat(awaitMovedFrom(leader, MOVED)).isEqualTo(holder);
+            assertThat(awaitMovedFrom(leader)).isEqualTo(holder);
         } finally {
             nft(leader, "delete table inet firewall");
         }

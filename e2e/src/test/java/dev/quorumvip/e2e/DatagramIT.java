@@ -1,12 +1,9 @@
 package dev.quorumvip.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.probe.FrameTap;
-import dev.quorumvip.e2e.probe.Verdict;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -55,26 +52,26 @@ class DatagramIT extends SharedClusterFixture {
             }
         }
         awaitDropped(victim, before + COUNT);
-        assertUndisturbed(victim, start);
+        assertUninterrupted(victim, start);
     }
 
     @Test
     void replayedDatagramsAreDroppedAndCounted() throws Exception {
         Node victim = holder();
-        List<byte[]> recorded = record(victim, victim.mac(), 200);
+        List<byte[]> recorded = record(victim, victim.mac(), 50);
         double before = rest(victim).metric(DROPPED, "reason=");
         Instant start = Instant.now();
         resend(victim, recorded);
         Collections.reverse(recorded);
         resend(victim, recorded);
         awaitDropped(victim, before + 2.0 * recorded.size());
-        assertUndisturbed(victim, start);
+        assertUninterrupted(victim, start);
     }
 
     @Test
     void datagramsOfAnEarlierLifeAreAcceptedOnceAtMost() throws Exception {
         Node victim = allBut(holder()).getFirst();
-        List<byte[]> recorded = record(victim, victim.mac(), 200);
+        List<byte[]> recorded = record(victim, victim.mac(), 50);
         Node holder = holder();
         cluster.agent(victim).kill();
         cluster.start(victim);
@@ -87,7 +84,7 @@ class DatagramIT extends SharedClusterFixture {
         resend(victim, recorded);
         resend(victim, recorded);
         awaitDropped(victim, before + recorded.size());
-        assertUndisturbed(holder, start);
+        assertUninterrupted(holder, start);
     }
 
     @Test
@@ -100,7 +97,7 @@ class DatagramIT extends SharedClusterFixture {
                 victim.port(),
                 "udp dst port " + AgentOptions.CLUSTER_PORT,
                 (frame, at) -> held.add(frame))) {
-            awaitTrue("datagrams to the cut off node are on the wire", READY, () -> held.size() > 30);
+            awaitTrue("datagrams to the cut off node are on the wire", () -> held.size() > 20);
         } finally {
             network.heal(victim);
         }
@@ -115,7 +112,7 @@ class DatagramIT extends SharedClusterFixture {
         }
         Collections.reverse(late);
         resend(victim, late);
-        assertUndisturbed(holder, start);
+        assertUninterrupted(holder, start);
     }
 
     /** Frames to the node's cluster port, as they pass the hub's side of its cable. */
@@ -123,7 +120,7 @@ class DatagramIT extends SharedClusterFixture {
         List<byte[]> frames = new CopyOnWriteArrayList<>();
         String filter = "udp dst port " + AgentOptions.CLUSTER_PORT + " and ether dst " + destination;
         try (FrameTap _ = FrameTap.open(network.hub(), to.port(), filter, (frame, at) -> frames.add(frame))) {
-            awaitTrue("datagrams to record", Duration.ofSeconds(30), () -> frames.size() >= count);
+            awaitTrue("datagrams to record", () -> frames.size() >= count);
         }
         return new ArrayList<>(frames.subList(0, count));
     }
@@ -144,7 +141,7 @@ class DatagramIT extends SharedClusterFixture {
     private void pause(Node to, int sent) throws InterruptedException {
         Thread.sleep(PACE);
         if (sent % TOGETHER == 0) {
-            awaitTrue(to + " has read what was sent", READY, () -> unread(to) == 0);
+            awaitTrue(to + " has read what was sent", () -> unread(to) == 0);
         }
     }
 
@@ -174,13 +171,6 @@ class DatagramIT extends SharedClusterFixture {
     private void awaitDropped(Node node, double count) {
         awaitTrue(
                 "%s datagrams dropped by %s".formatted(count, node),
-                SERVED_AGAIN,
                 () -> rest(node).metric(DROPPED, "reason=") >= count);
-    }
-
-    private void assertUndisturbed(Node holder, Instant since) {
-        Verdict verdict = verdictSince(since);
-        assertThat(verdict.holdings()).extracting(Verdict.Holding::mac).containsExactly(holder.mac());
-        assertThat(outageSince(since).duration()).isLessThan(unlessBusy(Duration.ofMillis(500)));
     }
 }

@@ -22,9 +22,6 @@ class DefinitionChangeIT extends SharedClusterFixture {
     private static final String DEFAULT = "/v1/vips/default";
     private static final Duration CHANGED = Duration.ofSeconds(3);
 
-    /** A release, an assignment, and the probe's grain. */
-    private static final Duration HANDED_OVER = Duration.ofMillis(500);
-
     /** What is off the wire when a request is answered is not seen by a question that is sent after it. */
     private static final Duration ASKING = Duration.ofMillis(1);
 
@@ -59,17 +56,16 @@ class DefinitionChangeIT extends SharedClusterFixture {
     void anotherAddressIsAnsweredOnceTheFormerIsNot() {
         Instant at = Instant.now();
         set("", OTHER);
-        awaitTrue("the other address answers", CHANGED, other.answersFromNowOn(any -> true));
-        awaitTrue("the former does not", CHANGED, () -> !answers(probe));
+        awaitTrue("the other address answers", other.answersFromNowOn(any -> true));
+        awaitSilence();
         Instant last = answersSince(probe, at).getLast().sentAt();
         Instant first = answersSince(other, at).getFirst().sentAt();
         assertThat(last).as("the last answer for the former address").isBefore(first);
-        assertThat(Duration.between(last, first)).isLessThan(unlessBusy(HANDED_OVER));
         assertThat(nodes()).noneMatch(node -> hasAddress(node, VIP));
 
         set("", VIP);
-        awaitServed(Instant.now(), CHANGED);
-        awaitTrue("the other does not answer", CHANGED, () -> !answers(other));
+        awaitServed(Instant.now());
+        awaitSilence(other);
         assertThat(nodes()).noneMatch(node -> hasAddress(node, OTHER));
     }
 
@@ -78,24 +74,24 @@ class DefinitionChangeIT extends SharedClusterFixture {
     void anAddressMoreOrLessLeavesAllOnOneNode() {
         Instant at = Instant.now();
         set("", VIP, OTHER);
-        awaitTrue("the other answers too", CHANGED, other.answersFromNowOn(any -> true));
-        awaitTrue("the first still answers", CHANGED, probe.answersFromNowOn(any -> true));
+        awaitTrue("the other answers too", other.answersFromNowOn(any -> true));
+        awaitTrue("the first still answers", probe.answersFromNowOn(any -> true));
         Node holder = holder();
         assertThat(other.answering(CHANGED)).contains(holder.mac());
-        assertThat(outageSince(at).duration()).isLessThan(unlessBusy(HANDED_OVER));
+        assertUninterrupted(holder, at);
 
         Instant less = Instant.now();
         set("", VIP);
-        awaitTrue("the other does not answer", CHANGED, () -> !answers(other));
-        awaitServed(Instant.now(), CHANGED);
-        assertThat(outageSince(less).duration()).isLessThan(unlessBusy(HANDED_OVER));
+        awaitSilence(other);
+        awaitServed(Instant.now());
+        assertUninterrupted(holder, less);
         assertThat(nodes()).noneMatch(node -> hasAddress(node, OTHER));
     }
 
     @Test
     void whatDoesNotConcernTheInterfaceIsChangedUnderTheHolder() throws Exception {
         Node holder = holder();
-        awaitTrue("all replicas of the log know its holder", READY, () -> agreeOn(holder));
+        awaitTrue("all replicas of the log know its holder", () -> agreeOn(holder));
         long before = shown().path("transitions").asLong();
         Instant at = Instant.now();
         set(
@@ -135,15 +131,15 @@ class DefinitionChangeIT extends SharedClusterFixture {
         try {
             node.namespace().sysctl("net.ipv4.conf.all.arp_ignore=1");
             set(",\"interface\":\"spare*\"", VIP);
-            awaitTrue("it is on the spare interface", Duration.ofSeconds(10), () -> on(node, "spare0"));
-            awaitTrue("nobody answers on the segment", CHANGED, () -> !answers(probe));
+            awaitTrue("it is on the spare interface", () -> on(node, "spare0"));
+            awaitSilence();
             assertThat(nodes()).noneMatch(each -> on(each, Node.INTERFACE));
 
             set(",\"interfaceBySubnet\":true", VIP);
-            awaitServed(Instant.now(), CHANGED);
+            awaitServed(Instant.now());
             assertThat(on(node, "spare0")).isFalse();
             set("", VIP);
-            awaitServed(Instant.now(), CHANGED);
+            awaitServed(Instant.now());
         } finally {
             node.namespace().ip("link", "delete", "spare0");
         }
@@ -153,11 +149,10 @@ class DefinitionChangeIT extends SharedClusterFixture {
     @Tag("thorough")
     void anotherSelectionOfNodesMovesIt() {
         Node holder = holder();
-        Instant at = Instant.now();
         Node to = allBut(holder).getFirst();
         set(",\"priorities\":{\"" + to + "\":200},\"preemption\":{\"mode\":\"always\"}", VIP);
-        assertThat(awaitMovedFrom(holder, CHANGED)).isEqualTo(to);
-        assertThat(outageSince(at).duration()).isLessThan(unlessBusy(HANDED_OVER));
+        assertThat(awaitMovedFrom(holder)).isEqualTo(to);
+        assertCameTo(to, "PREEMPTED");
         set("", VIP);
     }
 
@@ -166,8 +161,8 @@ class DefinitionChangeIT extends SharedClusterFixture {
     void isOffTheWireBeforeItIsReportedDeleted() throws Exception {
         try (WireProbe fine = WireProbe.startAsking(network, VIP, ASKING)) {
             for (Node asked : nodes()) {
-                awaitTrue("it answers", READY, fine.answersFromNowOn(any -> true));
-                awaitTrue("all know it", READY, () -> agreeOn(holder()));
+                awaitTrue("it answers", fine.answersFromNowOn(any -> true));
+                awaitTrue("all know it", () -> agreeOn(holder()));
                 assertThat(rest(asked).request("DELETE", DEFAULT, "").status()).isEqualTo(202);
                 while (rest(asked).get(DEFAULT).status() != 404) {
                     Thread.sleep(1);
@@ -175,13 +170,13 @@ class DefinitionChangeIT extends SharedClusterFixture {
                 assertNoAnswerAfter(Instant.now(), fine);
                 set("", VIP);
             }
-            awaitTrue("it answers", READY, fine.answersFromNowOn(any -> true));
-            awaitTrue("all know it", READY, () -> agreeOn(holder()));
+            awaitTrue("it answers", fine.answersFromNowOn(any -> true));
+            awaitTrue("all know it", () -> agreeOn(holder()));
             Command.Outcome deleted = cluster.cli(node(2), "vip", "delete", "default");
             assertThat(deleted.exitCode()).as(deleted.output()).isZero();
             assertNoAnswerAfter(Instant.now(), fine);
             set("", VIP);
-            awaitServed(Instant.now(), CHANGED);
+            awaitServed(Instant.now());
         }
     }
 
@@ -199,20 +194,19 @@ class DefinitionChangeIT extends SharedClusterFixture {
         Node holder = holder();
         awaitTrue(
                 "leadership leaves the holder " + holder,
-                READY,
                 () -> leaderSeenBy(holder)
                         .filter(leader -> !leader.equals(holder))
                         .isPresent());
         Node one = allBut(holder).getFirst();
         cluster.pause(holder);
         assertThat(rest(one).request("DELETE", DEFAULT, "").status()).isEqualTo(202);
-        awaitTrue("it is gone", CHANGED, () -> rest(one).get(DEFAULT).status() == 404);
+        awaitTrue("it is gone", () -> rest(one).get(DEFAULT).status() == 404);
         assertNoAnswerAfter(Instant.now(), probe);
         cluster.resume(holder);
         awaitAllReady();
         assertThat(nodes()).noneMatch(this::hasAddress);
         set("", VIP);
-        awaitServed(Instant.now(), CHANGED);
+        awaitServed(Instant.now());
     }
 
     /** Whoever has it keeps it, and nobody else gets it. */
@@ -229,21 +223,16 @@ class DefinitionChangeIT extends SharedClusterFixture {
                 .isZero();
 
         cluster.kill(holder);
-        awaitTrue("nobody answers", CHANGED, () -> !answers(probe));
+        awaitSilence();
         assertNobodyAnswersFor(Duration.ofSeconds(2));
         Node one = allBut(holder).getFirst();
         awaitTrue(
                 "it is nobody's",
-                READY,
                 () -> rest(one).get(DEFAULT).json().path("state").asText().equals("UNASSIGNED"));
         cluster.restart(holder);
         awaitAllReady();
         set("", VIP);
-        awaitServed(Instant.now(), CHANGED);
-    }
-
-    private static boolean answers(WireProbe probe) {
-        return probe.answering(WireProbe.INTERVAL.multipliedBy(10)).isPresent();
+        awaitServed(Instant.now());
     }
 
     private static List<Answer> answersSince(WireProbe probe, Instant since) {

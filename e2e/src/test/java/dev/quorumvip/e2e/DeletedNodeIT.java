@@ -4,20 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.net.Node;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that is deleted in Kubernetes leaves the quorum, and another one votes in its place. */
-@Tag("nightly")
 class DeletedNodeIT extends KubernetesFixture {
     private static final int VOTERS = 3;
-
-    /** Ten seconds after which a node counts as gone, as many until a silent voter is replaced, and a busy machine. */
-    private static final Duration REMOVED = Duration.ofSeconds(60);
 
     @Override
     int nodeCount() {
@@ -61,7 +55,6 @@ class DeletedNodeIT extends KubernetesFixture {
 
         awaitTrue(
                 gone + " is no member any more, and all others vote",
-                REMOVED,
                 () -> members(witness).size() == VOTERS
                         && !members(witness).containsKey(gone.name())
                         && !members(witness).containsValue(false));

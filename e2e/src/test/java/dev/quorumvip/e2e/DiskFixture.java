@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.AgentOptions;
@@ -32,7 +33,7 @@ abstract class DiskFixture extends ClusterFixture {
 
     /** The agent ends by itself, with an error that has one of these words. */
     void assertEnds(AgentProcess agent, String... anyOf) {
-        OptionalInt exit = agent.awaitEnd(READY);
+        OptionalInt exit = agent.awaitEnd(PATIENCE);
         if (exit.isEmpty()) {
             agent.kill();
         }

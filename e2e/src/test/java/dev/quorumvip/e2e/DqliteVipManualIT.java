@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +12,6 @@ import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,19 +20,11 @@ import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** dqlite-vip's manual, step by step, with the program's name changed and nothing else. */
 @Tag("thorough")
-@ExtendWith(RepeatOnBusyMachine.class)
-@Tag("nightly")
-class DqliteVipManualIT implements RepeatOnBusyMachine.Repeatable {
-    private static final Duration READY = Duration.ofSeconds(60);
+class DqliteVipManualIT {
     private static final String VIP = "10.77.0.50";
-
-    /** The test begins with machines of its own. */
-    @Override
-    public void beginAgain() {}
 
     @Test
     void worksAsItsManualSays() throws Exception {
@@ -156,7 +148,7 @@ class DqliteVipManualIT implements RepeatOnBusyMachine.Repeatable {
     private static void stops(Map<Node, AgentProcess> agents, Node node, String signal) {
         AgentProcess agent = requireNonNull(agents.get(node));
         Command.run("kill", "-" + signal, String.valueOf(agent.pid()));
-        assertThat(agent.awaitEnd(Duration.ofSeconds(20))).as("by SIG" + signal).isEqualTo(OptionalInt.of(0));
+        assertThat(agent.awaitEnd(PATIENCE)).as("by SIG" + signal).isEqualTo(OptionalInt.of(0));
         assertThat(shell(node, "ip -o address show to " + VIP)).doesNotContain(VIP);
     }
 
@@ -166,12 +158,12 @@ class DqliteVipManualIT implements RepeatOnBusyMachine.Repeatable {
 
     private static String shell(Node node, String command) {
         return node.namespace()
-                .attempt(List.of("sh", "-c", command), READY)
+                .attempt(List.of("sh", "-c", command), PATIENCE)
                 .output()
                 .strip();
     }
 
     private static void await(String what, BooleanSupplier condition) {
-        assertThat(Cluster.await(READY, condition)).as(what).isTrue();
+        assertThat(Cluster.await(PATIENCE, condition)).as(what).isTrue();
     }
 }

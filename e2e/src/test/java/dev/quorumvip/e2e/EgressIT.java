@@ -11,35 +11,30 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Containers reach others with the VIP as their source, where their node has it. */
 class EgressIT extends SharedClusterFixture {
-    private static final Duration SOON = Duration.ofSeconds(20);
     private static final int PATIENCE_MILLIS = 500;
 
     @Test
     void aContainerLeavesWithTheVipOnEveryHolder() throws Exception {
         awaitTrue(
                 "the cluster can read egress",
-                READY,
                 () -> cluster.cli(node(1), "vip", "patch", "default", "--egress-from", Container.NETWORK)
                         .succeeded());
         for (Node node : nodes()) {
             Node former = holder();
             if (!former.equals(node)) {
                 move("default", node);
-                assertThat(awaitMovedFrom(former, READY)).isEqualTo(node);
+                assertThat(awaitMovedFrom(former)).isEqualTo(node);
                 awaitTrue(
                         "no rule is left on " + former,
-                        SOON,
                         () -> !nft(former, "list", "ruleset").output().contains("snat to"));
             }
             try (Container container = Container.on(node, network)) {
                 awaitTrue(
                         "a container on " + node + " leaves with the VIP",
-                        SOON,
                         () -> sourceOf(container).equals(VIP));
             }
         }
@@ -54,7 +49,6 @@ class EgressIT extends SharedClusterFixture {
         assertThat(define("{\"address\":\"" + CIDR + "\"}").status()).isEqualTo(202);
         awaitTrue(
                 "no table is left",
-                SOON,
                 () -> nodes().stream()
                         .noneMatch(node -> nft(node, "list", "tables").output().contains("_egress")));
     }

@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.app.HttpApplication.Manner;
@@ -26,8 +27,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 @SuppressWarnings("NullAway.Init") // the fields are set before each test
 @Tag("long")
 class ElectBindIT extends ElectFixture {
-    /** The liveness check's two seconds, or that machines notice one of them missing; the lock delay; a loaded machine. */
-    private static final Duration MOVED = Duration.ofSeconds(20);
 
     /** Twice as long as a session lives, and longer than any wait between attempts. */
     static final Duration OUTAGE_OF_CONSUL = Duration.ofSeconds(25);
@@ -51,12 +50,6 @@ class ElectBindIT extends ElectFixture {
     }
 
     @Override
-    public void beginAgain() throws Throwable {
-        neverTwo();
-        super.beginAgain();
-    }
-
-    @Override
     boolean keepsElectors() {
         return recovered;
     }
@@ -71,7 +64,7 @@ class ElectBindIT extends ElectFixture {
         recovered = false;
         electors.stopAll();
         startBoth(Stream.concat(Stream.of("--bind"), Stream.of(options)).toArray(String[]::new));
-        awaitServedBy(first(), READY);
+        awaitServedBy(first());
     }
 
     @AfterEach
@@ -106,15 +99,12 @@ class ElectBindIT extends ElectFixture {
         Node former = awaitOneHolder();
         try (PublishedService service = PublishedService.watch(network, VIP)) {
             ServedRequests served = service.served();
-            awaitTrue("the leader's container serves", READY, () -> serves(served, former, Instant.EPOCH));
+            awaitTrue("the leader's container serves", () -> serves(served, former, Instant.EPOCH));
             Fault.KILL.inject(electors, former);
-            awaitServedBy(other(former), MOVED);
-            awaitTrue("the kernel removes the address", MOVED, () -> !shows(former));
+            awaitServedBy(other(former));
+            awaitTrue("the kernel removes the address", () -> !shows(former));
             Instant off = Instant.now();
-            awaitTrue(
-                    "its successor serves for a second",
-                    MOVED,
-                    () -> serves(served, other(former), off.plusSeconds(1)));
+            awaitTrue("its successor serves for a second", () -> serves(served, other(former), off.plusSeconds(1)));
             Instant first = served.since(Instant.EPOCH).stream()
                     .filter(request -> request.server().equals(other(former).name()))
                     .findFirst()
@@ -140,7 +130,7 @@ class ElectBindIT extends ElectFixture {
         Instant at = Instant.now();
         fault.inject(electors, holder);
         try {
-            awaitServedBy(other(holder), MOVED);
+            awaitServedBy(other(holder));
             ElectIT.report(
                     "--bind, " + fault.words() + ", outage "
                             + verdict().longestOutageSince(at).duration().toMillis() + " ms",
@@ -155,11 +145,10 @@ class ElectBindIT extends ElectFixture {
 
     /** Waits until one machine leads and answers, and the other one could take over. Returns the leader. */
     private Node awaitOneHolder() {
-        awaitTrue("both have a session", READY, () -> consul.sessionsSeenBy(first()) == 2);
-        awaitTrue("one leads, and all agree", READY, this::allAgree);
+        awaitTrue("both have a session", () -> consul.sessionsSeenBy(first()) == 2);
+        awaitTrue("one leads, and all agree", this::allAgree);
         awaitTrue(
                 "the leader answers, and nobody else",
-                READY,
                 probe.answersFromNowOn(
                         mac -> network.nodeOf(mac).filter(this::leads).isPresent()));
         return leads(first()) ? first() : other(first());
@@ -167,11 +156,11 @@ class ElectBindIT extends ElectFixture {
 
     @Test
     @Tag("thorough")
-    void itMovesWithinTheTtlWithoutTheOptionThatIsPrinted() {
+    void itMovesWithoutALivenessCheck() {
         startElectors("--liveness-ttl-");
         Instant at = Instant.now();
         electors.kill(first());
-        awaitServedBy(other(first()), MOVED);
+        awaitServedBy(other(first()));
         ElectIT.report(
                 "--bind, kill -9, defaults, outage "
                         + verdict().longestOutageSince(at).duration().toMillis() + " ms",
@@ -183,7 +172,7 @@ class ElectBindIT extends ElectFixture {
         startElectors();
         Instant at = Instant.now();
         application(first()).answers(Manner.status(503));
-        awaitServedBy(other(first()), Duration.ofSeconds(5));
+        awaitServedBy(other(first()));
         ElectIT.report(
                 "--bind, check 503, outage "
                         + verdict().longestOutageSince(at).duration().toMillis() + " ms",
@@ -196,7 +185,7 @@ class ElectBindIT extends ElectFixture {
         startElectors();
         Instant at = Instant.now();
         killConsulsLeader();
-        awaitServedBy(first(), Duration.ofSeconds(10));
+        awaitServedBy(first());
         ElectIT.report(
                 "--bind, Consul's leader killed, outage "
                         + verdict().longestOutageSince(at).duration().toMillis() + " ms",
@@ -216,7 +205,6 @@ class ElectBindIT extends ElectFixture {
                     .isZero();
             awaitTrue(
                     "somebody answers again",
-                    MOVED,
                     () -> probe.recording(at.plusSeconds(1), Instant.now()).answers().stream()
                             .anyMatch(answer -> answer.sentAt().isAfter(at.plusSeconds(1))));
         }
@@ -229,16 +217,16 @@ class ElectBindIT extends ElectFixture {
         startElectors();
         Node next = other(first());
         electors.terminate(next);
-        assertThat(electors.awaitEnd(next, READY)).isPresent();
+        assertThat(electors.awaitEnd(next, PATIENCE)).isPresent();
         next.namespace().ip("address", "add", VIP + "/24", "dev", Node.INTERFACE);
         electors.restart(next);
-        awaitTrue("the address is gone when the elector starts", READY, () -> !shows(next));
-        awaitLogged(next, "another node leads", READY);
+        awaitTrue("the address is gone when the elector starts", () -> !shows(next));
+        awaitLogged(next, "another node leads");
         next.namespace().ip("address", "add", VIP + "/24", "dev", Node.INTERFACE);
-        awaitTrue("it is gone when it comes later", READY, () -> !shows(next));
+        awaitTrue("it is gone when it comes later", () -> !shows(next));
         // Until then two answered, and no elector had a part in that.
         testStart = Instant.now();
-        assertThat(probe.awaitAnswer(testStart, READY).map(Answer::mac)).contains(first().mac());
+        assertThat(probe.awaitAnswer(testStart, PATIENCE).map(Answer::mac)).contains(first().mac());
     }
 
     private static boolean shows(Node node) {
@@ -252,7 +240,7 @@ class ElectBindIT extends ElectFixture {
         long led = electors.count(first(), "LOCK ACQUIRED");
         consul.servers().forEach(consul::kill);
         Instant gone = Instant.now();
-        awaitTrue("the leader knows that it leads no more", Duration.ofSeconds(5), () -> !leads(first()));
+        awaitTrue("the leader knows that it leads no more", () -> !leads(first()));
         ElectIT.report("--bind, all servers killed, LOCK LOST", gone);
         assertThat(probe.awaitAnswer(Instant.now().plusMillis(50), OUTAGE_OF_CONSUL))
                 .as("an answer for the VIP")
@@ -265,7 +253,7 @@ class ElectBindIT extends ElectFixture {
 
         Instant back = Instant.now();
         consul.servers().forEach(consul::start);
-        Optional<Answer> served = probe.awaitAnswer(back, READY);
+        Optional<Answer> served = probe.awaitAnswer(back, PATIENCE);
         assertThat(served).as("the VIP is served again").isPresent();
         ElectIT.report("--bind, all servers started again, served", back);
         consul.restore();
@@ -275,7 +263,7 @@ class ElectBindIT extends ElectFixture {
         return new Verdict(probe.recording(testStart, Instant.now()));
     }
 
-    private void awaitServedBy(Node node, Duration limit) {
-        awaitTrue(node + " answers for the VIP", limit, probe.answersFromNowOn(node.mac()::equals));
+    private void awaitServedBy(Node node) {
+        awaitTrue(node + " answers for the VIP", probe.answersFromNowOn(node.mac()::equals));
     }
 }

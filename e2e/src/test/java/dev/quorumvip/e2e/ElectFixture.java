@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -16,7 +17,6 @@ import dev.quorumvip.e2e.net.TestNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Three servers of Consul on nodes of their own, and two machines with an agent and an application, for electors; as
@@ -36,13 +35,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("consul")
 @TestInstance(Lifecycle.PER_CLASS)
-@ExtendWith(RepeatOnBusyMachine.class)
 @SuppressWarnings("NullAway.Init") // the fields are set before each test
-abstract class ElectFixture implements RepeatOnBusyMachine.Repeatable {
+abstract class ElectFixture {
     static final String VIP = "10.77.0.50";
-
-    /** The start of a JVM on a busy machine, and of a session. */
-    static final Duration READY = Duration.ofSeconds(60);
 
     private static final int APPLICATION_PORT = 9000;
     private static final Path RESULTS = Path.of("target", "e2e").toAbsolutePath();
@@ -113,15 +108,6 @@ abstract class ElectFixture implements RepeatOnBusyMachine.Repeatable {
         return false;
     }
 
-    /** A test that failed may have left anything changed that it would have put right at its end. */
-    @Override
-    public void beginAgain() throws Throwable {
-        stopElectors();
-        install();
-        consul.restore();
-        consul.done(first(), "DELETE", "/v1/kv/" + Electors.KEY, "");
-    }
-
     /** As the agent reads it from the file that is printed. */
     private void registerCheck(Node node) throws IOException {
         Path file = consul.certificate("web-" + node.name() + ".hcl");
@@ -130,7 +116,6 @@ abstract class ElectFixture implements RepeatOnBusyMachine.Repeatable {
         assertThat(registered.exitCode()).as(registered.output()).isZero();
         awaitTrue(
                 "the check passes on " + node,
-                READY,
                 () -> consul.done(node, "GET", "/v1/agent/checks", "")
                         .at("/web-alive/Status")
                         .asText()
@@ -157,13 +142,11 @@ abstract class ElectFixture implements RepeatOnBusyMachine.Repeatable {
 
     /** Returns when another server of Consul leads; {@link ConsulCluster#restore} brings this one back. */
     void killConsulsLeader() {
-        awaitTrue(
-                "Consul has a leader", READY, () -> consul.leaderSeenBy(first()).isPresent());
+        awaitTrue("Consul has a leader", () -> consul.leaderSeenBy(first()).isPresent());
         Node leader = consul.leaderSeenBy(first()).orElseThrow();
         consul.kill(leader);
         awaitTrue(
                 "Consul has another leader",
-                READY,
                 () -> consul.leaderSeenBy(first())
                                 .filter(now -> !now.equals(leader))
                                 .isPresent()
@@ -175,7 +158,6 @@ abstract class ElectFixture implements RepeatOnBusyMachine.Repeatable {
         Node server = consul.servers().getFirst();
         awaitTrue(
                 "Consul's agents on " + server + " and " + node + " see each other",
-                READY,
                 () -> consul.cli(server, "join", node.address()).succeeded() && consul.works(node));
     }
 
@@ -183,9 +165,9 @@ abstract class ElectFixture implements RepeatOnBusyMachine.Repeatable {
     void startBoth(String... options) {
         machines().forEach(this::deregisterKilledElectors);
         electors.start(first(), options);
-        awaitLeader(first(), READY);
+        awaitLeader(first());
         electors.start(other(first()), options);
-        awaitLogged(other(first()), "another node leads", READY);
+        awaitLogged(other(first()), "another node leads");
     }
 
     /**
@@ -204,15 +186,14 @@ abstract class ElectFixture implements RepeatOnBusyMachine.Repeatable {
         }
     }
 
-    void awaitLeader(Node node, Duration limit) {
+    void awaitLeader(Node node) {
         awaitTrue(
                 node + " is the leader",
-                limit,
                 () -> Optional.of(Electors.hostName(node)).equals(value()));
     }
 
-    void awaitLogged(Node node, String text, Duration limit) {
-        awaitTrue("the elector on " + node + " says '" + text + "'", limit, () -> electors.count(node, text) > 0);
+    void awaitLogged(Node node, String text) {
+        awaitTrue("the elector on " + node + " says '" + text + "'", () -> electors.count(node, text) > 0);
     }
 
     /** Whether the last word of the elector there is that it leads. */
@@ -245,8 +226,8 @@ abstract class ElectFixture implements RepeatOnBusyMachine.Repeatable {
         return Optional.empty();
     }
 
-    void awaitTrue(String what, Duration limit, BooleanSupplier condition) {
-        if (!RepeatOnBusyMachine.await(limit, condition)) {
+    void awaitTrue(String what, BooleanSupplier condition) {
+        if (!Cluster.await(PATIENCE, condition)) {
             StringBuilder said = new StringBuilder();
             for (Node node : machines()) {
                 try {
@@ -255,7 +236,7 @@ abstract class ElectFixture implements RepeatOnBusyMachine.Repeatable {
                     said.append("%n--- %s: no elector".formatted(node));
                 }
             }
-            throw new AssertionError("not within %s: %s%s".formatted(limit, what, said));
+            throw new AssertionError("not within %s: %s%s".formatted(PATIENCE, what, said));
         }
     }
 }

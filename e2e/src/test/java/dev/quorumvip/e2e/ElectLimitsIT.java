@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 /** Consul refuses three of four requests for their number: that takes the lock from nobody, and the VIP stays. */
 @Tag("thorough")
 @SuppressWarnings("NullAway.Init") // the fields are set before each test
-@Tag("nightly")
 class ElectLimitsIT extends ElectFixture {
     /** {@code ElectionUnderLimitsTest} has five minutes of it, many times, in virtual time. */
     private static final Duration LIMITED = Duration.ofSeconds(Integer.getInteger("quorumvip.limited.seconds", 20));
@@ -41,19 +40,13 @@ class ElectLimitsIT extends ElectFixture {
         }
     }
 
-    @Override
-    public void beginAgain() throws Throwable {
-        limited.lift();
-        super.beginAgain();
-    }
-
     @Test
     void theVipStaysUnderRequestLimits() throws Exception {
         electors.start(first(), "--bind", "--addr=" + limited.address());
-        awaitLeader(first(), READY);
+        awaitLeader(first());
         electors.start(other(first()), "--bind");
-        awaitLogged(other(first()), "another node leads", READY);
-        awaitTrue(first() + " answers for the VIP", READY, probe.answersFromNowOn(first().mac()::equals));
+        awaitLogged(other(first()), "another node leads");
+        awaitTrue(first() + " answers for the VIP", probe.answersFromNowOn(first().mac()::equals));
         int refused = limited.refused();
         Instant from = Instant.now();
         for (Manner manner : MANNERS) {

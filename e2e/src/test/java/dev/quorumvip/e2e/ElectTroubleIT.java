@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,17 +25,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What an elector says when Consul will not have it, and that it goes on by itself once that is mended. */
 @Tag("thorough")
-@Tag("nightly")
 class ElectTroubleIT extends ElectFixture {
-    /** Of the waits between attempts the longest, twice. */
-    private static final Duration HEALED = Duration.ofSeconds(12);
 
     @Test
     void aKeyThatIsNoLockIsRefusedWithTheRemedy() {
         assertThat(consul.cli(first(), "kv", "put", Electors.KEY, "n1").exitCode())
                 .isZero();
         electors.start(first());
-        assertThat(electors.awaitEnd(first(), READY)).isEqualTo(OptionalInt.of(1));
+        assertThat(electors.awaitEnd(first(), PATIENCE)).isEqualTo(OptionalInt.of(1));
         assertThat(electors.output(first()))
                 .contains("trigger-key pre-flight check failed: existing key at '" + Electors.KEY
                         + "' is a regular KV entry (Flags=0), not a lock key (expected Flags=3304740253564472344)")
@@ -43,7 +40,7 @@ class ElectTroubleIT extends ElectFixture {
                 .contains("consul kv delete " + Electors.KEY);
         assertThat(consul.cli(first(), "kv", "delete", Electors.KEY).exitCode()).isZero();
         electors.restart(first());
-        awaitLeader(first(), READY);
+        awaitLeader(first());
     }
 
     @Test
@@ -54,10 +51,10 @@ class ElectTroubleIT extends ElectFixture {
                 "key_prefix \"\" { policy = \"write\" } service_prefix \"\" { policy = \"write\" }");
         Files.writeString(electors.tokenFile(first()), weak);
         electors.start(first());
-        awaitLogged(first(), "Failed to create session trouble=\"denied\"", READY);
+        awaitLogged(first(), "Failed to create session trouble=\"denied\"");
         assertThat(electors.output(first())).contains("the ACL token may not create a session: it needs session:write");
         Files.writeString(electors.tokenFile(first()), token);
-        awaitLeader(first(), HEALED);
+        awaitLeader(first());
     }
 
     /** As after its expiry: Consul knows it no more. */
@@ -66,15 +63,15 @@ class ElectTroubleIT extends ElectFixture {
         String passing = consul.token(first(), "passing", Snippet.named("policy"));
         Files.writeString(electors.tokenFile(first()), passing);
         electors.start(first());
-        awaitLeader(first(), READY);
+        awaitLeader(first());
         consul.forget(first(), passing);
-        awaitLogged(first(), "LOCK LOST", Duration.ofSeconds(40));
-        awaitLogged(first(), "trouble=\"token-unknown\"", READY);
+        awaitLogged(first(), "LOCK LOST");
+        awaitLogged(first(), "trouble=\"token-unknown\"");
         assertThat(electors.output(first()))
                 .contains("the ACL token is not known to Consul: it has expired, was deleted or is mistyped");
         Files.writeString(electors.tokenFile(first()), token);
-        awaitTrue("it leads again", READY, () -> leads(first()));
-        awaitLeader(first(), Duration.ofSeconds(5));
+        awaitTrue("it leads again", () -> leads(first()));
+        awaitLeader(first());
     }
 
     @Test
@@ -82,12 +79,12 @@ class ElectTroubleIT extends ElectFixture {
         byte[] right = Files.readAllBytes(electors.authority(first()));
         Files.copy(consul.strangersAuthority(), electors.authority(first()), StandardCopyOption.REPLACE_EXISTING);
         electors.start(first());
-        awaitLogged(first(), "Failed to create session trouble=\"certificate\"", READY);
+        awaitLogged(first(), "Failed to create session trouble=\"certificate\"");
         assertThat(electors.output(first()))
                 .contains("TLS with https://127.0.0.1:8501 failed")
                 .containsAnyOf("unable to find valid certification path", "signature check failed", "PKIX");
         Files.write(electors.authority(first()), right);
-        awaitLeader(first(), HEALED);
+        awaitLeader(first());
     }
 
     @Test
@@ -98,7 +95,7 @@ class ElectTroubleIT extends ElectFixture {
         Node server = consul.servers().getFirst();
         String address = "https://" + server.address() + ":" + ConsulCluster.PORT;
         electors.start(first(), "--addr=" + address, "--check-id-");
-        awaitLogged(first(), "Failed to create session trouble=\"certificate\"", READY);
+        awaitLogged(first(), "Failed to create session trouble=\"certificate\"");
         assertThat(electors.output(first())).contains(server.address());
         electors.stopAll();
 
@@ -107,7 +104,7 @@ class ElectTroubleIT extends ElectFixture {
         variables.remove("CONSUL_CACERT");
         variables.put("CONSUL_CAPATH", authorities.toString());
         electors.start(first(), variables, "--addr=" + address, "--check-id-");
-        awaitLeader(first(), READY);
+        awaitLeader(first());
         assertThat(electors.output(first())).contains("none of the endpoints is this machine's Consul agent");
     }
 
@@ -124,7 +121,7 @@ class ElectTroubleIT extends ElectFixture {
         Map<String, String> variables = new LinkedHashMap<>(electors.printedVariables(first()));
         variables.put("CONSUL_TLS_SERVER_NAME", "client.dc1.consul");
         electors.start(first(), variables);
-        awaitLeader(first(), READY);
+        awaitLeader(first());
         assertThat(consul.done(first(), "GET", "/v1/session/list", "").findValuesAsText("Node"))
                 .containsOnly(first().name());
         electors.install(first(), token);
@@ -148,7 +145,7 @@ class ElectTroubleIT extends ElectFixture {
                 "-check-id=web-alive",
                 "--ttl=10s",
                 "--lock-delay=1s");
-        awaitLogged(first(), "*** LOCK ACQUIRED ***", READY);
+        awaitLogged(first(), "*** LOCK ACQUIRED ***");
         assertThat(electors.output(first())).contains("WARN  SessionOpener Health check verification failed");
         Command.Outcome key = consul.cli(first(), "kv", "get", Electors.KEY);
         assertThat(key.output()).as("the host name without its domain").isEqualToIgnoringNewLines(first().name());
@@ -157,12 +154,12 @@ class ElectTroubleIT extends ElectFixture {
                 .containsPattern("Session +[0-9a-f]{8}-");
 
         application(first()).answers(Manner.status(503));
-        awaitLogged(first(), "*** LOCK LOST ***", Duration.ofSeconds(10));
-        awaitTrue("the key is gone", Duration.ofSeconds(5), () -> value().isEmpty());
+        awaitLogged(first(), "*** LOCK LOST ***");
+        awaitTrue("the key is gone", () -> value().isEmpty());
         application(first()).answers(Manner.well());
-        awaitTrue("it leads again", HEALED, () -> leads(first()));
+        awaitTrue("it leads again", () -> leads(first()));
         electors.terminate(first());
-        assertThat(electors.awaitEnd(first(), READY)).isEqualTo(OptionalInt.of(0));
+        assertThat(electors.awaitEnd(first(), PATIENCE)).isEqualTo(OptionalInt.of(0));
         assertThat(value()).isEmpty();
     }
 
@@ -175,7 +172,7 @@ class ElectTroubleIT extends ElectFixture {
                 "{\"ID\":\"disk\",\"Name\":\"disk\",\"TTL\":\"10m\",\"Status\":\"passing\"}");
         try {
             electors.start(first(), "--check-id=disk");
-            awaitLeader(first(), READY);
+            awaitLeader(first());
             assertThat(electors.output(first()))
                     .contains("Health check verification failed", "no check with the id 'disk'", "node:read");
         } finally {
@@ -190,8 +187,7 @@ class ElectTroubleIT extends ElectFixture {
         String printed = Snippet.named("unit", "/opt/quorumvip/bin/quorumvip", "/bin/true");
         for (String text : List.of(printed, printed.replace("[Install]", Snippet.named("unit-bind") + "[Install]"))) {
             Files.writeString(unit, text);
-            Command.Outcome verified =
-                    Command.attempt(List.of("systemd-analyze", "verify", unit.toString()), Duration.ofSeconds(30));
+            Command.Outcome verified = Command.attempt(List.of("systemd-analyze", "verify", unit.toString()), PATIENCE);
             assertThat(verified.exitCode()).isZero();
             assertThat(verified.output()).as("of this unit").doesNotContain("quorumvip-elect");
         }
@@ -203,15 +199,15 @@ class ElectTroubleIT extends ElectFixture {
         variables.remove("CONSUL_CLIENT_CERT");
         variables.remove("CONSUL_CLIENT_KEY");
         electors.start(first(), variables);
-        awaitLogged(first(), "Failed to create session trouble=\"certificate\"", READY);
+        awaitLogged(first(), "Failed to create session trouble=\"certificate\"");
         // Consul may close the connection before it has said why.
-        awaitLogged(first(), "bad_certificate", READY);
+        awaitLogged(first(), "bad_certificate");
     }
 
     @Test
     void aCheckThatDoesNotExistIsWarnedOfAndAwaited() {
         electors.start(first(), "--check-id=later");
-        awaitLogged(first(), "Health check verification failed", READY);
+        awaitLogged(first(), "Health check verification failed");
         assertThat(electors.output(first()))
                 .contains("Missing check 'later'", "shows no check with the id 'later'. Its checks are", "web-alive");
         assertThat(value()).isEmpty();
@@ -221,7 +217,7 @@ class ElectTroubleIT extends ElectFixture {
                 "/v1/agent/service/register",
                 "{\"Name\":\"web\",\"ID\":\"later\",\"Check\":{\"CheckID\":\"later\",\"TTL\":\"10m\",\"Status\":\"passing\"}}");
         try {
-            awaitLeader(first(), HEALED);
+            awaitLeader(first());
         } finally {
             consul.done(first(), "PUT", "/v1/agent/service/deregister/later", "");
         }
@@ -230,16 +226,16 @@ class ElectTroubleIT extends ElectFixture {
     @Test
     void consulAsksTheUrlOnItsBehalf() {
         electors.start(first(), "--check-id-", "--check-url=http://127.0.0.1:9000/healthz", "--check-interval=500ms");
-        awaitLeader(first(), READY);
+        awaitLeader(first());
         application(first()).answers(Manner.status(500));
-        awaitLogged(first(), "LOCK LOST", Duration.ofSeconds(5));
+        awaitLogged(first(), "LOCK LOST");
         application(first()).answers(Manner.well());
-        awaitTrue("it leads again", HEALED, () -> leads(first()));
+        awaitTrue("it leads again", () -> leads(first()));
 
         application(first()).answers(Manner.status(500));
-        awaitTrue("it has no session", Duration.ofSeconds(5), () -> !leads(first()));
+        awaitTrue("it has no session", () -> !leads(first()));
         electors.terminate(first());
-        assertThat(electors.awaitEnd(first(), READY)).isEqualTo(OptionalInt.of(0));
+        assertThat(electors.awaitEnd(first(), PATIENCE)).isEqualTo(OptionalInt.of(0));
         assertThat(consul.done(first(), "GET", "/v1/agent/services", "").fieldNames())
                 .toIterable()
                 .as("no check is left behind")
@@ -254,7 +250,7 @@ class ElectTroubleIT extends ElectFixture {
                 Snippet.named("policy").replaceFirst("(?s)service \"quorumvip-elect\" \\{.*?}", ""));
         Files.writeString(electors.tokenFile(first()), plain);
         electors.start(first());
-        awaitLeader(first(), READY);
+        awaitLeader(first());
         assertThat(electors.output(first())).contains("no liveness check", "up to twice the TTL");
         Files.writeString(electors.tokenFile(first()), token);
     }
@@ -268,7 +264,7 @@ class ElectTroubleIT extends ElectFixture {
                         "  - https://127.0.0.1:8501",
                         "  - https://127.0.0.1:1\n  - https://127.0.0.1:8501"));
         electors.start(first(), "--log-format=json");
-        awaitLogged(first(), "LOCK ACQUIRED", READY);
+        awaitLogged(first(), "LOCK ACQUIRED");
         assertThat(electors.output(first()).lines().filter(line -> line.contains("LOCK ACQUIRED")))
                 .singleElement()
                 .asString()

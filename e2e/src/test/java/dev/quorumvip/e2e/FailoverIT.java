@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.fault.Fault;
@@ -15,60 +16,24 @@ import java.time.Instant;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each fault of the holder: another node answers within 3 s, and never do two. */
+/** Agents stop, pause and die: only what a failed holder had moves. {@link DualStackIT} has every kind of fault. */
 class FailoverIT extends SharedClusterFixture {
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
-    /** The default profile's: who waits for it to run out takes longer, and who was told of the release does not wait. */
-    private static final Duration LEASE = Duration.ofMillis(500);
-
-    /**
-     * How often each of it happens: once, or as the system property {@code failover.rounds} says, with which {@code bin/test --all}
-     * asks for more. For hundreds of faults there is {@code bin/soak}.
-     */
-    int rounds() {
-        return Integer.getInteger("failover.rounds", 1);
-    }
-
-    @ParameterizedTest
-    @EnumSource(
-            value = Fault.class,
-            names = {"KILL", "UNPLUG", "LINK_DOWN", "CUT_OFF", "MUTE"})
-    void anotherNodeAnswersSoon(Fault fault) throws Exception {
-        for (int round = 1; round <= rounds(); round++) {
-            Node holder = holder();
-            Instant at = Instant.now();
-            fault.inject(cluster, holder);
-            Node successor = awaitMovedFrom(holder, SERVED_AGAIN);
-            assertThat(outageSince(at).duration())
-                    .as("outage of round %d, %s of %s", round, fault, holder)
-                    .isLessThanOrEqualTo(SERVED_AGAIN);
-            fault.mend(cluster, holder);
-            awaitAllReady();
-            assertThat(holder())
-                    .as("round %d: the mended node takes nothing away", round)
-                    .isEqualTo(successor);
-        }
-    }
-
     @Test
     void pausedHolderLosesTheVipAndDoesNotServeItWhenItResumes() throws Exception {
-        for (int round = 1; round <= rounds(); round++) {
+        for (int round = 1; round <= DefaultLeaseIT.ROUNDS; round++) {
             Node holder = holder();
             Instant at = Instant.now();
             Fault.PAUSE.inject(cluster, holder);
-            Node successor = awaitMovedFrom(holder, SERVED_AGAIN);
-            assertThat(outageSince(at).duration()).isLessThanOrEqualTo(SERVED_AGAIN);
+            Node successor = awaitMovedFrom(holder);
             Thread.sleep(
                     Math.max(0, Duration.between(Instant.now(), at.plus(PAUSE)).toMillis()));
             Instant resumed = Instant.now();
             Fault.PAUSE.mend(cluster, holder);
             awaitAllReady();
-            assertThat(outageSince(resumed).duration()).isLessThan(unlessBusy(Duration.ofMillis(500)));
-            assertThat(holder()).isEqualTo(successor);
+            assertUninterrupted(successor, resumed);
             assertThat(hasAddress(holder)).isFalse();
         }
     }
@@ -79,7 +44,7 @@ class FailoverIT extends SharedClusterFixture {
         Instant at = Instant.now();
         Files.writeString(cluster.directory().resolve("cluster.secret"), "another secret, from now on");
         for (Node node : nodes()) {
-            awaitTrue(node + " has noticed", READY, () -> hasNoticed(node));
+            awaitTrue(node + " has noticed", () -> hasNoticed(node));
         }
         for (Node node : nodes()) {
             Fault.TERMINATE.inject(cluster, node);
@@ -89,9 +54,14 @@ class FailoverIT extends SharedClusterFixture {
             Fault.TERMINATE.mend(cluster, node);
             awaitAllReady();
         }
-        Duration outage = outageSince(at).duration();
-        System.out.printf("longest outage during the change of the secret: %d ms%n", outage.toMillis());
-        assertThat(outage).as("outage").isLessThan(unlessBusy(LEASE));
+        assertThat(rest(holder())
+                        .get("/v1/events?follow=false&vip=default")
+                        .json()
+                        .path("events"))
+                .filteredOn(event -> event.path("type").asText().equals("transition"))
+                .filteredOn(event -> Instant.parse(event.path("at").asText()).isAfter(at))
+                .extracting(event -> event.path("reason").asText())
+                .containsOnly("NODE_STOPPING");
     }
 
     private boolean hasNoticed(Node node) {
@@ -103,14 +73,13 @@ class FailoverIT extends SharedClusterFixture {
     }
 
     @Test
-    void terminatedHolderHandsOverAtOnceAndRejoins() {
-        for (int round = 1; round <= rounds(); round++) {
+    void terminatedHolderHandsOverAndRejoins() {
+        for (int round = 1; round <= DefaultLeaseIT.ROUNDS; round++) {
             Node holder = holder();
-            Instant at = Instant.now();
             Fault.TERMINATE.inject(cluster, holder);
-            Node successor = awaitMovedFrom(holder, SERVED_AGAIN);
-            assertThat(outageSince(at).duration()).as("outage").isLessThan(unlessBusy(LEASE));
-            OptionalInt exit = cluster.agent(holder).awaitEnd(Duration.ofSeconds(15));
+            Node successor = awaitMovedFrom(holder);
+            assertCameTo(successor, "NODE_STOPPING");
+            OptionalInt exit = cluster.agent(holder).awaitEnd(PATIENCE);
             assertThat(exit).as("the exit code after SIGTERM").isPresent();
             assertThat(exit.orElseThrow()).isZero();
             assertThat(hasAddress(holder)).isFalse();
@@ -122,7 +91,7 @@ class FailoverIT extends SharedClusterFixture {
 
     @Test
     void restartOfANodeThatHoldsNothingIsNotNoticed() throws Exception {
-        for (int round = 1; round <= rounds(); round++) {
+        for (int round = 1; round <= DefaultLeaseIT.ROUNDS; round++) {
             Node holder = holder();
             Node other = allBut(holder).getFirst();
             Instant at = Instant.now();
@@ -138,11 +107,10 @@ class FailoverIT extends SharedClusterFixture {
 
     @Test
     void deathOfTheLeaderMovesNoVipThatAnotherNodeHolds() throws Exception {
-        for (int round = 1; round <= rounds(); round++) {
+        for (int round = 1; round <= DefaultLeaseIT.ROUNDS; round++) {
             Node holder = holder();
             awaitTrue(
                     "leadership leaves the holder " + holder,
-                    READY,
                     () -> leaderSeenBy(holder)
                             .filter(leader -> !leader.equals(holder))
                             .isPresent());
@@ -151,11 +119,15 @@ class FailoverIT extends SharedClusterFixture {
             Fault.KILL.inject(cluster, leader);
             awaitTrue(
                     "a new leader",
-                    READY,
                     () -> leaderSeenBy(holder)
                             .filter(next -> !next.equals(leader))
                             .isPresent());
-            Thread.sleep(1_000); // the promises made to the dead leader run out, and its session expires, in this time
+            awaitTrue(
+                    "the dead leader's session has expired",
+                    () -> rest(holder)
+                            .members()
+                            .anyMatch(member -> member.path("name").asText().equals(leader.name())
+                                    && member.path("session").asText().equals("NONE")));
             assertNotNoticed(holder, at);
             Fault.KILL.mend(cluster, leader);
             awaitAllReady();

@@ -12,11 +12,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The holder's firewall drops a part of the cluster's traffic. The VIP moves, although the node is still heard. */
 class FirewallIT extends SharedClusterFixture {
-    /** An election may be needed, and the blocked node may win it once. */
-    private static final Duration MOVED = Duration.ofSeconds(10);
 
     /** Longer than a blocked node takes to open its next session. */
-    private static final Duration STAYS = Duration.ofSeconds(3);
+    private static final Duration STAYS = Duration.ofSeconds(5);
 
     @ParameterizedTest(name = "{0}: {1} of {2}")
     @CsvSource({"follower, input, udp", "follower, input, 'udp, tcp'", "leader, input, udp", "leader, output, udp"})
@@ -25,10 +23,10 @@ class FirewallIT extends SharedClusterFixture {
         Node successor;
         drop(blocked, hook, protocols);
         try {
-            successor = awaitMovedFrom(blocked, MOVED);
+            successor = awaitMovedFrom(blocked);
             Instant moved = Instant.now();
             Thread.sleep(STAYS);
-            assertThat(outageSince(moved).duration()).isLessThan(unlessBusy(Duration.ofMillis(500)));
+            assertUninterrupted(successor, moved);
         } finally {
             nft(blocked, "delete table inet firewall");
         }
@@ -44,16 +42,16 @@ class FirewallIT extends SharedClusterFixture {
             rest(node(1)).request("PUT", "/v1/vips/own" + number, "{\"address\":\"" + address + "/24\"}");
             bring("own" + number, address, node(number));
         }
-        awaitTrue("a leader", READY, () -> leaderSeenBy(node(1)).isPresent());
+        awaitTrue("a leader", () -> leaderSeenBy(node(1)).isPresent());
         Node leader = leaderSeenBy(node(1)).orElseThrow();
         Node node = role.equals("leader") ? leader : allBut(leader).getFirst();
         bring("default", VIP, node);
-        awaitTrue(node + " answers", READY, probe.answersFromNowOn(node.mac()::equals));
+        awaitTrue(node + " answers", probe.answersFromNowOn(node.mac()::equals));
         return node;
     }
 
     private void bring(String vip, String address, Node to) {
-        awaitTrue(vip + " is on " + to, READY, () -> {
+        awaitTrue(vip + " is on " + to, () -> {
             boolean there = hasAddress(to, address);
             if (!there) {
                 rest(to).request("POST", "/v1/vips/" + vip + "/move", "{\"to\":\"" + to + "\"}");

@@ -7,7 +7,6 @@ import dev.quorumvip.e2e.net.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** VIPs in the file of the agents that found a cluster: there is nobody else yet who could set them. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FoundingVipsIT extends ClusterFixture {
-    private static final Duration HELD = Duration.ofSeconds(10);
     private static final String SECOND = "10.77.0.51";
 
     /** Nobody is asked anything until the VIP answers. */
@@ -33,9 +31,8 @@ class FoundingVipsIT extends ClusterFixture {
                     addresses: [%s/24, fd00:77::51/64]
                 """.formatted(CIDR, SECOND));
         Instant begin = Instant.now();
-        // No lease must run out while three agents start: the VIPs are where they were put first.
-        cluster.found(nodes(), "--config", file.toString(), "--failover-profile", "conservative");
-        awaitServed(begin, READY);
+        cluster.found(nodes(), "--config", file.toString());
+        awaitServed(begin);
     }
 
     @Test
@@ -45,13 +42,11 @@ class FoundingVipsIT extends ClusterFixture {
         for (Node node : nodes()) {
             awaitTrue(
                     node + " says that the VIP is held",
-                    HELD,
                     () -> vip(node, "control-plane").path("state").asText().equals("HELD"));
             assertThat(vip(node, "control-plane").at("/spec/priorities/n2").asInt())
                     .isEqualTo(150);
             awaitTrue(
                     node + " says that the other is held",
-                    HELD,
                     () -> vip(node, "pair").path("state").asText().equals("HELD"));
         }
         Node holder = nodes().stream()
@@ -79,11 +74,10 @@ class FoundingVipsIT extends ClusterFixture {
         for (Node node : nodes()) {
             cluster.restart(node);
         }
-        awaitServed(restarted, READY);
+        awaitServed(restarted);
         awaitAllReady();
         awaitTrue(
                 "the deleted one is gone",
-                HELD,
                 () -> rest(node(1)).get("/v1/vips/pair").status() == 404);
         JsonNode vips = rest(node(1)).get("/v1/vips").json().path("vips");
         assertThat(vips.findValuesAsText("name")).contains("control-plane").doesNotContain("late", "pair");

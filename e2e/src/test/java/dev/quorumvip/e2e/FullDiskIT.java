@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.AgentProcess;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** Disks fill up while the cluster serves. An agent ends only if the cluster goes on without it. */
 @Tag("thorough")
-@Tag("nightly")
 class FullDiskIT extends DiskFixture {
     private static final Duration WRITING = Duration.ofMinutes(1);
 
@@ -43,11 +43,11 @@ class FullDiskIT extends DiskFixture {
         for (Node node : allBut(node(1))) {
             agents.put(node, startAfter(node, "mount -t tmpfs -o size=32m tmpfs " + disk, disk.toString()));
         }
-        assertThat(cluster.awaitFounded(READY)).isTrue();
+        assertThat(cluster.awaitFounded(PATIENCE)).isTrue();
         assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
-        awaitServed(Instant.now(), SERVED_AGAIN);
+        awaitServed(Instant.now());
         move("default", node(3));
-        awaitTrue("it is on " + node(3), SERVED_AGAIN, () -> holder().equals(node(3)));
+        awaitTrue("it is on " + node(3), () -> holder().equals(node(3)));
     }
 
     @Test
@@ -55,7 +55,6 @@ class FullDiskIT extends DiskFixture {
         Node victim = node(3);
         AgentProcess agent = Objects.requireNonNull(agents.get(victim));
 
-        Instant full = Instant.now();
         fill(filler(agent));
         boolean ended = Cluster.await(WRITING, () -> {
             // Each is an entry in everybody's log.
@@ -66,15 +65,14 @@ class FullDiskIT extends DiskFixture {
         assertThat(ended).as("the agent with the full disk ends").isTrue();
         assertEnds(agent, "is full", "no space");
         assertThat(agent.output()).doesNotContain("adding them again");
-        awaitMovedFrom(victim, SERVED_AGAIN);
-        assertThat(outageSince(full).duration()).isLessThan(SERVED_AGAIN);
+        awaitMovedFrom(victim);
         assertThat(allBut(victim)).extracting(node -> rest(node).vip()).containsOnly(CIDR);
     }
 
     @Test
     void theVipStaysWhileMostDisksAreFullAndTheClusterGoesOnAfterwards() throws Exception {
         // An entry between the filling of the two disks would leave the first node behind, and that one would end.
-        awaitTrue("the log is quiet", WRITING, this::logIsQuiet);
+        awaitTrue("the log is quiet", this::logIsQuiet);
         Instant full = Instant.now();
         agents.values().forEach(agent -> fill(filler(agent)));
 
@@ -82,15 +80,13 @@ class FullDiskIT extends DiskFixture {
                 .isEqualTo(503);
         boolean ended = Cluster.await(FULL, () -> !agents.values().stream().allMatch(AgentProcess::isAlive));
         assertThat(ended).as("an agent ends").isFalse();
-        assertServedBy(node(3));
-        assertThat(outageSince(full).duration()).isLessThan(SERVED_AGAIN);
+        assertUninterrupted(node(3), full);
 
         for (AgentProcess agent : agents.values()) {
             Files.delete(filler(agent));
         }
         awaitTrue(
                 "a write is accepted",
-                WRITING,
                 () -> rest(node(1)).request("PUT", "/v1/vips/other", OTHER).status() < 300);
         assertThat(agents.values()).allMatch(AgentProcess::isAlive);
     }

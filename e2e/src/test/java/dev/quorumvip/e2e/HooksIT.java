@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.net.Node;
@@ -25,12 +26,7 @@ class HooksIT extends ClusterFixture {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            // Each machine is told of what the test does, and of no lease that ran out because the machine is busy.
-            cluster.start(
-                    node,
-                    cluster.optionsAlone(node)
-                            .foundedBy(nodes())
-                            .with("--config", config.toString(), "--failover-profile", "conservative"));
+            cluster.start(node, cluster.optionsAlone(node).foundedBy(nodes()).with("--config", config.toString()));
         }
     }
 
@@ -43,17 +39,17 @@ class HooksIT extends ClusterFixture {
         }
 
         cluster.terminate(first);
-        Node second = awaitMovedFrom(first, READY);
+        Node second = awaitMovedFrom(first);
         awaitSaid(first, "BACKUP", "MASTER", "STOP");
         awaitSaid(second, "BACKUP", "MASTER");
 
-        assertThat(cluster.awaitEnd(first, READY)).hasValue(0);
+        assertThat(cluster.awaitEnd(first, PATIENCE)).hasValue(0);
         cluster.restart(first);
         awaitAllReady();
         awaitSaid(first, "BACKUP", "MASTER", "STOP", "BACKUP");
 
         cluster.kill(second);
-        Node third = awaitMovedFrom(second, READY);
+        Node third = awaitMovedFrom(second);
         awaitLast(third, "MASTER");
         assertThat(states(second)).as("nobody was left to tell it").containsExactly("BACKUP", "MASTER");
         cluster.restart(second);
@@ -67,14 +63,12 @@ class HooksIT extends ClusterFixture {
     }
 
     private void awaitSaid(Node node, String... states) {
-        awaitTrue(
-                node + " was told " + List.of(states), READY, () -> states(node).equals(List.of(states)));
+        awaitTrue(node + " was told " + List.of(states), () -> states(node).equals(List.of(states)));
     }
 
     private void awaitLast(Node node, String state) {
         awaitTrue(
                 node + " was told " + state + " last",
-                READY,
                 () -> state.equals(states(node).getLast()));
     }
 

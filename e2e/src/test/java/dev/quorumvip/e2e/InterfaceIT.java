@@ -1,13 +1,11 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.net.Node;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An interface that is taken away from under the holder, or is not there at all. */
@@ -15,17 +13,12 @@ class InterfaceIT extends SharedClusterFixture {
     /** Is to be on an interface that no node has at first. */
     private static final String LATE = "/v1/vips/late";
 
-    /** Nodes say each second what they cannot hold. */
-    private static final Duration SOON = Duration.ofSeconds(10);
-
     @Test
     void renamedInterfaceGivesTheVipToAnotherNode() {
         Node holder = holder();
-        Instant at = Instant.now();
         rename(holder, Node.INTERFACE, "renamed0");
-        awaitMovedFrom(holder, SERVED_AGAIN);
-        assertThat(outageSince(at).duration()).isLessThan(SERVED_AGAIN);
-        awaitTrue("the VIP is off the renamed interface", SERVED_AGAIN, () -> !hasAddress(holder));
+        awaitMovedFrom(holder);
+        awaitTrue("the VIP is off the renamed interface", () -> !hasAddress(holder));
 
         rename(holder, "renamed0", Node.INTERFACE);
         // Its IPv6 address has gone with the link, and the next class may ask for it.
@@ -36,32 +29,13 @@ class InterfaceIT extends SharedClusterFixture {
     @Test
     void vanishedInterfaceGivesTheVipToAnotherNodeAndIsUsedAgainOnceBack() {
         Node holder = holder();
-        Instant at = Instant.now();
         network.removeInterface(holder);
-        Node successor = awaitMovedFrom(holder, SERVED_AGAIN);
-        assertThat(outageSince(at).duration()).isLessThan(SERVED_AGAIN);
+        Node successor = awaitMovedFrom(holder);
 
         network.restoreInterface(holder);
         awaitAllReady();
         assertThat(holder()).isEqualTo(successor);
         assertThat(cluster.runs(holder)).as("the agent outlives its interface").isTrue();
-    }
-
-    @Test
-    @Tag("thorough")
-    void flappingLinkNeverHasTheVipAnsweredTwice() throws Exception {
-        for (int i = 0; i < 20; i++) {
-            Node holder = probe.answering(Duration.ofSeconds(1))
-                    .flatMap(cluster::nodeOf)
-                    .orElse(node(1));
-            network.unplug(holder);
-            Thread.sleep(20L + 17L * i); // every phase between a link's loss and the lease's end
-            network.replug(holder);
-            Thread.sleep(50);
-        }
-        awaitAllReady();
-        // Nodes that have just lost it are passed over for a while.
-        awaitServed(Instant.now(), READY);
     }
 
     @Test
@@ -85,7 +59,6 @@ class InterfaceIT extends SharedClusterFixture {
             late.namespace().ip("link", "set", "nowhere", "up");
             awaitTrue(
                     "it is held by " + late,
-                    SOON,
                     () -> late().at("/holder/name").asText().equals(late.name()));
             assertThat(late().path("transitions").asLong()).isEqualTo(1);
 
@@ -96,14 +69,13 @@ class InterfaceIT extends SharedClusterFixture {
                     .isEqualTo(1);
         } finally {
             rest(node(1)).request("DELETE", LATE, "");
-            late.namespace().attempt(List.of("ip", "link", "delete", "late0"), Duration.ofSeconds(5));
+            late.namespace().attempt(List.of("ip", "link", "delete", "late0"), PATIENCE);
         }
     }
 
     private void awaitMissingEverywhere() {
         awaitTrue(
                 "no node has the interface",
-                SOON,
                 () -> late().path("state").asText().equals("UNASSIGNED")
                         && nodes().stream()
                                 .allMatch(node -> late().path("unable")

@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,10 +28,8 @@ import org.junit.jupiter.api.Test;
  * it that no two nodes ever answer for it.
  */
 @SuppressWarnings("NullAway.Init") // the field is set before each test
-@Tag("nightly")
 class KeepIT extends SharedClusterFixture {
     private static final String KEPT = "10.77.0.80";
-    private static final Duration HEALED = Duration.ofSeconds(10);
 
     private WireProbe kept;
 
@@ -45,38 +45,35 @@ class KeepIT extends SharedClusterFixture {
     }
 
     /** Both VIPs are on one node. */
-    @Override
+    @BeforeEach
     void prepare() {
         HttpReply put = rest(node(1))
                 .request("PUT", "/v1/vips/kept", "{\"address\":\"" + KEPT + "/24\",\"onQuorumLoss\":\"keep\"}");
         assertThat(put.status()).isEqualTo(202);
         assertThat(put.json().at("/warnings/0").asText()).contains("two machines may answer");
         Node holder = holder();
-        awaitTrue("the VIP kept is somewhere", SERVED_AGAIN, () -> withKept().size() == 1);
+        awaitTrue("the VIP kept is somewhere", () -> withKept().size() == 1);
         if (!withKept().contains(holder)) {
             Command.Outcome move = cluster.cli(holder, "vip", "move", "kept", "--to", holder.name());
             assertThat(move.exitCode()).as(move.output()).isZero();
         }
-        awaitTrue("both are on " + holder, SERVED_AGAIN, () -> withKept().equals(List.of(holder)));
+        awaitTrue("both are on " + holder, () -> withKept().equals(List.of(holder)));
         testStart = Instant.now();
     }
 
     @Test
     void holderThatIsCutOffKeepsItsOwnUntilThePartitionHeals() throws Exception {
         Node holder = holder();
-        Instant cut = Instant.now();
+        long removed = removals(holder, "default");
+        long keptRemoved = removals(holder, "kept");
         Fault.SEVER.inject(cluster, holder);
-        awaitMovedFrom(holder, SERVED_AGAIN);
-        awaitTrue("the VIP without keep is off", SERVED_AGAIN, () -> !hasAddress(holder));
-        awaitTrue(
-                "another node has the kept one as well",
-                SERVED_AGAIN,
-                () -> withKept().size() == 2);
+        awaitMovedFrom(holder);
+        awaitTrue("the VIP without keep is off", () -> !hasAddress(holder));
+        awaitTrue("another node has the kept one as well", () -> withKept().size() == 2);
         Instant both = Instant.now();
-        awaitTrue("both answer for it", SERVED_AGAIN, () -> answeringSince(both).size() == 2);
-        assertThat(keptEverSilent(holder, cut))
-                .as("the longest silence of its former holder: from the lease's end to its gate's")
-                .isLessThan(unlessBusy(Duration.ofMillis(300)));
+        awaitTrue("both answer for it", () -> answeringSince(both).size() == 2);
+        awaitTrue("the removal is logged", () -> removals(holder, "default") > removed);
+        assertThat(removals(holder, "kept")).as("it was never removed").isEqualTo(keptRemoved);
 
         JsonNode vip = keptIn(rest(holder).status());
         assertThat(vip.path("state").asText()).isEqualTo("UNKNOWN");
@@ -92,7 +89,7 @@ class KeepIT extends SharedClusterFixture {
                 .isFalse();
 
         Fault.SEVER.mend(cluster, holder);
-        awaitTrue("one node has it", HEALED, () -> withKept().size() == 1);
+        awaitTrue("one node has it", () -> withKept().size() == 1);
         Instant healed = Instant.now();
         assertThat(withKept()).as("the node that the cluster gave it to").doesNotContain(holder);
         awaitAllReady();
@@ -108,18 +105,21 @@ class KeepIT extends SharedClusterFixture {
     void aNodeThatIsLeftAloneServesItUntilAMajoritySaysWhoHasIt() throws Exception {
         Node survivor = holder();
         allBut(survivor).forEach(node -> Fault.PAUSE.inject(cluster, node));
-        awaitTrue("the VIP without keep is off", SERVED_AGAIN, () -> !hasAddress(survivor));
+        awaitTrue("the VIP without keep is off", () -> !hasAddress(survivor));
         Instant alone = Instant.now();
+        awaitTrue("it answers for the kept one", () -> !answeringSince(alone).isEmpty());
+        Instant answered = Instant.now();
         Thread.sleep(Duration.ofSeconds(3));
-        assertThat(keptEverSilent(survivor, alone)).isLessThan(unlessBusy(Duration.ofMillis(300)));
+        assertThat(kept.awaitAnswer(Instant.now(), PATIENCE)).isPresent();
+        assertThat(new Verdict(kept.recording(answered, Instant.now())).unansweredRounds())
+                .isEmpty();
 
         allBut(survivor).forEach(node -> Fault.PAUSE.mend(cluster, node));
         awaitTrue(
                 "it is held by one node, by the word of a majority",
-                HEALED,
                 () -> keptIn(rest(survivor).status()).path("state").asText().equals("HELD"));
-        awaitTrue("it is on one node", HEALED, () -> withKept().size() == 1);
-        awaitServed(Instant.now(), HEALED);
+        awaitTrue("it is on one node", () -> withKept().size() == 1);
+        awaitServed(Instant.now());
         awaitAllReady();
     }
 
@@ -128,23 +128,20 @@ class KeepIT extends SharedClusterFixture {
     void theKernelTakesItOffWhenItsAgentDiesAndARestartDoesNotBringItBack() throws Exception {
         Node survivor = holder();
         allBut(survivor).forEach(node -> Fault.KILL.inject(cluster, node));
-        awaitTrue("the VIP without keep is off", SERVED_AGAIN, () -> !hasAddress(survivor));
+        awaitTrue("the VIP without keep is off", () -> !hasAddress(survivor));
         assertThat(withKept()).containsExactly(survivor);
         Fault.KILL.inject(cluster, survivor);
-        awaitTrue("it is off", Duration.ofSeconds(4), () -> withKept().isEmpty());
+        awaitTrue("it is off", () -> withKept().isEmpty());
 
         Fault.KILL.mend(cluster, survivor);
-        awaitTrue(
-                "the agent answers",
-                READY,
-                () -> rest(survivor).tryGet("/livez").isPresent());
+        awaitTrue("the agent answers", () -> rest(survivor).tryGet("/livez").isPresent());
         Thread.sleep(Duration.ofSeconds(3));
         assertThat(withKept()).as("nobody has it without a quorum").isEmpty();
 
         allBut(survivor).forEach(node -> Fault.KILL.mend(cluster, node));
         awaitAllReady();
-        awaitTrue("it is on one node", HEALED, () -> withKept().size() == 1);
-        awaitServed(Instant.now(), HEALED);
+        awaitTrue("it is on one node", () -> withKept().size() == 1);
+        awaitServed(Instant.now());
     }
 
     @Test
@@ -152,12 +149,11 @@ class KeepIT extends SharedClusterFixture {
     void anAgentThatWasStoppedKeepsNothingWhenItGoesOn() throws Exception {
         Node holder = holder();
         Fault.PAUSE.inject(cluster, holder);
-        awaitTrue(
-                "another node has it", SERVED_AGAIN, () -> withKept().stream().anyMatch(node -> !node.equals(holder)));
+        awaitTrue("another node has it", () -> withKept().stream().anyMatch(node -> !node.equals(holder)));
         Thread.sleep(Duration.ofSeconds(2));
         Fault.PAUSE.mend(cluster, holder);
         awaitAllReady();
-        awaitTrue("one node has it", HEALED, () -> withKept().size() == 1);
+        awaitTrue("one node has it", () -> withKept().size() == 1);
         assertThat(new Verdict(kept.recording(testStart, Instant.now())).doubleAnswers())
                 .isEmpty();
     }
@@ -168,21 +164,12 @@ class KeepIT extends SharedClusterFixture {
                 .collect(Collectors.toSet());
     }
 
-    /** The longest time since then without an answer of this node. */
-    private Duration keptEverSilent(Node node, Instant since) {
-        List<Instant> answered = kept.recording(since, Instant.now()).answers().stream()
-                .filter(answer -> answer.mac().equals(node.mac()))
-                .map(Answer::sentAt)
-                .toList();
-        assertThat(answered).isNotEmpty();
-        Instant last = since;
-        Duration longest = Duration.ZERO;
-        for (Instant at : answered) {
-            Duration silence = Duration.between(last, at);
-            longest = silence.compareTo(longest) > 0 ? silence : longest;
-            last = at;
-        }
-        return longest;
+    private long removals(Node node, String vip) {
+        return cluster.agent(node)
+                .output()
+                .lines()
+                .filter(line -> line.contains("VIP removed") && line.contains("vip=\"" + vip + "\""))
+                .count();
     }
 
     private List<Node> withKept() {

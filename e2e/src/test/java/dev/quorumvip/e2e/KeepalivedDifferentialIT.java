@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.net.Command;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.Test;
  * configurations differ only in the network of the addresses.
  */
 @Tag("thorough")
-@Tag("nightly")
 class KeepalivedDifferentialIT extends ClusterFixture {
     private static final String THEIRS = "10.78";
     private static final String OURS = "10.79";
@@ -91,7 +91,6 @@ class KeepalivedDifferentialIT extends ClusterFixture {
                     node,
                     cluster.optionsAlone(node)
                             .foundedBy(nodes())
-                            .with("--failover-profile", "conservative")
                             .with("--config", imported.resolve(node + ".yaml").toString()));
         }
     }
@@ -103,21 +102,12 @@ class KeepalivedDifferentialIT extends ClusterFixture {
         try {
             // With nopreempt the first holder stays, so both begin with n1.
             keepalived.add(startKeepalived(node(1)));
-            awaitTrue(
-                    "the feature level has risen",
-                    READY,
-                    () -> nodes().stream().allMatch(node -> rest(node).hasNewestFeatureLevel()));
             String vips = cluster.directory().resolve("imported/vips.yaml").toString();
-            // On a busy machine the answer can be late; applying again changes nothing.
-            awaitTrue(
-                    "the import is applied",
-                    READY,
-                    () -> cluster.cli(node(1), "apply", "-f", vips).succeeded());
+            run("apply", "-f", vips);
             awaitTrue(
                     "keepalived begins with n1",
-                    SETTLED,
                     () -> "1".equals(holders(THEIRS).get("nopreempt")));
-            awaitTrue("the import begins with n1", SETTLED, this::beginsWithFirst);
+            awaitTrue("the import begins with n1", this::beginsWithFirst);
             for (Node node : allBut(node(1))) {
                 keepalived.add(startKeepalived(node));
             }
@@ -133,7 +123,7 @@ class KeepalivedDifferentialIT extends ClusterFixture {
             agree(4, "B has failed on n1");
         } finally {
             keepalived.forEach(Process::destroy);
-            keepalived.forEach(process -> Command.awaitEnd(process, Duration.ofSeconds(10)));
+            keepalived.forEach(process -> Command.awaitEnd(process, PATIENCE));
         }
     }
 

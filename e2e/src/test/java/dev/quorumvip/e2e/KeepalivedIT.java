@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,9 +19,6 @@ import org.junit.jupiter.api.Test;
  */
 class KeepalivedIT extends ClusterFixture {
     private static final String SECOND = "10.77.0.51";
-
-    /** Three failures, and the way to another node, on a machine that is busy. */
-    private static final Duration MOVED = Duration.ofSeconds(10);
 
     /** An application runs where an interface of that name is: each node has its own, and files they share. */
     private static final String APPLICATION = "app0";
@@ -54,18 +50,12 @@ class KeepalivedIT extends ClusterFixture {
     /** With {@code nopreempt} the first machine whose script succeeds has it for good: that is machine 1. */
     @Override
     void serve() {
-        // A new cluster refuses weights of checks for some seconds, until its feature level has risen.
-        awaitTrue(
-                "the feature level has risen",
-                READY,
-                () -> nodes().stream().allMatch(node -> rest(node).hasNewestFeatureLevel()));
         run("apply", "-f", cluster.directory().resolve("imported/vips.yaml").toString());
         awaitTrue(
                 "both are held",
-                READY,
                 () -> holder("vi-1").equals("n1") && holder("vi-2").equals("n3") && unable("vi-1") == 2);
         allBut(node(1)).forEach(node -> begin(node, APPLICATION));
-        awaitTrue("each machine can have both", READY, () -> unable("vi-1") == 0);
+        awaitTrue("each machine can have both", () -> unable("vi-1") == 0);
     }
 
     /** Machine 1 is the first choice for one address, machine 3 for the other. */
@@ -128,29 +118,29 @@ class KeepalivedIT extends ClusterFixture {
     @Test
     void leavesAMachineWhoseScriptFailsAndDoesNotComeBack() throws Exception {
         Node first = node(1);
-        awaitTrue("n1 was told", MOVED, () -> last(first).equals("INSTANCE vi-1 MASTER 150"));
+        awaitTrue("n1 was told", () -> last(first).equals("INSTANCE vi-1 MASTER 150"));
         assertThat(said(first)).content().contains("INSTANCE vi-1 BACKUP", "master\nINSTANCE vi-1 MASTER 150\n");
         end(first, APPLICATION);
-        assertThat(awaitMovedFrom(first, MOVED)).isEqualTo(node(2));
-        awaitTrue("n1 was told that it left", MOVED, () -> last(first).equals("INSTANCE vi-1 FAULT 150"));
-        awaitTrue("n2 was told", MOVED, () -> last(node(2)).equals("INSTANCE vi-1 MASTER 140"));
+        assertThat(awaitMovedFrom(first)).isEqualTo(node(2));
+        awaitTrue("n1 was told that it left", () -> last(first).equals("INSTANCE vi-1 FAULT 150"));
+        awaitTrue("n2 was told", () -> last(node(2)).equals("INSTANCE vi-1 MASTER 140"));
 
         begin(first, APPLICATION);
-        awaitTrue("n1 was told again", MOVED, () -> last(first).equals("INSTANCE vi-1 BACKUP 150"));
+        awaitTrue("n1 was told again", () -> last(first).equals("INSTANCE vi-1 BACKUP 150"));
         Thread.sleep(2_000);
         assertThat(holder()).isEqualTo(node(2));
         move("vi-1", first);
-        awaitMovedFrom(node(2), MOVED);
+        awaitMovedFrom(node(2));
     }
 
     /** Machine 3 has 130 points, machine 2 has 120. */
     @Test
     void leavesAMachineWhoseWeightedScriptFailsAndComesBack() {
         end(node(3), CACHE);
-        awaitTrue("n2 has it", MOVED, () -> holder("vi-2").equals("n2"));
+        awaitTrue("n2 has it", () -> holder("vi-2").equals("n2"));
         assertThat(hasAddress(node(2), SECOND)).isTrue();
         begin(node(3), CACHE);
-        awaitTrue("n3 has it again", MOVED, () -> holder("vi-2").equals("n3"));
+        awaitTrue("n3 has it again", () -> holder("vi-2").equals("n3"));
     }
 
     /** Machines 1 and 2 have what the import wrote; machine 3 was also started with {@code --allow-exec-checks}. */
@@ -166,11 +156,10 @@ class KeepalivedIT extends ClusterFixture {
                         .status())
                 .isEqualTo(202);
         try {
-            awaitTrue("a machine has it", MOVED, () -> !holder("other").isEmpty());
+            awaitTrue("a machine has it", () -> !holder("other").isEmpty());
             for (Node node : allBut(node(3))) {
                 awaitTrue(
                         node + " refuses the command",
-                        MOVED,
                         () -> rest(node).get("/v1/health").json().toString().contains("FAILING")
                                 && rest(node)
                                         .get("/v1/health")

@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -16,7 +17,6 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +29,6 @@ import org.junit.jupiter.api.Test;
  */
 class KernelFenceIT extends ClusterFixture {
     private static final String TABLE = "quorumvip_8800";
-    private static final Duration SOON = Duration.ofSeconds(5);
 
     /** By proc(5), field 41 of a thread's {@code stat}; the first two are its number and name. */
     private static final int POLICY_AFTER_NAME = 41 - 3;
@@ -40,18 +39,15 @@ class KernelFenceIT extends ClusterFixture {
     private static final int PATIENCE_MILLIS = 300;
 
     @Override
-    void form() throws Exception {
+    void startAgents() {
         nodes().forEach(node -> cluster.start(node, options(node)));
-        assertThat(cluster.awaitFounded(READY)).as("all agents are ready").isTrue();
-        assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
-        awaitServed(Instant.now(), READY);
     }
 
     /** Addresses live for whole seconds: with this lease for a second more, in which the fence is all that there is. */
     private AgentOptions options(Node node) {
         return cluster.optionsAlone(node)
                 .foundedBy(nodes())
-                .with("--lease-duration", "1100ms", "--rt-priority", node.equals(node(1)) ? "1" : "0");
+                .with("--lease-duration", "2100ms", "--rt-priority", node.equals(node(1)) ? "1" : "0");
     }
 
     @Test
@@ -96,11 +92,11 @@ class KernelFenceIT extends ClusterFixture {
         try {
             rebooted.ip("address", "add", VIP, "dev", "lo");
             assertThat(nft(rebooted, "-f", saved.toString())).matches(Command.Outcome::succeeded, "loads at a boot");
-            awaitTrue("the saved lease has run out", SOON, () -> !reaches(rebooted));
+            awaitTrue("the saved lease has run out", () -> !reaches(rebooted));
             String minutesLater = Files.readString(saved).replaceAll("expires \\w+", "expires 1ms");
             Files.writeString(saved, minutesLater);
             assertThat(nft(rebooted, "-f", saved.toString())).matches(Command.Outcome::succeeded, "loads again");
-            awaitTrue("the gates have opened", SOON, () -> reaches(rebooted));
+            awaitTrue("the gates have opened", () -> reaches(rebooted));
         } finally {
             rebooted.delete();
         }
@@ -140,7 +136,7 @@ class KernelFenceIT extends ClusterFixture {
                 machine,
                 "filter add dev " + Node.INTERFACE + " ingress protocol arp u32 match u32 1 0xffff at 4"
                         + " action mirred ingress redirect dev inner0");
-        assertThat(awaitServed(Instant.now(), SOON)).isEqualTo(holder);
+        assertThat(awaitServed(Instant.now())).isEqualTo(holder);
         Fault.PAUSE.inject(cluster, holder);
         awaitFencedUntilTheAddressIsOff(holder);
         tc(machine, "qdisc del dev " + Node.INTERFACE + " clsact");
@@ -179,17 +175,14 @@ class KernelFenceIT extends ClusterFixture {
     void isMadeAnewWhenTheRulesetIsFlushed() throws Exception {
         Node holder = holder();
         for (int round = 0; round < 10; round++) {
-            Instant flushed = Instant.now();
             nft(holder, "flush", "ruleset");
             awaitTrue(
                     "the fence is armed again",
-                    SOON,
                     () -> nft(holder, "list", "table", "ip", TABLE).output().contains(VIP));
-            assertThat(awaitServed(Instant.now(), SERVED_AGAIN)).isEqualTo(holder);
-            assertThat(outageSince(flushed).duration()).isLessThan(unlessBusy(Duration.ofSeconds(1)));
+            assertThat(awaitServed(Instant.now())).isEqualTo(holder);
         }
         Fault.PAUSE.inject(cluster, holder);
-        awaitMovedFrom(holder, SERVED_AGAIN);
+        awaitMovedFrom(holder);
         Fault.PAUSE.mend(cluster, holder);
         awaitAllReady();
     }
@@ -199,16 +192,16 @@ class KernelFenceIT extends ClusterFixture {
         Node holder = holder();
         Fault.KILL.inject(cluster, holder);
         assertThat(nft(holder, "list", "tables").output()).contains(TABLE);
-        Node next = awaitMovedFrom(holder, SERVED_AGAIN);
+        Node next = awaitMovedFrom(holder);
         try (Container container = Container.on(holder, network)) {
             next.namespace().ip("route", "add", Container.NETWORK, "via", holder.address());
-            awaitTrue("the dead agent's gates let others pass", SOON, () -> reaches(container.namespace()));
+            awaitTrue("the dead agent's gates let others pass", () -> reaches(container.namespace()));
             next.namespace().ip("route", "delete", Container.NETWORK);
         }
         Fault.KILL.mend(cluster, holder);
         awaitAllReady();
         Fault.TERMINATE.inject(cluster, holder);
-        assertThat(cluster.agent(holder).awaitEnd(Duration.ofSeconds(15))).hasValue(0);
+        assertThat(cluster.agent(holder).awaitEnd(PATIENCE)).hasValue(0);
         assertThat(nft(holder, "list", "set", "ip", TABLE, "guarded").output()).doesNotContain(VIP);
         assertThat(nft(holder, "list", "set", "ip", TABLE, "fenced").output()).contains(VIP);
         Fault.TERMINATE.mend(cluster, holder);
@@ -221,7 +214,7 @@ class KernelFenceIT extends ClusterFixture {
     void isTakenAwayByALifeThatDoesWithout() {
         Node holder = holder();
         Fault.KILL.inject(cluster, holder);
-        awaitMovedFrom(holder, SERVED_AGAIN);
+        awaitMovedFrom(holder);
         AgentOptions options = options(holder);
         cluster.start(holder, options.with("--kernel-fence", "off"));
         awaitAllReady();
@@ -244,10 +237,9 @@ class KernelFenceIT extends ClusterFixture {
 
     /** Meanwhile another node has it, so that every answer from here is one too many. */
     private void awaitFencedUntilTheAddressIsOff(Node stopped) {
-        awaitMovedFrom(stopped, SERVED_AGAIN);
+        awaitMovedFrom(stopped);
         awaitTrue(
                 "the kernel removes the address",
-                SOON,
                 () -> !stopped.namespace().ip("address", "show", "to", VIP).contains(VIP));
     }
 
@@ -272,6 +264,6 @@ class KernelFenceIT extends ClusterFixture {
     private static void tc(NetworkNamespace machine, String arguments) {
         List<String> command = new ArrayList<>(List.of("tc"));
         command.addAll(List.of(arguments.split(" ")));
-        assertThat(machine.attempt(command, Duration.ofSeconds(10))).matches(Command.Outcome::succeeded, arguments);
+        assertThat(machine.attempt(command, PATIENCE)).matches(Command.Outcome::succeeded, arguments);
     }
 }

@@ -11,6 +11,7 @@ import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.kube.ControlPlane;
 import dev.quorumvip.e2e.kube.OperatorReplica;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.kubetesting.KubeAssets;
 import dev.quorumvip.tls.TlsRole;
 import io.fabric8.kubernetes.api.model.Condition;
@@ -19,6 +20,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -26,6 +29,8 @@ import org.junit.jupiter.api.Tag;
 /**
  * A cluster whose agents are driven by Kubernetes: a real API server, the operator's process, and one VirtualIP. Agents and
  * operator show each other certificates, as the chart has them do.
+ *
+ * <p>These classes run one at a time, and share one network and one API server. Each starts its own agents and operator.
  */
 @Tag("kubernetes")
 @SuppressWarnings("NullAway.Init") // the fields are set before each test
@@ -34,6 +39,14 @@ abstract class KubernetesFixture extends ClusterFixture {
 
     /** From a change of what the agents know to the resource's status, which takes a moment unless the machine is busy. */
     static final Duration SOON = Duration.ofSeconds(20);
+
+    /** Three voters and a spare. */
+    private static final int MOST_NODES = 4;
+
+    private record Shared(TestNetwork network, ControlPlane kubernetes) {}
+
+    /** The end of the JVM removes the last one. */
+    private static final Queue<Shared> UNUSED = new ConcurrentLinkedQueue<>();
 
     ControlPlane kubernetes;
     OperatorReplica operator;
@@ -47,23 +60,51 @@ abstract class KubernetesFixture extends ClusterFixture {
     }
 
     @Override
+    final void acquire() throws Exception {
+        Shared unused = UNUSED.poll();
+        network = unused == null ? TestNetwork.create(MOST_NODES) : unused.network();
+        cluster = newCluster();
+        kubernetes = unused == null
+                ? ControlPlane.start(network, KubeAssets.ofEnvironment().orElseThrow(), cluster.directory())
+                : unused.kubernetes();
+        kubernetes.keepLogsIn(cluster.directory());
+    }
+
+    @Override
+    final void release(boolean intact) throws Exception {
+        cluster.killAll();
+        if (intact) {
+            kubernetes.deleteAll();
+            awaitTrue(
+                    "the kernel has removed the addresses of the killed agents",
+                    () -> nodes().stream()
+                            .noneMatch(
+                                    node -> node.namespace().ip("-4", "address").contains("/32")));
+            UNUSED.add(new Shared(network, kubernetes));
+        } else {
+            kubernetes.close();
+            network.close();
+        }
+    }
+
+    @Override
     void form() throws Exception {
         secure();
-        startControlPlane();
         for (Node node : nodes()) {
             startAgent(node);
             kubernetes.register(node);
         }
         operator = startOperator("operator-1");
         apply(NAME, "{addresses: [" + CIDR + "]}");
-        awaitServed(Instant.now(), READY);
-        awaitReadyOnHolder(NAME, READY);
+        awaitServed(Instant.now());
+        awaitReadyOnHolder(NAME);
         awaitAllVote();
+        awaitNewestFeatureLevel();
     }
 
     /** So that a death leaves a majority: until the last change has settled, that is one of those from before it, too. */
     void awaitAllVote() {
-        awaitTrue(voters() + " members vote, and nothing of that is open", READY, () -> haveSettled(voters()));
+        awaitTrue(voters() + " members vote, and nothing of that is open", () -> haveSettled(voters()));
     }
 
     /** How many members vote when all is well. */
@@ -75,10 +116,6 @@ abstract class KubernetesFixture extends ClusterFixture {
     void secure() {
         certificates = new Certificates(cluster.directory());
         cluster.askAs(certificates.asOperator());
-    }
-
-    void startControlPlane() throws IOException {
-        kubernetes = ControlPlane.start(network, KubeAssets.ofEnvironment().orElseThrow(), cluster.directory());
     }
 
     /** An agent as the DaemonSet starts it. */
@@ -108,9 +145,6 @@ abstract class KubernetesFixture extends ClusterFixture {
     void unform() throws Exception {
         if (operator != null) {
             operator.close();
-        }
-        if (kubernetes != null) {
-            kubernetes.close();
         }
         if (certificates != null) {
             certificates.close();
@@ -152,16 +186,16 @@ abstract class KubernetesFixture extends ClusterFixture {
     }
 
     /** Waits until status names this node, and says that it is ready; returns when that was seen. */
-    Instant awaitReadyOn(String name, Node node, Duration limit) {
-        awaitStatus(name, "names " + node, limit, status -> names(status, node));
-        awaitCondition(name, ConditionType.READY, "True Held", limit);
+    Instant awaitReadyOn(String name, Node node) {
+        awaitStatus(name, "names " + node, status -> names(status, node));
+        awaitCondition(name, ConditionType.READY, "True Held");
         return Instant.now();
     }
 
     /** Waits until status names the node that answers. While programs start on a busy machine, the VIP may move again. */
-    void awaitReadyOnHolder(String name, Duration limit) {
-        awaitStatus(name, "names the node that answers", limit, status -> names(status, holder()));
-        awaitCondition(name, ConditionType.READY, "True Held", limit);
+    void awaitReadyOnHolder(String name) {
+        awaitStatus(name, "names the node that answers", status -> names(status, holder()));
+        awaitCondition(name, ConditionType.READY, "True Held");
     }
 
     private static boolean names(VirtualIPStatus status, Node node) {
@@ -171,15 +205,14 @@ abstract class KubernetesFixture extends ClusterFixture {
                 .isPresent();
     }
 
-    void awaitStatus(String name, String what, Duration limit, Predicate<VirtualIPStatus> expected) {
+    void awaitStatus(String name, String what, Predicate<VirtualIPStatus> expected) {
         awaitTrue(
                 "status of " + name + " " + what,
-                limit,
                 () -> status(name).filter(expected).isPresent());
     }
 
-    void awaitCondition(String name, String type, String expected, Duration limit) {
-        awaitTrue(type + " is " + expected, limit, () -> condition(name, type).equals(expected));
+    void awaitCondition(String name, String type, String expected) {
+        awaitTrue(type + " is " + expected, () -> condition(name, type).equals(expected));
     }
 
     /** The notes of a VirtualIP's Events of one reason. */

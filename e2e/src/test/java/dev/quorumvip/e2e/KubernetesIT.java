@@ -14,14 +14,12 @@ import dev.quorumvip.e2e.net.TestNetwork;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The main way through Kubernetes: what a person applies becomes an address on the wire, what happens to it becomes the
  * resource's status, and nothing of Kubernetes is needed for a failover.
  */
-@Tag("long")
 class KubernetesIT extends KubernetesFixture {
     @Override
     boolean whole() {
@@ -44,11 +42,10 @@ class KubernetesIT extends KubernetesFixture {
     void aVirtualIpIsAppliedShownAndDeleted() throws Exception {
         Instant applied = Instant.now();
         apply("second", "{addresses: [10.77.0.51/24]}");
-        awaitCondition("second", ConditionType.READY, "True Held", SOON);
+        awaitCondition("second", ConditionType.READY, "True Held");
         awaitStatus(
                 "second",
                 "tells how long it took, and who else can have it",
-                SOON,
                 status -> status.lastTransition() != null
                         && status.lastTransition().durationMillis() != null
                         && status.eligibleNodes().size() == nodeCount());
@@ -77,7 +74,6 @@ class KubernetesIT extends KubernetesFixture {
         assertThat(nodes()).noneMatch(node -> hasAddress(node, "10.77.0.51"));
         awaitTrue(
                 "n1 knows it no more",
-                SOON,
                 () -> rest(node(1)).get("/v1/vips/second").status() == 404);
         assertThat(virtualIp("second")).isEmpty();
     }
@@ -86,12 +82,11 @@ class KubernetesIT extends KubernetesFixture {
     void aFailoverIsInTheStatusAndInAnEvent() {
         Node former = holder();
         cluster.kill(former);
-        Node next = awaitMovedFrom(former, SERVED_AGAIN);
-        awaitReadyOn(NAME, next, SOON);
+        Node next = awaitMovedFrom(former);
+        awaitReadyOn(NAME, next);
         awaitStatus(
                 NAME,
                 "tells how long it took",
-                SOON,
                 status -> status.lastTransition() != null
                         && status.lastTransition().durationMillis() != null);
         VirtualIPStatus status = status(NAME).orElseThrow();
@@ -101,7 +96,6 @@ class KubernetesIT extends KubernetesFixture {
         assertThat(status.lastFailoverAt()).isEqualTo(transition(status).boundAt());
         awaitTrue(
                 "an Event tells of the failover",
-                SOON,
                 () -> events(NAME, "FailedOver").stream()
                         .anyMatch(note -> note.matches(
                                 "failed over from " + former + " to " + next + " in \\d+ ms \\(SESSION_EXPIRED\\)")));
@@ -113,9 +107,9 @@ class KubernetesIT extends KubernetesFixture {
         Node former = holder();
         kubernetes.stop();
         cluster.kill(former);
-        Node next = awaitMovedFrom(former, SERVED_AGAIN);
+        Node next = awaitMovedFrom(former);
         kubernetes.restart();
-        awaitReadyOn(NAME, next, SOON);
+        awaitReadyOn(NAME, next);
         assertThat(operator.isAlive()).isTrue();
         heal(former);
     }
@@ -125,10 +119,10 @@ class KubernetesIT extends KubernetesFixture {
         Node former = holder();
         operator.kill();
         cluster.kill(former);
-        Node next = awaitMovedFrom(former, SERVED_AGAIN);
+        Node next = awaitMovedFrom(former);
         // The Lease of one that was killed has to run out, unless the next one has its name.
         operator = startOperator("operator-1");
-        awaitReadyOn(NAME, next, SOON);
+        awaitReadyOn(NAME, next);
         heal(former);
     }
 
@@ -138,10 +132,10 @@ class KubernetesIT extends KubernetesFixture {
         kubernetes.stop();
         operator.kill();
         cluster.kill(former);
-        Node next = awaitMovedFrom(former, SERVED_AGAIN);
+        Node next = awaitMovedFrom(former);
         kubernetes.restart();
         operator = startOperator("operator-1");
-        awaitReadyOn(NAME, next, SOON);
+        awaitReadyOn(NAME, next);
         heal(former);
     }
 
@@ -150,15 +144,14 @@ class KubernetesIT extends KubernetesFixture {
         Node former = holder();
         kubernetes.kubectl().run("annotate", "node", former.name(), "quorumvip.io/drain=true");
         kubernetes.kubectl().run("cordon", former.name());
-        Node next = awaitMovedFrom(former, SOON);
-        awaitReadyOn(NAME, next, SOON);
+        Node next = awaitMovedFrom(former);
+        awaitReadyOn(NAME, next);
         assertThat(status(NAME).orElseThrow().eligibleNodes()).doesNotContain(former.name());
 
         kubernetes.kubectl().run("uncordon", former.name());
         awaitStatus(
                 NAME,
                 "has the node eligible again",
-                SOON,
                 status -> status.eligibleNodes().contains(former.name()));
     }
 
@@ -167,11 +160,10 @@ class KubernetesIT extends KubernetesFixture {
         Node former = holder();
         Node to = allBut(former).getFirst();
         kubernetes.kubectl().run("annotate", "virtualip", NAME, "quorumvip.io/move-to=" + to);
-        assertThat(awaitMovedFrom(former, SOON)).isEqualTo(to);
-        awaitReadyOn(NAME, to, SOON);
+        assertThat(awaitMovedFrom(former)).isEqualTo(to);
+        awaitReadyOn(NAME, to);
         awaitTrue(
                 "the annotation is gone, and an Event tells of it",
-                SOON,
                 () -> !annotations().containsKey("quorumvip.io/move-to")
                         && !events(NAME, "HandoverRequested").isEmpty());
     }
@@ -182,7 +174,6 @@ class KubernetesIT extends KubernetesFixture {
         kubernetes.kubectl().run("annotate", "virtualip", NAME, "quorumvip.io/move-to=nobody");
         awaitTrue(
                 "the refusal is told",
-                SOON,
                 () -> !annotations().containsKey("quorumvip.io/move-to")
                         && events(NAME, "MoveRefused").stream().anyMatch(note -> note.contains("nobody")));
         assertThat(holder()).isEqualTo(holder);
@@ -196,26 +187,26 @@ class KubernetesIT extends KubernetesFixture {
     @Test
     void whatKeepsItFromTheWireIsAConditionAndAnEvent() {
         apply("nowhere", "{addresses: [10.77.0.52/24], nodeSelector: {color: blue}}");
-        awaitCondition("nowhere", ConditionType.READY, "False NoEligibleNode", SOON);
-        awaitTrue("an Event", SOON, () -> !events("nowhere", "NoEligibleNode").isEmpty());
+        awaitCondition("nowhere", ConditionType.READY, "False NoEligibleNode");
+        awaitTrue("an Event", () -> !events("nowhere", "NoEligibleNode").isEmpty());
 
         apply("taken", "{addresses: [" + CIDR + "]}");
-        awaitCondition("taken", ConditionType.ACCEPTED, "False AddressInUse", SOON);
-        awaitTrue("an Event", SOON, () -> !events("taken", "AddressInUse").isEmpty());
+        awaitCondition("taken", ConditionType.ACCEPTED, "False AddressInUse");
+        awaitTrue("an Event", () -> !events("taken", "AddressInUse").isEmpty());
         assertThat(message("taken", ConditionType.ACCEPTED)).contains(VIP);
 
         apply("faster", "{addresses: [10.77.0.53/24], failover: {profile: Fast}}");
-        awaitCondition("faster", ConditionType.ACCEPTED, "False TimingMismatch", SOON);
+        awaitCondition("faster", ConditionType.ACCEPTED, "False TimingMismatch");
 
         apply("cardless", "{addresses: [10.77.0.57/24], interface: eth7}");
-        awaitCondition("cardless", ConditionType.READY, "False NoInterface", SOON);
-        awaitTrue("an Event", SOON, () -> !events("cardless", "NoInterface").isEmpty());
+        awaitCondition("cardless", ConditionType.READY, "False NoInterface");
+        awaitTrue("an Event", () -> !events("cardless", "NoInterface").isEmpty());
 
         kubernetes.client().nodes().withName("n1").edit(node -> {
             node.getMetadata().getLabels().put("color", "blue");
             return node;
         });
-        awaitReadyOn("nowhere", node(1), SOON);
+        awaitReadyOn("nowhere", node(1));
         kubernetes.kubectl().run("delete", "virtualip", "nowhere", "taken", "faster", "cardless", "--timeout=30s");
     }
 
@@ -224,58 +215,56 @@ class KubernetesIT extends KubernetesFixture {
         NetworkNamespace stranger = network.client();
         stranger.ip("address", "add", "10.77.0.58/32", "dev", Node.INTERFACE);
         apply("disputed", "{addresses: [10.77.0.58/24]}");
-        awaitCondition("disputed", ConditionType.ADDRESS_CONFLICT, "True BeforeClaim", SOON);
-        awaitCondition("disputed", ConditionType.READY, "False AddressConflict", SOON);
+        awaitCondition("disputed", ConditionType.ADDRESS_CONFLICT, "True BeforeClaim");
+        awaitCondition("disputed", ConditionType.READY, "False AddressConflict");
         // Whenever a node tries it, the condition says that for a moment.
-        awaitTrue("it says whose the address is", SOON, () -> {
+        awaitTrue("it says whose the address is", () -> {
             String message = message("disputed", ConditionType.READY);
             return message.contains("10.77.0.58") && message.contains(TestNetwork.CLIENT_MAC.toString());
         });
         awaitTrue(
                 "an Event names who it is",
-                SOON,
                 () -> events("disputed", "ConflictDetected").stream()
                         .anyMatch(note -> note.contains(TestNetwork.CLIENT_MAC.toString())));
         assertThat(nodes()).noneMatch(node -> hasAddress(node, "10.77.0.58"));
 
         stranger.ip("address", "del", "10.77.0.58/32", "dev", Node.INTERFACE);
-        awaitCondition("disputed", ConditionType.READY, "True Held", READY);
-        awaitCondition("disputed", ConditionType.ADDRESS_CONFLICT, "False NoConflict", READY);
-        awaitTrue("an Event", SOON, () -> !events("disputed", "ConflictOver").isEmpty());
+        awaitCondition("disputed", ConditionType.READY, "True Held");
+        awaitCondition("disputed", ConditionType.ADDRESS_CONFLICT, "False NoConflict");
+        awaitTrue("an Event", () -> !events("disputed", "ConflictOver").isEmpty());
         kubernetes.kubectl().run("delete", "virtualip", "disputed", "--timeout=30s");
     }
 
     @Test
     void aChangedSpecIsCarriedOut() {
         apply("changing", "{addresses: [10.77.0.54/24]}");
-        awaitCondition("changing", ConditionType.READY, "True Held", SOON);
+        awaitCondition("changing", ConditionType.READY, "True Held");
         apply("changing", "{addresses: [10.77.0.55/24]}");
         awaitStatus(
                 "changing",
                 "has the new address",
-                SOON,
                 status -> Objects.equals(status.observedGeneration(), 2L)
                         && status.addresses().contains("10.77.0.55/24")
                         && status.holder() != null);
-        awaitTrue("the old one is gone", SOON, () -> nodes().stream().noneMatch(n -> hasAddress(n, "10.77.0.54")));
-        awaitTrue("the new one is there", SOON, () -> nodes().stream().anyMatch(n -> hasAddress(n, "10.77.0.55")));
+        awaitTrue("the old one is gone", () -> nodes().stream().noneMatch(n -> hasAddress(n, "10.77.0.54")));
+        awaitTrue("the new one is there", () -> nodes().stream().anyMatch(n -> hasAddress(n, "10.77.0.55")));
         kubernetes.kubectl().run("delete", "virtualip", "changing", "--timeout=30s");
     }
 
     @Test
     void aSecondReplicaTakesOverAtOnceWhenTheFirstStops() throws Exception {
         try (var second = startOperator("operator-2")) {
-            awaitTrue("the second replica is up", READY, () -> output(second).contains("operator started"));
+            awaitTrue("the second replica is up", () -> output(second).contains("operator started"));
             assertThat(output(second)).doesNotContain("leading identity");
             assertThat(operator.terminate()).isZero();
-            awaitTrue("the second leads", SOON, () -> output(second).contains("reconciling"));
+            awaitTrue("the second leads", () -> output(second).contains("reconciling"));
             apply("by-the-second", "{addresses: [10.77.0.56/24]}");
-            awaitCondition("by-the-second", ConditionType.READY, "True Held", SOON);
+            awaitCondition("by-the-second", ConditionType.READY, "True Held");
             kubernetes.kubectl().run("delete", "virtualip", "by-the-second", "--timeout=30s");
             assertThat(second.terminate()).isZero();
         }
         operator = startOperator("operator-1");
-        awaitTrue("the first leads again", READY, () -> output(operator).contains("reconciling"));
+        awaitTrue("the first leads again", () -> output(operator).contains("reconciling"));
     }
 
     @Test
@@ -299,7 +288,7 @@ class KubernetesIT extends KubernetesFixture {
                                 .normalize()
                                 .toString());
         operator = startOperator("operator-1");
-        awaitReadyOnHolder(NAME, READY);
+        awaitReadyOnHolder(NAME);
         assertThat(status(NAME).orElseThrow().lastSeen()).isNull();
     }
 
@@ -310,11 +299,11 @@ class KubernetesIT extends KubernetesFixture {
         kubernetes
                 .kubectl()
                 .run("patch", crd, "--type=json", "-p", "[{\"op\": \"remove\", \"path\": \"" + field + "\"}]");
-        awaitStatus(NAME, "lacks the field", SOON, status -> status.quorum() == null);
+        awaitStatus(NAME, "lacks the field", status -> status.quorum() == null);
 
         apply("old", "{addresses: [10.77.0.59/24]}");
 
-        awaitCondition("old", ConditionType.READY, "True Held", SOON);
+        awaitCondition("old", ConditionType.READY, "True Held");
         kubernetes.kubectl().run("delete", "virtualip", "old", "--timeout=30s");
         kubernetes
                 .kubectl()
@@ -328,7 +317,7 @@ class KubernetesIT extends KubernetesFixture {
         // This operator would leave the newer fields out for another minute, and the next test may need them.
         assertThat(operator.terminate()).isZero();
         operator = startOperator("operator-1");
-        awaitStatus(NAME, "has the field again", READY, status -> status.quorum() != null);
+        awaitStatus(NAME, "has the field again", status -> status.quorum() != null);
     }
 
     private static String output(dev.quorumvip.e2e.kube.OperatorReplica replica) {

@@ -17,15 +17,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Nodes leave a Kubernetes cluster, by plan or for good, and the VIP is served all the same. Agents are killed where a
  * kubelet would stop them, so that only the operator can have moved their votes. Each test restores three voters.
  */
-@Tag("long")
-@Tag("nightly")
 class KubernetesQuorumIT extends KubernetesFixture {
     private static final String CONFIG_MAP = "quorum-vip-cluster";
 
@@ -33,11 +30,11 @@ class KubernetesQuorumIT extends KubernetesFixture {
     void nodesAreDeletedDownToOneWhichIsThenReplaced() throws IOException {
         deleteNode(node(3), node(1), node(2));
         deleteNode(node(2), node(1));
-        awaitCondition(NAME, ConditionType.FAULT_TOLERANT, "False SurvivesNoFailure", READY);
+        awaitCondition(NAME, ConditionType.FAULT_TOLERANT, "False SurvivesNoFailure");
         assertThat(message(NAME, ConditionType.FAULT_TOLERANT)).startsWith("survives 0 failures: ");
 
         addNode(node(2));
-        awaitTrue("n2 is a spare", READY, () -> "n2".equals(published().get("spares")));
+        awaitTrue("n2 is a spare", () -> "n2".equals(published().get("spares")));
         assertThat(kubernetes.kubectl().run("get", "vip", "-o", "wide")).containsPattern("\\[\"n1\"] +\\[\"n2\"]");
         deleteNode(node(1), node(2));
 
@@ -50,7 +47,7 @@ class KubernetesQuorumIT extends KubernetesFixture {
     private void deleteNode(Node node, Node... staying) {
         kubernetes.kubectl().run("delete", "node", node.name());
         Set<String> names = List.of(staying).stream().map(Node::name).collect(Collectors.toSet());
-        awaitTrue(names + " have the VIP and a majority of the votes", SOON, () -> {
+        awaitTrue(names + " have the VIP and a majority of the votes", () -> {
             var status = rest(staying[0]).status();
             Set<Long> voters = rest(staying[0]).voters();
             long theirs = status.path("members")
@@ -64,10 +61,9 @@ class KubernetesQuorumIT extends KubernetesFixture {
         });
         cluster.kill(node);
         kubernetes.remove(node);
-        assertThat(awaitServed(Instant.now(), SERVED_AGAIN)).isIn((Object[]) staying);
+        assertThat(awaitServed(Instant.now())).isIn((Object[]) staying);
         awaitTrue(
                 node + " is no member",
-                READY,
                 () -> rest(staying[0]).status().path("members").size() == staying.length);
     }
 
@@ -98,16 +94,16 @@ class KubernetesQuorumIT extends KubernetesFixture {
         String advice = "annotate --overwrite node n2 n3 quorumvip.io/drain=always";
         assertThatThrownBy(narrow::run).hasMessageContaining("kubectl " + advice);
         kubernetes.kubectl().run(advice.split(" "));
-        awaitTrue("n2 and n3 are drained", SOON, () -> {
+        awaitTrue("n2 and n3 are drained", () -> {
             Map<String, String> now = published();
             return "n2,n3".equals(now.get("drained")) && !now.containsKey("votersChanging");
         });
         narrow.run();
-        awaitReadyOn(NAME, node(1), SOON);
+        awaitReadyOn(NAME, node(1));
         allBut(node(1)).forEach(cluster::terminate);
         allBut(node(1)).forEach(node -> assertThat(cluster.awaitEnd(node, SOON)).hasValue(0));
 
-        assertThat(awaitServed(Instant.now().plusSeconds(2), SOON)).isEqualTo(node(1));
+        assertThat(awaitServed(Instant.now().plusSeconds(2))).isEqualTo(node(1));
         kubernetes.kubectl().run("annotate", "node", "n2", "n3", "quorumvip.io/drain-");
         allBut(node(1)).forEach(cluster::start);
         awaitSurvivesAFailure();
@@ -123,12 +119,12 @@ class KubernetesQuorumIT extends KubernetesFixture {
 
         Node survivor = allBut(holder()).getFirst();
         allBut(survivor).forEach(cluster::kill);
-        awaitCondition(NAME, ConditionType.QUORUM_AVAILABLE, "False QuorumLost", SOON);
+        awaitCondition(NAME, ConditionType.QUORUM_AVAILABLE, "False QuorumLost");
         requestRecovery(lost);
 
         awaitEvent("Recovered", "recovered on node " + survivor);
-        assertThat(awaitServed(Instant.now(), READY)).isEqualTo(survivor);
-        awaitReadyOn(NAME, survivor, READY);
+        assertThat(awaitServed(Instant.now())).isEqualTo(survivor);
+        awaitReadyOn(NAME, survivor);
 
         // With their old data, and without a shell on any host.
         allBut(survivor).forEach(cluster::start);
@@ -151,7 +147,6 @@ class KubernetesQuorumIT extends KubernetesFixture {
     private void awaitEvent(String reason, String note) {
         awaitTrue(
                 "an Event " + reason,
-                SOON,
                 () ->
                         kubernetes
                                 .client()
@@ -169,10 +164,9 @@ class KubernetesQuorumIT extends KubernetesFixture {
     private void awaitSurvivesAFailure() {
         awaitAllReady();
         awaitAllVote();
-        awaitCondition(NAME, ConditionType.FAULT_TOLERANT, "True SurvivesFailures", READY);
+        awaitCondition(NAME, ConditionType.FAULT_TOLERANT, "True SurvivesFailures");
         awaitTrue(
                 "the ConfigMap names three voters",
-                SOON,
                 () -> "n1,n2,n3".equals(published().get("voters")));
         assertThat(message(NAME, ConditionType.FAULT_TOLERANT)).isEqualTo("survives 1 failure");
     }

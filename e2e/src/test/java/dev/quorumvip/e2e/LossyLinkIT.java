@@ -5,15 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.e2e.bench.calm.DatagramLoss;
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
-import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The holder misses many datagrams, and keeps its session. The cluster is not shared, because it avoids that node afterwards. */
-@Tag("nightly")
 class LossyLinkIT extends ClusterFixture {
-    /** The leader needs some ten seconds of renewals, and counts anew after an election. */
-    private static final Duration MOVED = Duration.ofMinutes(1);
+
+    /** With twenty renewals for each lease, the losses do not add up to an expiry. */
+    @Override
+    void startAgents() {
+        cluster.found(nodes(), "--renew-interval", "100ms");
+    }
 
     @Test
     void theVipMovesToANodeWithACleanLink() {
@@ -21,10 +22,9 @@ class LossyLinkIT extends ClusterFixture {
         Command.Outcome outcome = nft(holder, DatagramLoss.script(40));
         assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
         try {
-            Node successor = awaitMovedFrom(holder, MOVED);
+            Node successor = awaitMovedFrom(holder);
             awaitTrue(
                     "the link is given as the reason",
-                    READY,
                     () -> rest(successor)
                             .request("GET", "/v1/vips/default", "")
                             .body()

@@ -23,11 +23,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A first installation, as Argo CD does it: nobody has made any Secret, and the operator does with the rights of the chart. */
-@Tag("nightly")
 class MadeSecretsIT extends KubernetesFixture {
     private static final String CLUSTER = "quorum-vip-cluster";
     private static final String AGENT = "quorum-vip-agent-tls";
@@ -35,11 +33,9 @@ class MadeSecretsIT extends KubernetesFixture {
 
     @Override
     void form() throws Exception {
-        startControlPlane();
         operator = kubernetes.operator("operator-1", options());
         awaitTrue(
                 "all are made",
-                READY,
                 () -> secret(CLUSTER).isPresent() && secret(AGENT).isPresent());
         cluster.askAs(asOperator());
         Path secrets = files(CLUSTER);
@@ -54,7 +50,7 @@ class MadeSecretsIT extends KubernetesFixture {
             kubernetes.register(node);
         }
         apply(NAME, "{addresses: [" + CIDR + "]}");
-        awaitServed(Instant.now(), READY);
+        awaitServed(Instant.now());
     }
 
     /** The kubelet has not mounted its Secret yet. */
@@ -110,7 +106,7 @@ class MadeSecretsIT extends KubernetesFixture {
 
     @Test
     void agentsFormAClusterWithTheSecretsThatTheOperatorMadeAndTheyStayTheSame() throws Exception {
-        awaitReadyOnHolder(NAME, READY);
+        awaitReadyOnHolder(NAME);
         Map<String, String> made = secret(CLUSTER).orElseThrow().getData();
         kubernetes
                 .client()
@@ -119,7 +115,7 @@ class MadeSecretsIT extends KubernetesFixture {
                 .withName(CLUSTER)
                 .delete();
 
-        awaitTrue("it is made again", READY, () -> secret(CLUSTER).isPresent());
+        awaitTrue("it is made again", () -> secret(CLUSTER).isPresent());
 
         assertThat(secret(CLUSTER).orElseThrow().getData()).isEqualTo(made);
     }

@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.Cluster;
@@ -10,7 +11,6 @@ import dev.quorumvip.e2e.probe.FleetLog;
 import dev.quorumvip.e2e.probe.FleetProbe;
 import dev.quorumvip.e2e.probe.Verdict;
 import dev.quorumvip.e2e.probe.WireProbe;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,21 +19,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Many VIPs on five nodes, of which one dies; {@code bin/bench scale} does it with very many. */
 @Tag("thorough")
-@Tag("alone")
-@ExtendWith(RepeatOnBusyMachine.class)
-@Tag("nightly")
-class ManyVipsIT implements RepeatOnBusyMachine.Repeatable {
+class ManyVipsIT {
     private static final int NODES = 5;
     private static final int VIPS = 50;
-    private static final Duration READY = Duration.ofSeconds(60);
     private static final Duration ROUND = Duration.ofMillis(50);
 
     /** Of so many it is watched whether two nodes answer. */
@@ -41,25 +35,19 @@ class ManyVipsIT implements RepeatOnBusyMachine.Repeatable {
 
     private final List<Verdict.DoubleAnswer> twice = new ArrayList<>();
 
-    /** The test makes all that it needs. */
-    @Override
-    public void beginAgain() {
-        neverTwo();
-    }
-
     private void neverTwo() {
         assertThat(twice).as("two nodes answered for one VIP").isEmpty();
     }
 
     @Test
     void spreadsThemEvenlyAndMovesOnlyThoseOfANodeThatDies() throws Exception {
-        Path place = Path.of("target", "e2e", getClass().getSimpleName()).toAbsolutePath();
         try (TestNetwork network = TestNetwork.create(NODES);
-                Cluster cluster = Cluster.on(network, place);
+                Cluster cluster = Cluster.withLongLease(network, getClass().getSimpleName());
                 FleetProbe probe = FleetProbe.start(network, Fleet.FIRST_ADDRESS, VIPS, ROUND)) {
-            // A lease that a busy machine lets run out moves VIPs, too, and this is about those that a death moves.
-            cluster.found(cluster.nodes(), "--failover-profile", "conservative");
-            assertThat(cluster.awaitFounded(READY)).as("all agents are ready").isTrue();
+            cluster.found(cluster.nodes());
+            assertThat(cluster.awaitFounded(PATIENCE))
+                    .as("all agents are ready")
+                    .isTrue();
             watching(network, () -> defineAndKill(cluster, probe));
         }
         neverTwo();
@@ -84,14 +72,14 @@ class ManyVipsIT implements RepeatOnBusyMachine.Repeatable {
 
     private static Node defineAndKill(Cluster cluster, FleetProbe probe) throws Exception {
         new Fleet(cluster, VIPS).define();
-        awaitTrue(cluster, "all are announced", () -> probe.known() == VIPS);
+        cluster.awaitTrue("all are announced", () -> probe.known() == VIPS);
         assertThat(cluster.nodes())
                 .as("each has a fifth of them, give or take one")
                 .allSatisfy(node ->
                         assertThat(probe.indexesOf(node.mac())).hasSizeBetween(VIPS / NODES - 1, VIPS / NODES + 1));
 
         probe.ping(true);
-        awaitTrue(cluster, "all answer", () -> answered(probe.log(), 3));
+        cluster.awaitTrue("all answer", () -> answered(probe.log(), 3));
         return killOne(cluster, probe);
     }
 
@@ -106,8 +94,7 @@ class ManyVipsIT implements RepeatOnBusyMachine.Repeatable {
         FleetLog log = probe.log();
         long from = log.next() - 1;
         cluster.kill(victim);
-        awaitTrue(
-                cluster,
+        cluster.awaitTrue(
                 "others have what " + victim + " had",
                 () -> probe.indexesOf(victim.mac()).length == 0 && answered(log, 10));
         long to = log.next() - 3;
@@ -122,11 +109,5 @@ class ManyVipsIT implements RepeatOnBusyMachine.Repeatable {
     private static boolean answered(FleetLog log, int rounds) {
         long to = log.next() - 3;
         return to >= rounds && IntStream.range(0, VIPS).allMatch(index -> log.lost(index, to - rounds, to) == 0);
-    }
-
-    private static void awaitTrue(Cluster cluster, String what, BooleanSupplier condition) {
-        assertThat(Cluster.await(READY, condition))
-                .as(() -> what + " within " + READY + "\n" + cluster.condition())
-                .isTrue();
     }
 }

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.crd.VirtualIP;
-import dev.quorumvip.e2e.agent.AgentOptions;
+import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.Command;
-import dev.quorumvip.e2e.net.Node;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
@@ -18,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,8 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Many resources at once: all get to the wire, and the operator neither grows nor spins. */
-@Tag("alone")
-@Tag("nightly")
+@Tag("size")
 class ManyVirtualIpsIT extends KubernetesFixture {
     private static final int MANY = 500;
 
@@ -45,12 +44,6 @@ class ManyVirtualIpsIT extends KubernetesFixture {
     private static final int RECONCILES_EACH = 25;
 
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
-
-    /** The agents, the API server and the operator share two cores here, and may each have to wait for a while. */
-    @Override
-    AgentOptions asOfTheDaemonSet(Node node) throws IOException {
-        return super.asOfTheDaemonSet(node).with("--failover-profile", "conservative");
-    }
 
     private static VirtualIP numbered(int number) {
         VirtualIP vip = YAML.unmarshal("""
@@ -75,7 +68,7 @@ class ManyVirtualIpsIT extends KubernetesFixture {
     private void createAll(Store<VirtualIP> vips) throws Exception {
         Instant begun = Instant.now();
         byEightClients(Resource::create);
-        awaitTrue("all are ready", ALL_READY, () -> ready(vips) == MANY + 1);
+        awaitLong("all are ready", () -> ready(vips) == MANY + 1);
         Duration taken = Duration.between(begun, Instant.now());
         System.out.println(MANY + " VirtualIPs were ready after " + taken.toMillis() + " ms ("
                 + (taken.compareTo(PROMISED) <= 0 ? "ok" : "OVER") + ": " + PROMISED.toMillis()
@@ -86,17 +79,21 @@ class ManyVirtualIpsIT extends KubernetesFixture {
         assertThat(metric("quorumvip_operator_reconciles_total")).isLessThan(MANY * RECONCILES_EACH);
         assertThat(residentKib()).isLessThan(RSS_MAX_KIB);
         // Agents ask the wire for what others hold, which takes half a minute for so many, and is told once for each.
-        awaitTrue("nothing is left to be done", Duration.ofMinutes(2), this::quietForTwoSeconds);
+        awaitLong("nothing is left to be done", this::quietForTwoSeconds);
     }
 
     private void deleteAll(Store<VirtualIP> vips) throws InterruptedException {
         Instant deleted = Instant.now();
         byEightClients(Resource::delete);
-        awaitTrue("all are gone", ALL_READY, () -> vips.listKeys().equals(List.of(NAME)));
+        awaitLong("all are gone", () -> vips.listKeys().equals(List.of(NAME)));
         System.out.println("they were gone after "
                 + Duration.between(deleted, Instant.now()).toMillis() + " ms");
         assertThat(nodes())
                 .noneMatch(node -> node.namespace().ip("address", "show").contains("10.78."));
+    }
+
+    private void awaitLong(String what, BooleanSupplier condition) {
+        assertThat(Cluster.await(ALL_READY, condition)).as(what).isTrue();
     }
 
     private void byEightClients(Consumer<Resource<VirtualIP>> request) throws InterruptedException {

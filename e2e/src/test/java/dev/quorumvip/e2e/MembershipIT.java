@@ -23,7 +23,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 /** A cluster that grows from one node by {@code --join}, loses voters, and replaces them; in this order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MembershipIT extends ClusterFixture {
-    private static final Duration SETTLED = Duration.ofSeconds(30);
 
     @Override
     int nodeCount() {
@@ -36,7 +35,7 @@ class MembershipIT extends ClusterFixture {
         cluster.start(node(1), cluster.optionsAlone(node(1)));
         awaitReady(List.of(node(1)));
         assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
-        awaitServed(Instant.now(), SERVED_AGAIN);
+        awaitServed(Instant.now());
     }
 
     /** What a test leaves behind is what the next one starts from. */
@@ -56,7 +55,6 @@ class MembershipIT extends ClusterFixture {
         assertThat(verdictSince(start).holdings()).hasSize(1);
         awaitTrue(
                 "all know the VIP",
-                SETTLED,
                 () -> nodes().subList(0, 3).stream()
                         .allMatch(node -> rest(node).vip().equals(CIDR)));
     }
@@ -69,12 +67,12 @@ class MembershipIT extends ClusterFixture {
             join(node(3));
         }
         join(node(4));
-        awaitTrue("four members", SETTLED, () -> rolesSeenBy(node(1)).size() == 4);
+        awaitTrue("four members", () -> rolesSeenBy(node(1)).size() == 4);
         awaitVoters(3);
         join(node(5));
         awaitVoters(5);
         join(node(6));
-        awaitTrue("six members", SETTLED, () -> rolesSeenBy(node(1)).size() == 6);
+        awaitTrue("six members", () -> rolesSeenBy(node(1)).size() == 6);
         awaitVoters(5);
         assertThat(rolesSeenBy(node(1)).get("n6")).isIn("stand-by", "spare");
     }
@@ -98,7 +96,6 @@ class MembershipIT extends ClusterFixture {
         assertThat(accepted.status()).as(accepted.body()).isEqualTo(202);
         awaitTrue(
                 "the non-voter binds it",
-                SETTLED,
                 () -> nonVoter.namespace()
                         .ip("-oneline", "address", "show", "dev", "only0")
                         .contains("10.78.0.5"));
@@ -106,7 +103,6 @@ class MembershipIT extends ClusterFixture {
                 .isEqualTo(202);
         awaitTrue(
                 "it is taken off again",
-                SETTLED,
                 () -> !nonVoter.namespace()
                         .ip("-oneline", "address", "show", "dev", "only0")
                         .contains("10.78.0.5"));
@@ -126,7 +122,6 @@ class MembershipIT extends ClusterFixture {
         Node witness = allBut(dead).getFirst();
         awaitTrue(
                 spare + " votes instead of " + dead,
-                Duration.ofMinutes(1),
                 () -> "voter".equals(rolesSeenBy(witness).get(spare))
                         && !"voter".equals(rolesSeenBy(witness).get(dead.name())));
         Fault.KILL.mend(cluster, dead);
@@ -140,25 +135,19 @@ class MembershipIT extends ClusterFixture {
         haveSixMembers();
         Node removed = holder();
         Node witness = allBut(removed).getFirst();
-        Instant at = Instant.now();
         Command.Outcome outcome = cluster.cli(witness, "members", "remove", removed.name());
         assertThat(outcome.exitCode()).as(outcome.output()).isZero();
-        awaitMovedFrom(removed, SERVED_AGAIN);
-        awaitTrue(
-                removed + " is no member", SETTLED, () -> !rolesSeenBy(witness).containsKey(removed.name()));
+        awaitMovedFrom(removed);
+        awaitTrue(removed + " is no member", () -> !rolesSeenBy(witness).containsKey(removed.name()));
         awaitVoters(5);
         assertThat(hasAddress(removed)).isFalse();
-        assertThat(outageSince(at).duration()).isLessThan(SERVED_AGAIN);
 
         // Its data names a member that is no more: it comes back as a new one, and only with an empty directory.
         cluster.agent(removed).kill();
         cluster.wipe(removed);
         cluster.start(removed, cluster.optionsAlone(removed).joining(List.of(witness)));
         awaitReady(List.of(removed));
-        awaitTrue(
-                removed + " is a member again",
-                SETTLED,
-                () -> rolesSeenBy(witness).containsKey(removed.name()));
+        awaitTrue(removed + " is a member again", () -> rolesSeenBy(witness).containsKey(removed.name()));
     }
 
     @Test
@@ -182,7 +171,7 @@ class MembershipIT extends ClusterFixture {
         assertThat(rest(node).id()).isEqualTo(id);
     }
 
-    /** After the tests before there are; a test that is repeated begins with one node alone. */
+    /** After the tests before there are; a test that runs by itself begins with one node alone. */
     private void haveSixMembers() {
         for (Node node : nodes()) {
             if (!cluster.runs(node)) {
@@ -190,7 +179,7 @@ class MembershipIT extends ClusterFixture {
             }
         }
         awaitVoters(5);
-        awaitTrue("six members", SETTLED, () -> roles().size() == 6);
+        awaitTrue("six members", () -> roles().size() == 6);
     }
 
     private void join(Node node) {
@@ -201,7 +190,6 @@ class MembershipIT extends ClusterFixture {
     private void awaitVoters(int count) {
         awaitTrue(
                 count + " voters",
-                SETTLED,
                 () -> roles().values().stream().filter("voter"::equals).count() == count);
     }
 

@@ -27,9 +27,6 @@ class PatroniIT extends SharedClusterFixture {
     private static final String ADDRESS_IN_EXAMPLE = "192.0.2.7/24";
     private static final int PORT = 8008;
 
-    /** Two bad answers, 500 ms apart, and one good one, on a machine that is busy. */
-    private static final Duration FOLLOWED = Duration.ofSeconds(4);
-
     private final Map<Node, HttpApplication> patronis = new LinkedHashMap<>();
     private volatile @Nullable Node primary;
 
@@ -47,7 +44,7 @@ class PatroniIT extends SharedClusterFixture {
         Files.writeString(file, example.replace(ADDRESS_IN_EXAMPLE, CIDR));
         Command.Outcome set = cluster.cli(node(1), "vip", "set", "default", "--file", file.toString());
         assertThat(set.exitCode()).as(set.output()).isZero();
-        assertThat(awaitServed(Instant.now(), READY)).isEqualTo(node(1));
+        assertThat(awaitServed(Instant.now())).isEqualTo(node(1));
     }
 
     /** As Patroni's REST interface does. */
@@ -82,7 +79,7 @@ class PatroniIT extends SharedClusterFixture {
             primary = null;
             Thread.sleep(200);
             primary = next;
-            assertThat(awaitMovedFrom(former, FOLLOWED)).isEqualTo(next);
+            assertThat(awaitMovedFrom(former)).isEqualTo(next);
         }
     }
 
@@ -91,7 +88,7 @@ class PatroniIT extends SharedClusterFixture {
         Node former = holder();
         Instant demoted = Instant.now();
         primary = null;
-        awaitSilence(FOLLOWED);
+        awaitSilence();
         assertNobodyAnswersFor(Duration.ofSeconds(1));
         assertThat(nodes()).noneMatch(this::hasAddress);
         assertThat(probe.recording(demoted, Instant.now()).answers())
@@ -101,7 +98,7 @@ class PatroniIT extends SharedClusterFixture {
         Node next = allBut(former).getLast();
         Instant promoted = Instant.now();
         primary = next;
-        assertThat(awaitServed(promoted, FOLLOWED)).isEqualTo(next);
+        assertThat(awaitServed(promoted)).isEqualTo(next);
     }
 
     /** The machine of the primary dies; later Patroni promotes another. */
@@ -110,12 +107,12 @@ class PatroniIT extends SharedClusterFixture {
         Node former = holder();
         network.isolate(former);
         primary = null;
-        awaitSilence(FOLLOWED);
+        awaitSilence();
         assertNobodyAnswersFor(Duration.ofSeconds(1));
         Node next = allBut(former).getFirst();
         Instant promoted = Instant.now();
         primary = next;
-        assertThat(awaitServed(promoted, FOLLOWED)).isEqualTo(next);
+        assertThat(awaitServed(promoted)).isEqualTo(next);
         network.rejoin(former);
         awaitAllReady();
         assertThat(holder()).isEqualTo(next);
@@ -125,11 +122,11 @@ class PatroniIT extends SharedClusterFixture {
     void aServerWhosePatroniIsStoppedLosesIt() throws Exception {
         Node former = holder();
         requireNonNull(patronis.get(former)).refuse();
-        awaitSilence(FOLLOWED);
+        awaitSilence();
         Node next = allBut(former).getFirst();
         Instant promoted = Instant.now();
         primary = next;
-        assertThat(awaitServed(promoted, FOLLOWED)).isEqualTo(next);
+        assertThat(awaitServed(promoted)).isEqualTo(next);
         requireNonNull(patronis.get(former)).listen();
     }
 }

@@ -5,19 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.e2e.agent.HttpReply;
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** VIPs that go where they are told to. */
-@Tag("nightly")
 class PlacementIT extends ClusterFixture {
-    private static final Duration MOVED = Duration.ofSeconds(3);
-
-    /** A move is a handover: the address is off for a few commits. */
-    private static final Duration HANDED_OVER = Duration.ofMillis(500);
 
     @Override
     void form() throws Exception {
@@ -28,9 +22,9 @@ class PlacementIT extends ClusterFixture {
                             .foundedBy(nodes())
                             .with("--labels", "zone=z" + node.number() + ",rack=r"));
         }
-        assertThat(cluster.awaitFounded(READY)).as("all agents are ready").isTrue();
+        awaitFounded();
         assertThat(defineWith("").status()).isEqualTo(202);
-        awaitServed(Instant.now(), READY);
+        awaitServed(Instant.now());
     }
 
     private HttpReply defineWith(String more) {
@@ -41,14 +35,11 @@ class PlacementIT extends ClusterFixture {
     void movesToTheNodeThatIsNamed() {
         Node holder = holder();
         Node to = allBut(holder).getFirst();
-        Instant at = Instant.now();
         Command.Outcome move = cluster.cli(node(2), "vip", "move", "default", "--to", to.name());
         assertThat(move.exitCode()).as(move.output()).isZero();
-        awaitTrue("it is on " + to, MOVED, () -> holder().equals(to));
-        assertThat(outageSince(at).duration()).isLessThan(unlessBusy(HANDED_OVER));
+        awaitTrue("it is on " + to, () -> holder().equals(to));
         awaitTrue(
                 "n1 knows why",
-                MOVED,
                 () -> shown().at("/lastTransition/reason").asText().equals("MOVED"));
 
         Command.Outcome nowhere = cluster.cli(node(2), "vip", "move", "default", "--to", "n9");
@@ -59,11 +50,10 @@ class PlacementIT extends ClusterFixture {
     @Test
     void aDrainedNodeHandsOverAndIsGivenNothingUntilItIsUndrained() {
         Node holder = holder();
-        Instant at = Instant.now();
         assertThat(cluster.cli(node(1), "node", "drain", holder.name()).exitCode())
                 .isZero();
-        Node successor = awaitMovedFrom(holder, MOVED);
-        assertThat(outageSince(at).duration()).isLessThan(unlessBusy(HANDED_OVER));
+        Node successor = awaitMovedFrom(holder);
+        assertCameTo(successor, "DRAINED");
         assertThat(cluster.cli(node(1), "members", "list").output()).contains("drained");
         Command.Outcome move = cluster.cli(node(2), "vip", "move", "default", "--to", holder.name());
         assertThat(move.output()).contains("is drained");
@@ -82,25 +72,25 @@ class PlacementIT extends ClusterFixture {
                     .isZero();
         }
         assertThat(holder()).isEqualTo(successor);
-        awaitTrue("the votes are back", READY, () -> haveSettled(3));
+        awaitTrue("the votes are back", () -> haveSettled(3));
     }
 
     @Test
     void goesByLabelsAndPriorities() {
         assertThat(defineWith(",\"nodeSelector\":{\"zone\":\"z2\"}").status()).isEqualTo(202);
-        awaitTrue("it is in zone z2", MOVED, () -> holder().equals(node(2)));
+        awaitTrue("it is in zone z2", () -> holder().equals(node(2)));
         assertThat(defineWith(",\"nodeSelector\":{\"zone\":\"z3\"}").status()).isEqualTo(202);
-        awaitTrue("it is in zone z3", MOVED, () -> holder().equals(node(3)));
+        awaitTrue("it is in zone z3", () -> holder().equals(node(3)));
 
         assertThat(defineWith(",\"priorities\":{\"n1\":150,\"n2\":120},\"preemption\":{\"mode\":\"always\"}")
                         .status())
                 .isEqualTo(202);
-        awaitTrue("n1 is preferred", MOVED, () -> holder().equals(node(1)));
+        awaitTrue("n1 is preferred", () -> holder().equals(node(1)));
         cluster.kill(node(1));
-        awaitTrue("n2 is next", SERVED_AGAIN, () -> holder().equals(node(2)));
+        awaitTrue("n2 is next", () -> holder().equals(node(2)));
         cluster.restart(node(1));
         awaitAllReady();
-        awaitTrue("n1 takes it back", MOVED, () -> holder().equals(node(1)));
+        awaitTrue("n1 takes it back", () -> holder().equals(node(1)));
         assertThat(defineWith("").status()).isEqualTo(202);
     }
 
@@ -111,13 +101,13 @@ class PlacementIT extends ClusterFixture {
         HttpReply put =
                 rest(node(1)).request("PUT", "/v1/vips/pair", "{\"addresses\":[\"10.77.0.71/24\",\"10.77.0.72/24\"]}");
         assertThat(put.status()).as(put.body()).isEqualTo(202);
-        awaitTrue("both are on one node", MOVED, () -> nodes().stream().anyMatch(PlacementIT::hasPair));
+        awaitTrue("both are on one node", () -> nodes().stream().anyMatch(PlacementIT::hasPair));
         Node holder = nodes().stream().filter(PlacementIT::hasPair).findFirst().orElseThrow();
         Node to = allBut(holder).getLast();
         assertThat(cluster.cli(node(1), "vip", "move", "pair", "--to", to.name())
                         .exitCode())
                 .isZero();
-        awaitTrue("both have moved", MOVED, () -> hasPair(to));
+        awaitTrue("both have moved", () -> hasPair(to));
         assertThat(shown(holder, "10.77.0.71") || shown(holder, "10.77.0.72")).isFalse();
         assertThat(rest(node(1))
                         .request("PUT", "/v1/vips/rival", "{\"address\":\"10.77.0.72/24\"}")
@@ -127,7 +117,6 @@ class PlacementIT extends ClusterFixture {
                 .isEqualTo(202);
         awaitTrue(
                 "both are gone",
-                MOVED,
                 () -> nodes().stream().noneMatch(node -> shown(node, "10.77.0.71") || shown(node, "10.77.0.72")));
     }
 

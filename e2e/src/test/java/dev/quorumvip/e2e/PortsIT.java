@@ -10,12 +10,10 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Clients reach the ports of a VIP's definition, and nothing else that listens on the machine. */
 class PortsIT extends SharedClusterFixture {
-    private static final Duration SOON = Duration.ofSeconds(20);
     private static final int PATIENCE_MILLIS = 500;
 
     @Test
@@ -23,16 +21,15 @@ class PortsIT extends SharedClusterFixture {
         Node first = holder();
         awaitTrue(
                 "the cluster can read ports",
-                SOON,
                 () -> cluster.cli(first, "vip", "patch", "default", "--port", "443/TCP")
                         .succeeded());
-        awaitTrue("another port is closed", SOON, () -> !answers(22));
+        awaitTrue("another port is closed", () -> !answers(22));
         assertThat(answers(443)).isTrue();
 
         Node next = allBut(first).getFirst();
         move("default", next);
-        awaitMovedFrom(first, READY);
-        awaitTrue("the client has heard where it is", SOON, () -> answers(443));
+        awaitMovedFrom(first);
+        awaitTrue("the client has heard where it is", () -> answers(443));
         assertThat(answers(22)).isFalse();
 
         Path saved = cluster.directory().resolve("ports.nft");
@@ -43,13 +40,11 @@ class PortsIT extends SharedClusterFixture {
                 .matches(Command.Outcome::succeeded);
 
         nft(next, "flush", "ruleset");
-        awaitTrue("the limits are there again", SOON, () -> !answers(22));
+        awaitTrue("the limits are there again", () -> !answers(22));
         assertThat(define("{\"address\":\"" + CIDR + "\"}").status()).isEqualTo(202);
-        awaitTrue("all ports are open", SOON, () -> answers(22));
+        awaitTrue("all ports are open", () -> answers(22));
         awaitTrue(
-                "no table is left",
-                SOON,
-                () -> !nft(next, "list", "tables").output().contains("_ports"));
+                "no table is left", () -> !nft(next, "list", "tables").output().contains("_ports"));
     }
 
     /** Nobody listens there, so the kernel refuses the connection if it gets the request. */

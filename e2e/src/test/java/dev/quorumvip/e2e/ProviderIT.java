@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.AgentOptions;
@@ -51,10 +52,9 @@ class ProviderIT extends ClusterFixture {
                     cluster.optionsAlone(node)
                             .foundedBy(nodes())
                             .servingOn("0.0.0.0:" + AgentOptions.HTTP_PORT)
-                            .with("--config", config(node).toString(), "--failover-profile", "conservative"));
+                            .with("--config", config(node).toString()));
         }
-        assertThat(cluster.awaitFounded(READY)).isTrue();
-        awaitTrue("the newest feature level", READY, rest(node(1))::hasNewestFeatureLevel);
+        awaitFounded();
     }
 
     @Override
@@ -131,7 +131,7 @@ class ProviderIT extends ClusterFixture {
         HttpReply defined = define("""
                 {"address": "%s/32", "advertise": "provider", "priorities": {"n3": 200}}""".formatted(FLOATING));
         assertThat(defined.status()).as(defined.body()).isEqualTo(202);
-        awaitTrue("the third attach is accepted", READY, () -> api.delayed().isPresent());
+        awaitTrue("the third attach is accepted", () -> api.delayed().isPresent());
         Node first = api.delayed().orElseThrow();
         assertThat(shown().path("state").asText()).isEqualTo("ASSIGNED");
         assertThat(shown().path("unable").toString()).contains("{\"node\":\"n3\",\"reason\":\"NO_PROVIDER\"}");
@@ -143,7 +143,7 @@ class ProviderIT extends ClusterFixture {
     private void mendsTheLateCallOfAFormerHolder(Node successor, Node former) {
         api.delayNext();
         moveTo(former);
-        awaitTrue(former + " attaches", READY, () -> api.delayed().isPresent());
+        awaitTrue(former + " attaches", () -> api.delayed().isPresent());
         cluster.pause(former);
         awaitHeldAndRouted(successor);
 
@@ -159,7 +159,6 @@ class ProviderIT extends ClusterFixture {
         moveTo(failing);
         awaitTrue(
                 failing + " gives up",
-                READY,
                 () -> shown().at("/lastTransition/reason").asText().equals("ADVERTISE_FAILED"));
         awaitHeldAndRouted(working);
         api.locked.clear();
@@ -170,7 +169,6 @@ class ProviderIT extends ClusterFixture {
         String body = "{\"to\":\"" + node + "\"}";
         awaitTrue(
                 "the move to " + node + " is accepted",
-                READY,
                 () -> rest(node).request("POST", "/v1/vips/default/move", body).status() == 202);
     }
 
@@ -191,24 +189,22 @@ class ProviderIT extends ClusterFixture {
         return node.namespace()
                 .attempt(
                         List.of("env", "-i", "PATH=/usr/bin:/bin", EXAMPLE.toString(), settings, "check", "1", address),
-                        READY);
+                        PATIENCE);
     }
 
     /** Waits until route, client, REST, probe and hook agree on the holder and its grant, which it returns. */
     private long awaitHeldAndRouted(Node holder) {
         awaitTrue(
                 "the route leads to " + holder,
-                READY,
                 () -> segment.router().ip("route", "show", FLOATING).contains(holder.address()));
         Instant routed = Instant.now();
         awaitTrue(
                 holder + " serves the client",
-                READY,
                 () -> service.served().since(routed).stream()
                         .anyMatch(request -> request.flow().startsWith(CLIENT)
                                 && request.server().equals(holder.name())));
         AtomicLong grant = new AtomicLong();
-        awaitTrue(holder + " holds the VIP, and says so under one grant", READY, () -> {
+        awaitTrue(holder + " holds the VIP, and says so under one grant", () -> {
             grant.set(grantIfHeld(holder));
             return probe(holder).equals("{\"holder\":true,\"grant\":" + grant + "}200")
                     && Cluster.lastLines(file(holder, "grants")).contains(grant.toString());
@@ -229,7 +225,7 @@ class ProviderIT extends ClusterFixture {
     private String probe(Node node) {
         String url = "http://" + node.address() + ":" + AgentOptions.HTTP_PORT + "/holder/default";
         return network.client()
-                .attempt(List.of("curl", "--silent", "--noproxy", "*", "--write-out", "%{http_code}", url), READY)
+                .attempt(List.of("curl", "--silent", "--noproxy", "*", "--write-out", "%{http_code}", url), PATIENCE)
                 .output();
     }
 

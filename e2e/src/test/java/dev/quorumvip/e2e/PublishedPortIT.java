@@ -1,10 +1,12 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static dev.quorumvip.e2e.probe.PublishedService.NAMED_PORT;
 import static dev.quorumvip.e2e.probe.PublishedService.PORT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 
+import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.fault.Fault;
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.NetworkNamespace;
@@ -44,7 +46,6 @@ class PublishedPortIT extends ClusterFixture {
     private static final int INTERCEPTED_PORT = 5437;
 
     private static final Duration INTERVAL = Duration.ofMillis(40);
-    private static final Duration SOON = Duration.ofSeconds(30);
     private static final Duration WATCHED = Duration.ofSeconds(1);
 
     private final List<RequestClient> clients = new ArrayList<>();
@@ -54,7 +55,7 @@ class PublishedPortIT extends ClusterFixture {
     @Override
     void serve() throws Exception {
         assertThat(define(DEFINITION.formatted("")).status()).isEqualTo(202);
-        awaitServed(Instant.now(), READY);
+        awaitServed(Instant.now());
         awaitKnown();
         trackedWithoutNat = nodes().stream()
                 .map(node -> run(node.namespace(), "sysctl -n net.netfilter.nf_conntrack_count")
@@ -192,12 +193,11 @@ class PublishedPortIT extends ClusterFixture {
         Node holder = holder();
         awaitTrue(
                 "the holder knows the definition",
-                SOON,
                 () -> rest(holder).get("/v1/vips/default").body().contains("\"keep\""));
         List<Flow> flows = ask(network.observer(), fromTheSegment(holder));
         awaitServedBy(holder, flows);
         allBut(holder).forEach(node -> Fault.PAUSE.inject(cluster, node));
-        awaitTrue("it is kept", SOON, () -> rest(holder).metric("quorumvip_vip_kept_without_quorum", "") == 1);
+        awaitTrue("it is kept", () -> rest(holder).metric("quorumvip_vip_kept_without_quorum", "") == 1);
         awaitServedBy(holder, flows);
         allBut(holder).forEach(node -> Fault.PAUSE.mend(cluster, node));
         awaitAllReady();
@@ -209,7 +209,7 @@ class PublishedPortIT extends ClusterFixture {
     void theFenceOutlastsTheAgentAndDoctorFindsTheRuleWhenItIsGone() throws Exception {
         Node member = allBut(holder()).getFirst();
         Fault.TERMINATE.inject(cluster, member);
-        assertThat(cluster.agent(member).awaitEnd(SOON)).hasValue(0);
+        assertThat(cluster.agent(member).awaitEnd(PATIENCE)).hasValue(0);
         Path saved = cluster.directory().resolve("nftables.conf");
         Files.writeString(
                 saved,
@@ -289,9 +289,8 @@ class PublishedPortIT extends ClusterFixture {
     private void assertServesNothingAfterItsSuccessor(Node former, Instant since) throws InterruptedException {
         awaitTrue(
                 "another node serves",
-                SOON,
                 () -> service.served().firstByAnotherThan(former.name(), since).isPresent());
-        awaitTrue("the address is off", SOON, () -> VIPS.stream().noneMatch(vip -> hasAddress(former, vip)));
+        awaitTrue("the address is off", () -> VIPS.stream().noneMatch(vip -> hasAddress(former, vip)));
         // Long enough for TCP to retransmit what the closed gates have dropped.
         Thread.sleep(WATCHED.multipliedBy(2));
         Request first =
@@ -304,7 +303,7 @@ class PublishedPortIT extends ClusterFixture {
     private void awaitServedBy(Node server, List<Flow> flows) {
         Instant since = Instant.now();
         List<String> names = flows.stream().map(Flow::name).toList();
-        RepeatOnBusyMachine.await(SOON, () -> flowsServedBy(server, since).containsAll(names));
+        Cluster.await(PATIENCE, () -> flowsServedBy(server, since).containsAll(names));
         assertThat(flowsServedBy(server, since))
                 .as("flows that %s serves", server)
                 .containsAll(names);
@@ -313,7 +312,6 @@ class PublishedPortIT extends ClusterFixture {
     private void awaitSilent(Node server) {
         awaitTrue(
                 server + " serves nothing",
-                SOON,
                 () -> flowsServedBy(server, Instant.now().minus(WATCHED)).isEmpty());
     }
 

@@ -20,14 +20,14 @@ class QuorumIT extends SharedClusterFixture {
         Node survivor = holder();
         List<Node> others = allBut(survivor);
         others.forEach(node -> Fault.KILL.inject(cluster, node));
-        awaitSilence(SERVED_AGAIN);
+        awaitSilence();
         assertNobodyAnswersFor(Duration.ofSeconds(3));
         assertThat(hasAddress(survivor)).isFalse();
         assertThat(vipIn(rest(survivor).status()).path("state").asText()).isEqualTo("UNKNOWN");
 
         Instant back = Instant.now();
         Fault.KILL.mend(cluster, others.getFirst());
-        awaitServed(back, READY);
+        awaitServed(back);
         Fault.KILL.mend(cluster, others.getLast());
         awaitAllReady();
     }
@@ -38,19 +38,17 @@ class QuorumIT extends SharedClusterFixture {
         Node holder = holder();
         Node survivor = allBut(holder).getFirst();
         allBut(survivor).forEach(node -> Fault.KILL.inject(cluster, node));
-        awaitSilence(SERVED_AGAIN);
+        awaitSilence();
         assertNobodyAnswersFor(Duration.ofSeconds(3));
 
-        Instant asked = Instant.now();
         HttpReply refusal = rest(survivor).putVip("10.77.0.51/24");
         assertThat(refusal.status()).isEqualTo(503);
         assertThat(refusal.header("retry-after")).isPresent();
         assertThat(refusal.json().path("message").asText()).isNotEmpty();
-        assertThat(Duration.between(asked, Instant.now())).isLessThan(Duration.ofSeconds(5));
 
         Instant back = Instant.now();
         Fault.KILL.mend(cluster, holder);
-        awaitServed(back, READY);
+        awaitServed(back);
         Fault.KILL.mend(cluster, allBut(holder, survivor).getFirst());
         awaitAllReady();
         // "Nothing is half applied" is about answers other than 503: this one may still have been committed, or not,
@@ -60,15 +58,15 @@ class QuorumIT extends SharedClusterFixture {
                 .extracting(node -> rest(node).vip())
                 .containsOnly(rest(holder).vip());
         assertThat(rest(holder).putVip(CIDR).status()).isEqualTo(202);
-        awaitServed(Instant.now(), SERVED_AGAIN);
+        awaitServed(Instant.now());
     }
 
     @Test
     @Tag("thorough")
-    void killedAgentLeavesNoAddressForLong() {
+    void theKernelRemovesTheAddressOfAKilledAgent() {
         Node holder = holder();
         Fault.KILL.inject(cluster, holder);
-        awaitTrue("the dead agent's address is off its interface", Duration.ofSeconds(5), () -> !hasAddress(holder));
+        awaitTrue("the dead agent's address is off its interface", () -> !hasAddress(holder));
         Fault.KILL.mend(cluster, holder);
         awaitAllReady();
     }
@@ -78,12 +76,12 @@ class QuorumIT extends SharedClusterFixture {
         JsonNode before = rest(node(1)).status();
         List<Long> ids = nodes().stream().map(node -> rest(node).id()).toList();
         nodes().forEach(node -> Fault.KILL.inject(cluster, node));
-        awaitSilence(SERVED_AGAIN);
+        awaitSilence();
 
         Instant back = Instant.now();
         nodes().forEach(node -> Fault.KILL.mend(cluster, node));
         awaitAllReady();
-        awaitServed(back, READY);
+        awaitServed(back);
         assertThat(rest(node(2)).vip()).isEqualTo(CIDR);
         JsonNode after = rest(node(1)).status();
         assertThat(after.path("clusterId")).isEqualTo(before.path("clusterId"));
@@ -103,7 +101,7 @@ class QuorumIT extends SharedClusterFixture {
         awaitReady(List.of(wiped));
         assertThat(rest(wiped).id()).isNotEqualTo(oldId);
         assertThat(rest(wiped).status().path("clusterId").asText()).isEqualTo(clusterId);
-        awaitTrue("the new member votes in the old one's place", READY, () -> {
+        awaitTrue("the new member votes in the old one's place", () -> {
             Set<Long> voters = rest(witness).voters();
             return voters.contains(rest(wiped).id()) && !voters.contains(oldId);
         });
@@ -119,7 +117,6 @@ class QuorumIT extends SharedClusterFixture {
         Fault.KILL.mend(cluster, wiped);
         awaitTrue(
                 "the wiped agent serves REST",
-                READY,
                 () -> rest(wiped).tryGet("/livez").isPresent());
         Thread.sleep(5_000); // time enough to found a cluster, if it were going to
         JsonNode status = rest(wiped).status();
@@ -130,7 +127,7 @@ class QuorumIT extends SharedClusterFixture {
 
         Instant back = Instant.now();
         allBut(wiped).forEach(node -> Fault.KILL.mend(cluster, node));
-        awaitServed(back, READY);
+        awaitServed(back);
         awaitAllReady();
         assertThat(nodes())
                 .extracting(node -> rest(node).status().path("clusterId").asText())

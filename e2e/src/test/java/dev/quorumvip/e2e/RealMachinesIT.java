@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,13 +30,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * an application that listens on the VIP alone, and is checked there.
  */
 @Tag("thorough")
-@Tag("nightly")
 class RealMachinesIT extends ClusterFixture {
     private static final int PORT = 80;
     private static final int NOT_THIS_NODE = 78;
-
-    /** Three failures in a row, a rest of up to some seconds, and two good answers. */
-    private static final Duration TRIED = Duration.ofSeconds(10);
 
     private final Map<Node, HttpApplication> applications = new HashMap<>();
     private Instant copied = Instant.EPOCH;
@@ -58,7 +55,7 @@ class RealMachinesIT extends ClusterFixture {
     void form() throws Exception {
         Node template = spare();
         cluster.start(template, cluster.optionsAlone(template).foundedBy(List.of(template, node(1), node(2))));
-        awaitTrue("it is up", READY, () -> rest(template).tryGet("/livez").isPresent());
+        awaitTrue("it is up", () -> rest(template).tryGet("/livez").isPresent());
         cluster.agent(template).kill();
         for (Node node : members()) {
             copy(cluster.dataDir(template), cluster.dataDir(node));
@@ -68,12 +65,12 @@ class RealMachinesIT extends ClusterFixture {
         cluster.wipe(template);
         cluster.found(members());
         awaitReady(members());
-        assertThat(cluster.awaitVoters(3, node(1), READY)).isTrue();
+        assertThat(cluster.awaitVoters(3, node(1), PATIENCE)).isTrue();
         assertThat(define("{\"address\":\"" + CIDR + "\",\"healthChecks\":[{\"name\":\"web\",\"http\":{\"host\":\""
                                 + VIP + "\",\"port\":" + PORT + "},\"interval\":\"500ms\",\"timeout\":\"450ms\"}]}")
                         .status())
                 .isEqualTo(202);
-        awaitServed(Instant.now(), TRIED);
+        awaitServed(Instant.now());
     }
 
     @Override
@@ -102,21 +99,20 @@ class RealMachinesIT extends ClusterFixture {
     @Test
     void theVipComesBackAfterTheWholeNetworkWasAway() throws Exception {
         members().forEach(network::unplug);
-        awaitTrue("nobody has it", TRIED, () -> members().stream().noneMatch(this::hasAddress));
+        awaitTrue("nobody has it", () -> members().stream().noneMatch(this::hasAddress));
         // Longer than every node's check takes to fail, without the VIP.
         Thread.sleep(1_500);
         members().forEach(network::replug);
-        awaitServed(Instant.now(), TRIED);
+        awaitServed(Instant.now());
     }
 
     @Test
     void oneNodeAtATimeTriesUntilTheApplicationAnswers() throws Exception {
         Node first = holder();
         application(first).answers(Manner.status(500));
-        Node next = awaitMovedFrom(first, TRIED);
+        Node next = awaitMovedFrom(first);
         awaitTrue(
                 "it was handed on",
-                TRIED,
                 () -> shown().at("/lastTransition/reason").asText().equals("UNHEALTHY"));
         Thread.sleep(1_500);
         assertThat(holder()).as("where it answers it stays").isEqualTo(next);
@@ -124,12 +120,10 @@ class RealMachinesIT extends ClusterFixture {
         applications.values().forEach(application -> application.answers(Manner.status(500)));
         awaitTrue(
                 "it rests between the tries",
-                TRIED.multipliedBy(2),
                 () -> probe.answering(Duration.ofMillis(500)).isEmpty());
         application(first).answers(Manner.well());
         awaitTrue(
                 "it is where the application answers",
-                READY,
                 () -> served(first) && shown().path("unable").isEmpty());
         applications.values().forEach(application -> application.answers(Manner.well()));
     }
@@ -160,7 +154,7 @@ class RealMachinesIT extends ClusterFixture {
         Files.delete(cluster.dataDir(spare()).resolve("incarnation"));
         Files.delete(cluster.dataDir(spare()).resolve("machine"));
         cluster.start(spare(), cluster.optionsAlone(spare()).joining(members()));
-        awaitTrue("it is up", READY, () -> rest(spare()).tryGet("/livez").isPresent());
+        awaitTrue("it is up", () -> rest(spare()).tryGet("/livez").isPresent());
         assertUndisturbed(original, before);
     }
 
@@ -175,7 +169,7 @@ class RealMachinesIT extends ClusterFixture {
         Thread.sleep(2_000);
         assertThat(holder()).isEqualTo(holder);
         assertThat(transitions()).isEqualTo(transitions);
-        assertThat(outageSince(copied).duration()).isLessThan(unlessBusy(Duration.ofMillis(300)));
+        assertUninterrupted(holder, copied);
     }
 
     @Test
@@ -213,7 +207,6 @@ class RealMachinesIT extends ClusterFixture {
         // A session that is still open would be taken for the one that the restored agent opens.
         awaitTrue(
                 "its session has ended",
-                READY,
                 () -> rest(holder())
                         .members()
                         .anyMatch(member -> member.path("id").asLong() == id
@@ -230,16 +223,16 @@ class RealMachinesIT extends ClusterFixture {
     }
 
     private static void assertEndsForGood(AgentProcess agent) {
-        OptionalInt status = agent.awaitEnd(READY);
+        OptionalInt status = agent.awaitEnd(PATIENCE);
         assertThat(status).as(agent::output).hasValue(NOT_THIS_NODE);
         assertThat(agent.output()).contains("quorumvip reset --data-dir");
     }
 
     /** Also of an agent that runs: its files may go while they are copied. */
     private void copy(Path from, Path to) {
-        awaitTrue(from + " is copied", READY, () -> {
+        awaitTrue(from + " is copied", () -> {
             Command.run("rm", "-rf", to.toString());
-            return Command.attempt(List.of("cp", "-a", from.toString(), to.toString()), READY)
+            return Command.attempt(List.of("cp", "-a", from.toString(), to.toString()), PATIENCE)
                     .succeeded();
         });
     }

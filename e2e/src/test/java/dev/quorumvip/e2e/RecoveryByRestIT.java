@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 
 /** A program recovers agents that wait for instructions, as the Kubernetes operator does. */
 @Tag("thorough")
-@Tag("nightly")
 class RecoveryByRestIT extends ClusterFixture {
     private static final String RECOVERY = "/v1/cluster/recovery";
 
@@ -29,7 +28,7 @@ class RecoveryByRestIT extends ClusterFixture {
 
     @Test
     void lostMachinesThatHaveFormedTheirOldMajorityGiveUpWhenTheyHearOfTheRecovery() {
-        awaitTrue("three vote", READY, () -> haveSettled(3));
+        awaitTrue("three vote", () -> haveSettled(3));
         Node survivor = node(3);
         List<Node> lost = allBut(survivor);
         String request = "{\"clusterId\":\""
@@ -38,7 +37,7 @@ class RecoveryByRestIT extends ClusterFixture {
         assertThat(refused.json().path("reason").asText()).isEqualTo("MAJORITY_ANSWERS");
 
         lost.forEach(node -> cluster.agent(node).kill());
-        awaitSilence(READY);
+        awaitSilence();
         JsonNode plan = rest(survivor).get(RECOVERY).json();
         assertThat(plan.path("refusal").isNull()).as(plan.toString()).isTrue();
         HttpReply accepted = rest(survivor).request("POST", RECOVERY, request);
@@ -46,23 +45,23 @@ class RecoveryByRestIT extends ClusterFixture {
         // The decision is on disk, so a crash at this moment only delays it.
         cluster.agent(survivor).kill();
         cluster.start(survivor);
-        assertThat(awaitServed(Instant.now(), READY)).isEqualTo(survivor);
+        assertThat(awaitServed(Instant.now())).isEqualTo(survivor);
         assertThat(rest(survivor).request("POST", RECOVERY, request).json()).isEqualTo(accepted.json());
 
         cluster.agent(survivor).kill();
-        awaitSilence(READY);
+        awaitSilence();
         lost.forEach(cluster::start);
-        assertThat(awaitServed(Instant.now(), READY)).isIn(lost);
+        assertThat(awaitServed(Instant.now())).isIn(lost);
         cluster.start(survivor);
         for (Node node : lost) {
             awaitState(node, "UNFORMED");
             assertThat(hasAddress(node)).isFalse();
         }
-        assertThat(awaitServed(Instant.now(), READY)).isEqualTo(survivor);
+        assertThat(awaitServed(Instant.now())).isEqualTo(survivor);
 
         lost.forEach(node -> instruct(node, "join", List.of(survivor)));
         awaitAllReady();
-        awaitTrue("three vote again", READY, () -> haveSettled(3));
+        awaitTrue("three vote again", () -> haveSettled(3));
     }
 
     private void instruct(Node node, String how, List<Node> addresses) {
@@ -76,7 +75,6 @@ class RecoveryByRestIT extends ClusterFixture {
     private void awaitState(Node node, String state) {
         awaitTrue(
                 node + " is " + state,
-                READY,
                 () -> rest(node)
                         .tryGet("/v1/cluster")
                         .filter(reply -> reply.json().path("state").asText().equals(state))

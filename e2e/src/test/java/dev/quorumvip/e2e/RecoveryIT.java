@@ -37,8 +37,8 @@ class RecoveryIT extends ClusterFixture {
                 cluster.directory().resolve("quorumvip.yaml"), "vips: {default: {address: " + CONFIGURED + "/24}}\n");
         cluster.found(nodes(), "--config", file.toString());
         awaitAllReady();
-        awaitTrue("three vote", READY, () -> haveSettled(3));
-        awaitTrue("the first VIP is set", READY, () -> !rest(node(1)).vip().isEmpty());
+        awaitTrue("three vote", () -> haveSettled(3));
+        awaitTrue("the first VIP is set", () -> !rest(node(1)).vip().isEmpty());
         serve();
     }
 
@@ -51,10 +51,7 @@ class RecoveryIT extends ClusterFixture {
         awaitSaved(spare, "old");
         assertThat(rest(voter).request("DELETE", "/v1/vips/old", "").status()).isEqualTo(202);
         set("fresh", "10.77.0.52");
-        awaitTrue(
-                "the voter has it",
-                READY,
-                () -> rest(voter).get("/v1/vips/fresh").status() == 200);
+        awaitTrue("the voter has it", () -> rest(voter).get("/v1/vips/fresh").status() == 200);
         awaitSaved(spare, "fresh");
         assertThat(cluster.cli(voter, "vip", "list", "-o", "yaml").output()).doesNotContain("UNCONFIRMED");
 
@@ -74,13 +71,13 @@ class RecoveryIT extends ClusterFixture {
 
         allBut(voter, spare).forEach(cluster::start);
         awaitAllReady();
-        awaitServed(Instant.now(), READY);
+        awaitServed(Instant.now());
     }
 
     @Test
     @Order(2)
     void aSurvivorRecoversAndTheOthersHoldNothingUntilTheyRejoin() throws Exception {
-        awaitTrue("three vote", READY, () -> haveSettled(3));
+        awaitTrue("three vote", () -> haveSettled(3));
         Node survivor = voters().getFirst();
         Node spare = spare();
         List<Node> lost = allBut(survivor, spare);
@@ -95,7 +92,7 @@ class RecoveryIT extends ClusterFixture {
         assertThat(refused.exitCode()).isEqualTo(1);
 
         lost.forEach(node -> cluster.agent(node).kill());
-        awaitSilence(READY);
+        awaitSilence();
         network.observer().ip("address", "add", TAKEN + "/24", "dev", Node.INTERFACE);
         Outcome unasked = cluster.cli(survivor, "recover");
         assertThat(unasked.output())
@@ -106,19 +103,18 @@ class RecoveryIT extends ClusterFixture {
 
         Outcome recovered = cluster.cli(survivor, "recover", "--yes");
         assertThat(recovered.succeeded()).as(recovered.output()).isTrue();
-        assertThat(awaitServed(Instant.now(), READY)).isEqualTo(survivor);
+        assertThat(awaitServed(Instant.now())).isEqualTo(survivor);
         assertThat(hasAddress(survivor, CONFIGURED)).isFalse();
         assertThat(grant(survivor)).isGreaterThan(grant);
         assertThat(rack(survivor)).isEqualTo("1");
         awaitTrue(
                 "the probe finds the other machine",
-                READY,
                 () -> rest(survivor).get("/v1/vips/taken").json().hasNonNull("addressConflict"));
         assertThat(hasAddress(survivor, TAKEN)).isFalse();
 
         lost.forEach(cluster::start);
         for (Node node : allBut(survivor)) {
-            awaitTrue(node + " says what to do", READY, () -> advises(node));
+            awaitTrue(node + " says what to do", () -> advises(node));
             assertThat(hasAddress(node)).isFalse();
         }
         assertThat(rest(survivor).members()).hasSize(1);
@@ -132,19 +128,19 @@ class RecoveryIT extends ClusterFixture {
                 .containsPattern("taken +missing")
                 .contains(saved.getFileName().toString());
         assertThat(cluster.cli(spare, "apply", "-f", saved.toString()).output()).contains("taken created");
-        awaitTrue("it has its label again", READY, () -> rack(spare).equals("2"));
+        awaitTrue("it has its label again", () -> rack(spare).equals("2"));
         for (Node node : lost) {
             HttpReply reply = rest(node).request("POST", "/v1/cluster/rejoin", "");
             assertThat(reply.status()).as(reply.body()).isEqualTo(202);
         }
         awaitAllReady();
-        awaitTrue("three vote again", READY, () -> haveSettled(3));
+        awaitTrue("three vote again", () -> haveSettled(3));
         assertThat(nodes())
                 .extracting(this::clusterId)
                 .containsOnly(clusterId(survivor))
                 .doesNotContain(former);
         cluster.agent(survivor).kill();
-        awaitMovedFrom(survivor, READY);
+        awaitMovedFrom(survivor);
     }
 
     private long grant(Node node) {
@@ -195,7 +191,7 @@ class RecoveryIT extends ClusterFixture {
     }
 
     private void awaitRest(Node node) {
-        awaitTrue(node + " answers", READY, () -> rest(node).tryGet("/livez").isPresent());
+        awaitTrue(node + " answers", () -> rest(node).tryGet("/livez").isPresent());
     }
 
     private String clusterId(Node node) {

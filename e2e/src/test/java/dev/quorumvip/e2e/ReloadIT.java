@@ -28,7 +28,7 @@ class ReloadIT extends ClusterFixture {
                     node,
                     cluster.optionsAlone(node)
                             .foundedBy(nodes())
-                            .with("--config", file(node).toString(), "--failover-profile", "conservative"));
+                            .with("--config", file(node).toString()));
         }
     }
 
@@ -42,7 +42,7 @@ class ReloadIT extends ClusterFixture {
 
         reload(holder, LABEL + COMMAND + hook, "changed=\"labels, allowed-check-commands, hooks\"");
         awaitMembers(other, "zone");
-        awaitTrue("the new hook has run", READY, () -> state.toFile().length() > 0);
+        awaitTrue("the new hook has run", () -> state.toFile().length() > 0);
 
         // The other machine lacks both the label and the command.
         assertThat(define("""
@@ -79,7 +79,6 @@ class ReloadIT extends ClusterFixture {
         move("default", to);
         awaitTrue(
                 to + " logs why it has the VIP",
-                READY,
                 () -> log(to).lines()
                         .anyMatch(line ->
                                 line.contains("VIP bound") && line.contains("reason=\"MOVED\" from=\"" + from + "\"")));
@@ -89,20 +88,18 @@ class ReloadIT extends ClusterFixture {
         int before = log(node).length();
         write(node, settings);
         cluster.agent(node).reload();
-        awaitTrue(node + " logs " + expected, READY, () -> log(node).indexOf(expected, before) >= 0);
+        awaitTrue(node + " logs " + expected, () -> log(node).indexOf(expected, before) >= 0);
     }
 
     private void awaitMembers(Node node, String text) {
         awaitTrue(
                 "the members have " + text,
-                READY,
                 () -> rest(node).get("/v1/members").body().contains(text));
     }
 
     private void awaitHealth(Node node, String text) {
         awaitTrue(
                 node + "'s health has " + text,
-                READY,
                 () -> rest(node).get("/v1/health").body().contains(text));
     }
 

@@ -6,7 +6,6 @@ import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +24,7 @@ class RestAccessIT {
     @Test
     void onlyAdministratorsChangeTheClusterAndReadHeaders() throws Exception {
         try (TestNetwork network = TestNetwork.create(2);
-                Cluster cluster = Cluster.on(
-                        network, Path.of("target", "e2e", "RestAccessIT").toAbsolutePath())) {
+                Cluster cluster = Cluster.withLongLease(network, "RestAccessIT")) {
             Node guarded = network.nodes().getFirst();
             Node open = network.nodes().getLast();
             cluster.start(

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.HttpReply;
 import dev.quorumvip.e2e.net.Command;
-import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,14 +68,14 @@ class RestContractIT extends SharedClusterFixture {
     @Test
     void deleteUnsetsAndPutSetsAgain() {
         assertThat(rest(node(1)).request("DELETE", "/vip", "").status()).isEqualTo(202);
-        awaitSilence(SERVED_AGAIN);
+        awaitSilence();
         assertThat(rest(node(2)).get("/vip").json().path("vip").asText("missing"))
                 .isEmpty();
         Instant put = Instant.now();
         HttpReply accepted = rest(node(2)).putVip(CIDR);
         assertThat(accepted.status()).isEqualTo(202);
         assertThat(accepted.json().path("message").asText()).isEqualTo("OK");
-        awaitServed(put, Duration.ofSeconds(5));
+        awaitServed(put);
     }
 
     @Test

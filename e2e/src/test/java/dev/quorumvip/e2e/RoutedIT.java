@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,7 +12,6 @@ import dev.quorumvip.e2e.bgp.WatchedService;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.ServedRequests.Request;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,21 +30,19 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Three nodes in three subnets behind a router. The first and the third run BIRD, the second FRR. */
 @Tag("thorough")
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@ExtendWith(RepeatOnBusyMachine.class)
 @SuppressWarnings("NullAway.Init") // the fields are set before the tests
-class RoutedIT implements RepeatOnBusyMachine.Repeatable {
+class RoutedIT {
     private static final List<Daemon> DAEMONS = List.of(Daemon.BIRD, Daemon.FRR, Daemon.BIRD);
 
     private static final String ANNOUNCEMENTS = "quorumvip_announcements";
 
-    /** Well below the hold time of 90 s. */
-    private static final Duration SOON = Duration.ofSeconds(25);
+    /** A session lasts for 60 to 90 s after a fault, and the VIP must move without its end. */
+    private static final Duration BEFORE_HOLD_TIME = Duration.ofSeconds(55);
 
     private TestNetwork network;
     private Cluster cluster;
@@ -54,13 +52,11 @@ class RoutedIT implements RepeatOnBusyMachine.Repeatable {
     private Node frr;
     private Node third;
     private Instant testStart;
-    private int clusters;
 
     @BeforeAll
     void form() throws Exception {
         network = TestNetwork.routed(3);
-        cluster = Cluster.on(
-                network, Path.of("target", "e2e", "RoutedIT-" + ++clusters).toAbsolutePath());
+        cluster = Cluster.withLongLease(network, "RoutedIT");
         bird = cluster.nodes().get(0);
         frr = cluster.nodes().get(1);
         third = cluster.nodes().get(2);
@@ -71,10 +67,8 @@ class RoutedIT implements RepeatOnBusyMachine.Repeatable {
         }
         bgp = new Bgp(cluster, DAEMONS, Peering.PLAIN);
         bgp.startAll();
-        cluster.found(cluster.nodes(), "--failover-profile", "conservative");
-        assertThat(cluster.awaitFounded(ClusterFixture.READY))
-                .as(cluster::condition)
-                .isTrue();
+        cluster.found(cluster.nodes());
+        assertThat(cluster.awaitFounded(PATIENCE)).as(cluster::condition).isTrue();
         service = new WatchedService(cluster, Duration.ofMillis(20));
         await("the newest feature level", () -> cluster.rest(bird).hasNewestFeatureLevel());
         define("route");
@@ -100,14 +94,6 @@ class RoutedIT implements RepeatOnBusyMachine.Repeatable {
     void neverTwo() {
         assertThat(service.served().outOfTurn(testStart, Instant.now())).isEmpty();
         service.served().forgetBefore(Instant.now());
-    }
-
-    @Override
-    public void beginAgain() throws Exception {
-        neverTwo();
-        close();
-        form();
-        begin();
     }
 
     @AfterAll
@@ -224,7 +210,7 @@ class RoutedIT implements RepeatOnBusyMachine.Repeatable {
         awaitServedByAnotherThan(third);
         await("BIRD withdraws both routes", () -> announcersExclude(third));
         cluster.restart(third);
-        assertThat(cluster.awaitReady(List.of(third), ClusterFixture.READY)).isTrue();
+        assertThat(cluster.awaitReady(List.of(third), PATIENCE)).isTrue();
         assertThat(third.namespace().ip("-6", "route", "show", "proto", "81")).isEmpty();
     }
 
@@ -295,10 +281,10 @@ class RoutedIT implements RepeatOnBusyMachine.Repeatable {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        if (!RepeatOnBusyMachine.await(SOON, condition)) {
+        if (!Cluster.await(BEFORE_HOLD_TIME, condition)) {
             throw new AssertionError("not within %s: %s%n%s%n%s%n%s"
                     .formatted(
-                            SOON,
+                            BEFORE_HOLD_TIME,
                             what,
                             bgp.ask("show protocols"),
                             bgp.ask("show route all where source = RTS_BGP"),

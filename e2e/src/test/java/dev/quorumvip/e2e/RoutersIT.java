@@ -20,14 +20,12 @@ import org.junit.jupiter.api.Test;
 
 /** Machines on two segments, as routers are: VIPs stay reachable when their addresses change and when a switch port fails. */
 @SuppressWarnings("NullAway.Init") // the field is set before each test
-@Tag("nightly")
 class RoutersIT extends ClusterFixture {
     private static final String PUBLIC = "203.0.113.5";
     private static final String FREE = "10.77.0.52";
     private static final String TAKEN = "10.77.0.53";
     private static final String GATEWAY = "fe80::1";
     private static final String PREFERS_FIRST = ",\"priorities\":{\"n1\":200},\"preemption\":{\"mode\":\"always\"}";
-    private static final Duration SOON = Duration.ofSeconds(10);
 
     /** Longer than it takes to move a VIP off a machine that is cut off. */
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(5);
@@ -37,14 +35,7 @@ class RoutersIT extends ClusterFixture {
     @Override
     void form() throws Exception {
         wan = RoutedSegment.beside(network);
-        // A lease that expires on a busy machine would lose packets.
-        cluster.found(nodes(), "--failover-profile", "conservative");
-        assertThat(cluster.awaitFounded(READY)).as("all agents are ready").isTrue();
-        awaitTrue(
-                "the feature level is the newest",
-                READY,
-                () -> nodes().stream().allMatch(node -> rest(node).hasNewestFeatureLevel()));
-        serve();
+        super.form();
     }
 
     @Override
@@ -58,9 +49,7 @@ class RoutersIT extends ClusterFixture {
         for (String vip : List.of("wan", "lan1", "lan2")) {
             rest(node(1)).request("DELETE", "/v1/vips/" + vip, "");
             awaitTrue(
-                    vip + " is gone",
-                    SOON,
-                    () -> rest(node(1)).get("/v1/vips/" + vip).status() == 404);
+                    vip + " is gone", () -> rest(node(1)).get("/v1/vips/" + vip).status() == 404);
         }
     }
 
@@ -75,11 +64,10 @@ class RoutersIT extends ClusterFixture {
         awaitAnswer(network.client(), FREE);
         awaitTrue(
                 "status shows the conflict",
-                SOON,
                 () -> shown().at("/addressConflict/address").asText().equals(TAKEN));
         setAddresses(VIP, TAKEN);
-        awaitTrue("the removed address is gone", SOON, () -> !hasAddress(first, FREE));
-        awaitTrue("another VIP can have it", SOON, () -> put("lan1", "\"address\":\"" + FREE + "/24\"") == 202);
+        awaitTrue("the removed address is gone", () -> !hasAddress(first, FREE));
+        awaitTrue("another VIP can have it", () -> put("lan1", "\"address\":\"" + FREE + "/24\"") == 202);
 
         Instant until = Instant.now();
         Thread.sleep(WireProbe.ECHO_PATIENCE);
@@ -88,11 +76,11 @@ class RoutersIT extends ClusterFixture {
         assertThat(verdict.holdings()).extracting(Verdict.Holding::mac).containsExactly(first.mac());
 
         move("default", allBut(first).getFirst());
-        Node second = awaitMovedFrom(first, SOON);
+        Node second = awaitMovedFrom(first);
         assertThat(nodes()).noneMatch(node -> hasAddress(node, TAKEN));
         network.observer().ip("address", "delete", TAKEN + "/24", "dev", Node.INTERFACE);
-        awaitTrue("the address is bound once it is free", SOON, () -> hasAddress(second, TAKEN));
-        awaitTrue("the conflict is over", SOON, () -> !shown().hasNonNull("addressConflict"));
+        awaitTrue("the address is bound once it is free", () -> hasAddress(second, TAKEN));
+        awaitTrue("the conflict is over", () -> !shown().hasNonNull("addressConflict"));
         setAddresses(VIP);
     }
 
@@ -103,10 +91,7 @@ class RoutersIT extends ClusterFixture {
 
         Instant blocked = Instant.now();
         wan.block(node(1));
-        awaitTrue(
-                "the VIP answers elsewhere",
-                SOON,
-                () -> !hasAddress(node(1), PUBLIC) && isAnswered(wan.router(), PUBLIC));
+        awaitTrue("the VIP answers elsewhere", () -> !hasAddress(node(1), PUBLIC) && isAnswered(wan.router(), PUBLIC));
         System.out.println("the VIP answered again after " + Duration.between(blocked, Instant.now()));
         Thread.sleep(Duration.ofSeconds(3)); // longer than a node that has failed a VIP is passed over
         assertThat(vip("wan").path("transitions").asLong()).as("moves").isEqualTo(moves + 1);
@@ -194,7 +179,6 @@ class RoutersIT extends ClusterFixture {
         for (String vip : List.of("lan1", "lan2")) {
             awaitTrue(
                     "an observer sees only the holder of " + vip,
-                    SOON.multipliedBy(2),
                     () -> rest(node(3))
                             .get("/v1/vips/" + vip)
                             .json()
@@ -237,7 +221,7 @@ class RoutersIT extends ClusterFixture {
     }
 
     private void awaitHeld(String vip, Node holder) {
-        awaitTrue(holder + " holds " + vip, SOON, () -> {
+        awaitTrue(holder + " holds " + vip, () -> {
             JsonNode shown = vip(vip);
             return shown.path("state").asText().equals("HELD")
                     && shown.at("/holder/name").asText().equals(holder.name());
@@ -245,7 +229,7 @@ class RoutersIT extends ClusterFixture {
     }
 
     private void awaitAnswer(NetworkNamespace client, String address) {
-        awaitTrue(address + " answers " + client.name(), SOON, () -> isAnswered(client, address));
+        awaitTrue(address + " answers " + client.name(), () -> isAnswered(client, address));
     }
 
     /** By the interface's index, because Java looks names up in the namespace of the process. */

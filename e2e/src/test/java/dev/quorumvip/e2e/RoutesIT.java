@@ -10,8 +10,6 @@ import dev.quorumvip.e2e.net.RoutedSegment;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -20,15 +18,12 @@ import org.junit.jupiter.api.Test;
 
 /** Whether clients get the answers of a VIP that is held: on its segment, behind a router, and while addresses change. */
 @SuppressWarnings("NullAway.Init") // the field is set before each test
-@Tag("nightly")
 class RoutesIT extends ClusterFixture {
     private static final String LAN = "/v1/vips/lan";
     private static final List<String> ADDRESSES = List.of("203.0.113.5", "fd00:203::5");
 
     /** The client's, off the nodes' subnet and on their segment. */
     private static final String STRANGE = "198.18.0.9";
-
-    private static final Duration SOON = Duration.ofSeconds(10);
 
     private static final String OTHERS = "198.18.7.0/24";
 
@@ -40,11 +35,7 @@ class RoutesIT extends ClusterFixture {
     @Override
     void form() throws Exception {
         lan = RoutedSegment.beside(network);
-        // Nothing here is about how long a failover takes.
-        cluster.found(nodes(), "--failover-profile", "conservative");
-        assertThat(cluster.awaitFounded(READY)).as("all agents are ready").isTrue();
-        awaitTrue("the VIP is set", READY, () -> rest(node(1)).putVip(cidr()).status() == 202);
-        awaitServed(Instant.now(), READY);
+        super.form();
     }
 
     @Override
@@ -55,7 +46,7 @@ class RoutesIT extends ClusterFixture {
     @AfterEach
     void removeVip() {
         anyRest().request("DELETE", LAN, "");
-        awaitTrue("the VIP is gone", SOON, () -> anyRest().get(LAN).status() == 404);
+        awaitTrue("the VIP is gone", () -> anyRest().get(LAN).status() == 404);
     }
 
     /** As users of keepalived have it: only the VIP connects the interface to its subnet. */
@@ -67,9 +58,9 @@ class RoutesIT extends ClusterFixture {
         awaitAnswersTo(lan.router());
         Node former = lanHolder().orElseThrow();
         move("lan", allBut(former).getFirst());
-        awaitTrue("it has moved", SOON, () -> isHeldBut(former));
+        awaitTrue("it has moved", () -> isHeldBut(former));
         awaitAnswersTo(lan.router());
-        awaitTrue("its route has left with it", SOON, () -> routesOf(former).isEmpty());
+        awaitTrue("its route has left with it", () -> routesOf(former).isEmpty());
         assertThat(former.namespace().ip("route", "show", OTHERS))
                 .as("a route that somebody else made")
                 .isNotBlank();
@@ -83,7 +74,7 @@ class RoutesIT extends ClusterFixture {
         awaitAnswersTo(lan.router());
         Node killed = lanHolder().orElseThrow();
         cluster.kill(killed);
-        awaitTrue("another node holds it", READY, () -> isHeldBut(killed));
+        awaitTrue("another node holds it", () -> isHeldBut(killed));
         awaitAnswersTo(lan.client());
         assertThat(routesOf(killed)).as("left behind").isNotEmpty();
         cluster.restart(killed);
@@ -103,11 +94,9 @@ class RoutesIT extends ClusterFixture {
         holder.namespace().ip("address", "add", own, "dev", Node.INTERFACE);
         awaitTrue(
                 "the client sees the node's own address",
-                SOON,
                 () -> sourceSeenFrom(holder).equals(holder.address()));
         awaitTrue(
                 "the node's own address is its first, which others take for the machine's",
-                SOON,
                 () -> holder.namespace()
                         .ip("-4", "-oneline", "address", "show", "dev", Node.INTERFACE)
                         .lines()
@@ -131,11 +120,8 @@ class RoutesIT extends ClusterFixture {
     private void serve(String more) {
         String definition = "{\"addresses\":[\"203.0.113.5/24\",\"fd00:203::5/64\"],\"interface\":\""
                 + RoutedSegment.INTERFACE + "\"" + more + "}";
-        awaitTrue(
-                "it is set",
-                SOON,
-                () -> anyRest().request("PUT", LAN, definition).status() == 202);
-        awaitTrue("a node holds it", SOON, () -> lanHolder().isPresent());
+        awaitTrue("it is set", () -> anyRest().request("PUT", LAN, definition).status() == 202);
+        awaitTrue("a node holds it", () -> lanHolder().isPresent());
     }
 
     private AgentRest anyRest() {
@@ -157,7 +143,7 @@ class RoutesIT extends ClusterFixture {
 
     private void awaitAnswersTo(NetworkNamespace client) {
         for (String address : ADDRESSES) {
-            awaitTrue(address + " answers " + client.name(), SOON, () -> isAnswered(client, address));
+            awaitTrue(address + " answers " + client.name(), () -> isAnswered(client, address));
         }
     }
 

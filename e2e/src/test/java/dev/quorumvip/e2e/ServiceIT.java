@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.crd.Egress;
@@ -26,15 +27,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Services of type LoadBalancer: what the cluster gives them answers on the wire. There is no kube-proxy; tests play it. */
 @SuppressWarnings("NullAway.Init") // the field is set before each test
-@Tag("long")
-@Tag("nightly")
 class ServiceIT extends KubernetesFixture {
     private static final String FIRST = "10.77.0.60";
     private static final String SECOND = "10.77.0.61";
@@ -44,12 +42,6 @@ class ServiceIT extends KubernetesFixture {
 
     private static final String OURS = "type: LoadBalancer, loadBalancerClass: quorumvip.io/vip, ports: [{port: 80}]";
     private static final String WITHOUT_CLASS = "type: LoadBalancer, ports: [{port: 80}]";
-
-    /** After the API server was away, the operator's watches come back within some eight seconds. */
-    private static final Duration GIVEN = Duration.ofSeconds(20);
-
-    /** Two failures, one each second, and the way to another node, on a machine that is busy. */
-    private static final Duration MOVED = Duration.ofSeconds(8);
 
     private WireProbe wire;
 
@@ -113,7 +105,6 @@ class ServiceIT extends KubernetesFixture {
     private void awaitIngress(String name, String address) {
         awaitTrue(
                 name + " shows " + address,
-                GIVEN,
                 () -> ingress(name).stream()
                         .map(LoadBalancerIngress::getIp)
                         .toList()
@@ -124,8 +115,8 @@ class ServiceIT extends KubernetesFixture {
         kubernetes.kubectl().run("delete", "service", service, "--timeout=30s");
     }
 
-    private Node answering(Duration limit) throws InterruptedException {
-        Optional<Answer> answer = wire.awaitAnswer(Instant.now(), limit);
+    private Node answering() throws InterruptedException {
+        Optional<Answer> answer = wire.awaitAnswer(Instant.now(), PATIENCE);
         assertThat(answer).as("an answer for " + FIRST).isPresent();
         return cluster.nodeOf(answer.orElseThrow().mac()).orElseThrow();
     }
@@ -149,13 +140,12 @@ class ServiceIT extends KubernetesFixture {
         service("shop", OURS);
         awaitIngress("shop", FIRST);
         assertThat(ingress("shop").getFirst().getIpMode()).isEqualTo("VIP");
-        Node holder = answering(GIVEN);
+        Node holder = answering();
         assertThat(hasAddress(holder, FIRST)).isTrue();
         assertThat(kubernetes.kubectl().run("get", "vip", "-l", "quorumvip.io/service-name=shop"))
                 .contains(FIRST + "/32");
         awaitTrue(
                 "an Event in the Service's namespace",
-                GIVEN,
                 () -> events("shop", "AddressAssigned").stream()
                         .anyMatch(note -> note.startsWith("assigned " + FIRST + " ")));
 
@@ -169,7 +159,7 @@ class ServiceIT extends KubernetesFixture {
     void aServiceOfAnotherTypeGivesItsAddressBack() throws Exception {
         service("shop", OURS);
         awaitIngress("shop", FIRST);
-        answering(GIVEN);
+        answering();
 
         kubernetes
                 .kubectl()
@@ -177,7 +167,6 @@ class ServiceIT extends KubernetesFixture {
 
         awaitTrue(
                 "our finalizer is gone",
-                READY,
                 () -> service("shop").getMetadata().getFinalizers().isEmpty());
         assertThat(ingress("shop")).isEmpty();
         assertSilent();
@@ -197,7 +186,7 @@ class ServiceIT extends KubernetesFixture {
                 proxies.put(node, proxy);
             }
             awaitIngress("shop", FIRST);
-            Node holder = answering(MOVED);
+            Node holder = answering();
             assertThat(holder).isNotEqualTo(node(3));
             Node other = allBut(holder, node(3)).getFirst();
             String vip = vipsOf("shop").getFirst().getMetadata().getName();
@@ -205,12 +194,9 @@ class ServiceIT extends KubernetesFixture {
 
             Objects.requireNonNull(proxies.get(holder)).answers(Manner.status(503));
 
-            awaitTrue(
-                    "the address is on the other node with endpoints",
-                    MOVED,
-                    wire.answersFromNowOn(other.mac()::equals));
+            awaitTrue("the address is on the other node with endpoints", wire.answersFromNowOn(other.mac()::equals));
             kubernetes.restart();
-            awaitReadyOn(vip, other, READY);
+            awaitReadyOn(vip, other);
             delete("shop");
         } finally {
             for (HttpApplication proxy : proxies.values()) {
@@ -255,13 +241,13 @@ class ServiceIT extends KubernetesFixture {
 
         restartOperator("--services-without-class", "true");
 
-        awaitTrue("a node has it", READY, () -> nodes().stream().anyMatch(node -> hasAddress(node, SECOND)));
+        awaitTrue("a node has it", () -> nodes().stream().anyMatch(node -> hasAddress(node, SECOND)));
         assertThat(ingress("shop")).extracting(LoadBalancerIngress::getIp).containsExactly(SECOND);
 
         restartOperator();
 
-        awaitTrue("it is taken away", READY, () -> ingress("shop").isEmpty());
-        awaitTrue("from the node too", GIVEN, () -> nodes().stream().noneMatch(node -> hasAddress(node, SECOND)));
+        awaitTrue("it is taken away", () -> ingress("shop").isEmpty());
+        awaitTrue("from the node too", () -> nodes().stream().noneMatch(node -> hasAddress(node, SECOND)));
         delete("shop");
     }
 
@@ -283,15 +269,14 @@ class ServiceIT extends KubernetesFixture {
         service("late", shared, ours + "[{port: 53, protocol: TCP}]");
         awaitTrue(
                 "a warning",
-                GIVEN,
                 () -> events("late", "AddressNotShared").stream()
                         .anyMatch(note -> note.contains("'dns-tcp' already uses port 53/TCP")));
         delete("late");
-        Node holder = answering(GIVEN);
+        Node holder = answering();
 
         delete("dns");
 
-        assertThat(answering(MOVED)).isEqualTo(holder);
+        assertThat(answering()).isEqualTo(holder);
         assertThat(ingress("dns-tcp")).extracting(LoadBalancerIngress::getIp).containsExactly(FIRST);
         delete("dns-tcp");
         assertSilent();
@@ -312,16 +297,13 @@ class ServiceIT extends KubernetesFixture {
                 "externalTrafficPolicy: Local, " + ours + "[{port: 53, protocol: UDP}]",
                 ours + "[{port: 53, protocol: TCP}]")) {
             changeSpec("dns", change);
-            awaitTrue(
-                    "the changed Service is pending",
-                    GIVEN,
-                    () -> ingress("dns").isEmpty());
+            awaitTrue("the changed Service is pending", () -> ingress("dns").isEmpty());
             assertThat(ingress("dns-tcp"))
                     .extracting(LoadBalancerIngress::getIp)
                     .containsExactly(FIRST);
             assertThat(sharedVip().getSpec().ports()).containsExactly("53/TCP");
             assertThat(sharedVip().getSpec().healthChecks()).isEmpty();
-            answering(MOVED);
+            answering();
             changeSpec("dns", ours + "[{port: 53, protocol: UDP}]");
             awaitIngress("dns", FIRST);
         }
@@ -348,7 +330,6 @@ class ServiceIT extends KubernetesFixture {
     private void awaitRecorded(String name, String address) {
         awaitTrue(
                 name + " records " + address,
-                GIVEN,
                 () -> address.equals(
                         service(name).getMetadata().getAnnotations().get("quorumvip.io/assigned-addresses")));
     }
@@ -365,7 +346,7 @@ class ServiceIT extends KubernetesFixture {
             proxy.answers(Manner.status(200));
             awaitIngress("dns", FIRST);
             awaitIngress("dns-tcp", FIRST);
-            assertThat(answering(MOVED)).isEqualTo(node(2));
+            assertThat(answering()).isEqualTo(node(2));
         }
         delete("dns-tcp");
         delete("dns");
@@ -468,7 +449,6 @@ class ServiceIT extends KubernetesFixture {
                 List.of("example", vipsOf("far").getFirst().getMetadata().getName())) {
             awaitTrue(
                     "a warning for " + vip,
-                    GIVEN,
                     () -> events(vip, "OutsideSubnet").stream().anyMatch(note -> note.contains("interfaceBySubnet")));
         }
         assertThat(events(NAME, "OutsideSubnet")).isEmpty();
@@ -480,10 +460,7 @@ class ServiceIT extends KubernetesFixture {
     void aServiceThatNobodyServesGetsOneHint() {
         service("classless", WITHOUT_CLASS);
 
-        awaitTrue(
-                "a hint",
-                READY,
-                () -> !events("classless", "NoLoadBalancerClass").isEmpty());
+        awaitTrue("a hint", () -> !events("classless", "NoLoadBalancerClass").isEmpty());
 
         assertThat(events("classless", "NoLoadBalancerClass"))
                 .singleElement()
@@ -502,7 +479,7 @@ class ServiceIT extends KubernetesFixture {
         service("shop", OURS);
 
         awaitIngress("shop", FIRST);
-        awaitTrue("the address is on " + only, GIVEN, wire.answersFromNowOn(only.mac()::equals));
+        awaitTrue("the address is on " + only, wire.answersFromNowOn(only.mac()::equals));
         delete("shop");
         allBut(only).forEach(node -> kubernetes.kubectl().run("label", "node", node.name(), label + "-"));
     }
@@ -524,10 +501,7 @@ class ServiceIT extends KubernetesFixture {
                 ---
                 {apiVersion: v1, kind: Service, metadata: {name: late, labels: {pool: contested}}, spec: {%s}}
                 """.formatted(taken, OURS));
-        awaitTrue(
-                "a warning",
-                GIVEN,
-                () -> events("late", "AddressConflict").stream().anyMatch(note -> note.contains(taken)));
+        awaitTrue("a warning", () -> events("late", "AddressConflict").stream().anyMatch(note -> note.contains(taken)));
         // By now it may show the next one.
         assertThat(ingress("late")).extracting(LoadBalancerIngress::getIp).doesNotContain(taken);
 
@@ -554,17 +528,15 @@ class ServiceIT extends KubernetesFixture {
                 """);
         awaitTrue(
                 "the VirtualIP names the Pods",
-                GIVEN,
                 () -> egress("shop").from().equals(List.of("10.244.1.7", "10.244.2.3")));
         assertThat(egress("shop").except())
                 .containsAll(nodes().stream().map(ControlPlane::podNetwork).toList());
         awaitTrue(
                 "the agents know them",
-                GIVEN,
                 () -> rest(node(1)).get("/v1/vips").body().contains("10.244.2.3"));
 
         kubernetes.kubectl().run("delete", "endpointslice", "shop-1");
-        awaitTrue("it names none", GIVEN, () -> egress("shop").from().isEmpty());
+        awaitTrue("it names none", () -> egress("shop").from().isEmpty());
         delete("shop");
     }
 
@@ -582,12 +554,10 @@ class ServiceIT extends KubernetesFixture {
         service("late", OURS);
         awaitTrue(
                 "an Event",
-                GIVEN,
                 () -> events("late", "NoAddressLeft").stream()
                         .anyMatch(note -> note.equals("no IPv4 address is left in the VirtualIPPool 'lan'")));
         awaitTrue(
                 "the pool says so",
-                GIVEN,
                 () -> Optional.ofNullable(kubernetes
                                 .client()
                                 .resources(VirtualIPPool.class)
@@ -602,7 +572,7 @@ class ServiceIT extends KubernetesFixture {
         delete("shop");
 
         awaitIngress("late", FIRST);
-        answering(GIVEN);
+        answering();
         delete("late");
         delete("db");
     }

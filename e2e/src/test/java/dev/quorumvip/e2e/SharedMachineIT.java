@@ -1,26 +1,24 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.AgentProcess;
+import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Other programs and other clusters' agents on the machine: an agent restores what is its own, and touches nothing else. */
-@Tag("nightly")
 class SharedMachineIT extends ClusterFixture {
     private static final String TABLE = "quorumvip_8800";
-    private static final Duration SOON = Duration.ofSeconds(30);
 
     /** In a subnet that the machine has no address of, so that it brings a route. */
     private static final String ROUTED = "10.78.0.50";
@@ -48,12 +46,11 @@ class SharedMachineIT extends ClusterFixture {
                 """.formatted(ROUTED);
         awaitTrue(
                 "the cluster accepts the definition",
-                READY,
                 () -> rest(node(1))
                                 .request("PUT", "/v1/vips/routed", definition)
                                 .status()
                         == 202);
-        awaitTrue("everything is installed", SOON, () -> {
+        awaitTrue("everything is installed", () -> {
             String all = installed();
             return all.contains("snat to") && all.contains("443") && all.contains("suppress_prefixlength");
         });
@@ -84,12 +81,12 @@ class SharedMachineIT extends ClusterFixture {
                 "nft delete table ip6 " + TABLE,
                 "nft delete table ip6 " + TABLE + "_ports",
                 "ip address delete " + ROUTED + "/32 dev " + Node.INTERFACE);
-        awaitServed(Instant.now(), SOON);
+        awaitServed(Instant.now());
     }
 
     private void removeAndAwait(String whole, String... commands) {
         List.of(commands).forEach(this::run);
-        RepeatOnBusyMachine.await(SOON, () -> installed().equals(whole));
+        Cluster.await(PATIENCE, () -> installed().equals(whole));
         assertThat(installed()).as("after %s", List.of(commands)).isEqualTo(whole);
     }
 
@@ -109,18 +106,18 @@ class SharedMachineIT extends ClusterFixture {
         AgentProcess other =
                 AgentProcess.start(node, options, "", cluster.directory().resolve("other.log"));
         try {
-            awaitTrue("the other agent is ready", READY, () -> other.output().contains("the lease is valid"));
+            awaitTrue("the other agent is ready", () -> other.output().contains("the lease is valid"));
             assertThat(cluster.cli(node, "vip", "set", "other", OTHER_VIP + "/24", "--http", OTHER_HTTP))
                     .matches(Command.Outcome::succeeded);
-            awaitTrue("it holds its VIP", SOON, () -> hasAddress(node, OTHER_VIP));
+            awaitTrue("it holds its VIP", () -> hasAddress(node, OTHER_VIP));
             assertThat(nft(node, "list", "set", "ip", TABLE, "guarded").output())
                     .contains(VIP)
                     .doesNotContain(OTHER_VIP);
             assertThat(cluster.cli(node, "vip", "delete", "other", "--http", OTHER_HTTP))
                     .matches(Command.Outcome::succeeded);
-            awaitTrue("its VIP is gone", SOON, () -> !hasAddress(node, OTHER_VIP));
+            awaitTrue("its VIP is gone", () -> !hasAddress(node, OTHER_VIP));
             other.terminate();
-            assertThat(other.awaitEnd(SOON)).hasValue(0);
+            assertThat(other.awaitEnd(PATIENCE)).hasValue(0);
         } finally {
             other.kill();
             monitor.destroy();

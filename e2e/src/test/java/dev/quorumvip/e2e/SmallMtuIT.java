@@ -4,19 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.bench.scale.Fleet;
 import dev.quorumvip.e2e.net.Node;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The nodes have an MTU of 1,500. The switch drops what is larger than 1,280 bytes, and sends no ICMP error. */
-@Tag("nightly")
 class SmallMtuIT extends ClusterFixture {
     /** The log entry that moves a third of these is larger than a packet. */
     private static final int VIPS = 60;
-
-    private static final Duration MOVED = Duration.ofSeconds(20);
 
     @Override
     void startAgents() {
@@ -31,17 +26,17 @@ class SmallMtuIT extends ClusterFixture {
     @Test
     void manyVipsFailOverAndTheNodeCatchesUpAfterwards() throws Exception {
         new Fleet(cluster, VIPS).define();
-        awaitTrue("each VIP has a holder", READY, () -> haveAll(nodes()));
+        awaitTrue("each VIP has a holder", () -> haveAll(nodes()));
         Node holder = holder();
 
         cluster.agent(holder).kill();
 
-        Node successor = awaitMovedFrom(holder, MOVED);
-        awaitTrue("the other nodes hold all VIPs", MOVED, () -> haveAll(allBut(holder)));
+        Node successor = awaitMovedFrom(holder);
+        awaitTrue("the other nodes hold all VIPs", () -> haveAll(allBut(holder)));
         cluster.start(holder);
         awaitAllReady();
         move("default", holder);
-        assertThat(awaitMovedFrom(successor, MOVED)).isEqualTo(holder);
+        assertThat(awaitMovedFrom(successor)).isEqualTo(holder);
     }
 
     private static boolean haveAll(List<Node> nodes) {

@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.AgentProcess;
@@ -14,7 +15,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starting an agent: wrongly, with leftovers, without root, name server or temporary directory, and with a log that nobody reads. */
-@Tag("nightly")
 class StartIT extends ClusterFixture {
     /** One node serves alone; the second is for agents that are started by the tests. */
     @Override
@@ -38,7 +37,7 @@ class StartIT extends ClusterFixture {
         cluster.start(node(1), cluster.optionsAlone(node(1)));
         awaitReady(List.of(node(1)));
         assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
-        awaitServed(Instant.now(), SERVED_AGAIN);
+        awaitServed(Instant.now());
     }
 
     @Override
@@ -70,7 +69,7 @@ class StartIT extends ClusterFixture {
                 cluster.optionsAlone(node(1)).storedIn(other),
                 "",
                 cluster.directory().resolve("second.log"));
-        OptionalInt exit = second.awaitEnd(READY);
+        OptionalInt exit = second.awaitEnd(PATIENCE);
         second.kill();
         assertThat(exit).isPresent();
         assertThat(exit.orElseThrow()).isNotZero();
@@ -82,15 +81,15 @@ class StartIT extends ClusterFixture {
     void addressLeftByAnEarlierLifeIsTakenOff() {
         Node node = node(1);
         assertThat(rest(node).putVip("10.77.0.70/24").status()).isEqualTo(202);
-        awaitTrue("the other address is bound", SERVED_AGAIN, () -> shows(node, "10.77.0.70"));
+        awaitTrue("the other address is bound", () -> shows(node, "10.77.0.70"));
         cluster.agent(node)
                 .pause(); // so that it cannot tidy up, and the address is on the interface when the next life starts
         cluster.agent(node).kill();
         cluster.start(node);
         awaitReady(List.of(node));
         assertThat(rest(node).putVip(CIDR).status()).isEqualTo(202);
-        awaitServed(Instant.now(), SERVED_AGAIN);
-        awaitTrue("the former address is gone", SERVED_AGAIN, () -> !shows(node, "10.77.0.70"));
+        awaitServed(Instant.now());
+        awaitTrue("the former address is gone", () -> !shows(node, "10.77.0.70"));
     }
 
     /** As the systemd unit has it: another user, and no more than two capabilities. */
@@ -114,7 +113,7 @@ class StartIT extends ClusterFixture {
                     .containsPattern("Uid:\\s+65534\\s+65534\\s+65534\\s+65534")
                     .containsPattern("CapEff:\\s+0000000000003000");
             assertThat(rest(node(2)).putVip("10.77.0.80/24").status()).isEqualTo(202);
-            awaitTrue("the address is bound", Duration.ofSeconds(5), () -> shows(node(2), "10.77.0.80"));
+            awaitTrue("the address is bound", () -> shows(node(2), "10.77.0.80"));
         } finally {
             agent.kill();
             installed.close();
@@ -137,16 +136,16 @@ class StartIT extends ClusterFixture {
         try {
             awaitReady(List.of(node(2)));
             List<String> fill = List.of("dd", "if=/dev/zero", "of=" + pipe, "oflag=nonblock", "bs=1", "count=9M");
-            assertThat(Command.attempt(fill, READY).succeeded())
+            assertThat(Command.attempt(fill, PATIENCE).succeeded())
                     .as("the pipe takes more")
                     .isFalse();
 
             for (String address : List.of("10.77.0.81", "10.77.0.82")) {
                 assertThat(rest(node(2)).putVip(address + "/24").status()).isEqualTo(202);
-                awaitTrue(address + " is bound", SERVED_AGAIN, () -> shows(node(2), address));
+                awaitTrue(address + " is bound", () -> shows(node(2), address));
             }
             agent.terminate();
-            assertThat(agent.awaitEnd(Duration.ofSeconds(20))).hasValue(0);
+            assertThat(agent.awaitEnd(PATIENCE)).hasValue(0);
             assertThat(shows(node(2), "10.77.0.82")).isFalse();
         } finally {
             agent.kill();

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,7 @@ class StorageIT extends DiskFixture {
     private Path backup;
 
     /** A node that holds nothing is stopped. */
-    @Override
+    @BeforeEach
     void prepare() {
         victim = allBut(holder()).getFirst();
         backup = cluster.directory().resolve("backup");
@@ -48,7 +49,6 @@ class StorageIT extends DiskFixture {
         awaitAllReady();
         awaitTrue(
                 "every node knows the VIP",
-                READY,
                 () -> nodes().stream().allMatch(node -> rest(node).vip().equals(CIDR)));
     }
 
@@ -111,7 +111,6 @@ class StorageIT extends DiskFixture {
         // refused.
         awaitTrue(
                 "the agent is ready again, or ended",
-                READY,
                 () -> !agent.isAlive() || rest(victim).ready());
         if (agent.isAlive()) {
             // It has opened a session, and the cluster refuses data that is older than that.

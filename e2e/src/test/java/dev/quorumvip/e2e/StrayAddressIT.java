@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,7 +11,6 @@ import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.Answer;
 import dev.quorumvip.e2e.probe.Verdict;
 import dev.quorumvip.e2e.probe.WireProbe;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * A VIP's address is on a member, and no agent put it there: somebody typed it in, or keepalived left it. Three voters,
@@ -33,17 +32,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @Tag("thorough")
 @TestInstance(Lifecycle.PER_CLASS)
-@ExtendWith(RepeatOnBusyMachine.class)
 @SuppressWarnings("NullAway.Init") // the fields are set before the tests
-@Tag("nightly")
-class StrayAddressIT implements RepeatOnBusyMachine.Repeatable {
+class StrayAddressIT {
     private static final String LEFT = "10.77.0.70";
-    private static final Path RESULTS = Path.of("target", "e2e").toAbsolutePath();
-    private static final Duration READY = Duration.ofSeconds(90);
-    private static final Duration SOON = Duration.ofSeconds(15);
-
-    /** A leader that has just begun may not have heard of the end, and believes in it after 35 s. */
-    private static final Duration OVER = Duration.ofSeconds(60);
 
     /** Two attempts are made in that time, and an address lifetime ends. */
     private static final Duration LONG_ENOUGH = Duration.ofSeconds(2);
@@ -56,26 +47,19 @@ class StrayAddressIT implements RepeatOnBusyMachine.Repeatable {
     @BeforeAll
     void form() throws Exception {
         network = TestNetwork.create(4);
-        cluster = Cluster.on(network, RESULTS.resolve(getClass().getSimpleName()));
+        cluster = Cluster.withLongLease(network, getClass().getSimpleName());
         List<Node> voters = network.nodes().subList(0, 3);
         spare = node(4);
         cluster.found(voters);
         type(spare, LEFT + "/24"); // before its agent starts
         cluster.start(spare, cluster.optionsAlone(spare).joining(voters));
-        assertThat(cluster.awaitReady(network.nodes(), READY)).isTrue();
-        assertThat(cluster.awaitVoters(3, node(1), READY)).isTrue();
+        assertThat(cluster.awaitReady(network.nodes(), PATIENCE)).isTrue();
+        assertThat(cluster.awaitVoters(3, node(1), PATIENCE)).isTrue();
     }
 
     @AfterAll
     void remove() {
         cluster.close();
-    }
-
-    @Override
-    public void beginAgain() throws Exception {
-        neverTwo();
-        remove();
-        form();
     }
 
     private WireProbe watch(String address) throws Exception {
@@ -111,9 +95,8 @@ class StrayAddressIT implements RepeatOnBusyMachine.Repeatable {
         Instant free = Instant.now();
         awaitTrue(
                 "a member has it by assignment",
-                OVER,
                 () -> !probe.recording(free, Instant.now()).answers().isEmpty());
-        awaitTrue("the conflict is over", OVER, () -> conflict("left").isNull());
+        awaitTrue("the conflict is over", () -> conflict("left").isNull());
     }
 
     @Test
@@ -124,7 +107,7 @@ class StrayAddressIT implements RepeatOnBusyMachine.Repeatable {
         type(other, "10.77.0.71/24");
         awaitNamed("typed", other);
         run(other, conflict("typed").path("remedy").asText());
-        awaitTrue("the conflict is over", OVER, () -> conflict("typed").isNull());
+        awaitTrue("the conflict is over", () -> conflict("typed").isNull());
     }
 
     @Test
@@ -142,12 +125,12 @@ class StrayAddressIT implements RepeatOnBusyMachine.Repeatable {
         move("beside", node(1));
         type(node(1), vip + "/24");
         cluster.terminate(node(1));
-        assertThat(cluster.awaitEnd(node(1), READY)).hasValue(0);
+        assertThat(cluster.awaitEnd(node(1), PATIENCE)).hasValue(0);
         Thread.sleep(LONG_ENOUGH);
         assertThat(probe.answering(LONG_ENOUGH)).isPresent();
         neverTwo();
         cluster.restart(node(1));
-        assertThat(cluster.awaitReady(network.nodes(), READY)).isTrue();
+        assertThat(cluster.awaitReady(network.nodes(), PATIENCE)).isTrue();
     }
 
     /** As direct server return has it on every machine behind the VIP. */
@@ -172,7 +155,7 @@ class StrayAddressIT implements RepeatOnBusyMachine.Repeatable {
 
     private static void run(Node node, String command) {
         assertThat(node.namespace()
-                        .attempt(List.of(command.strip().split(" ")), Duration.ofSeconds(5))
+                        .attempt(List.of(command.strip().split(" ")), PATIENCE)
                         .succeeded())
                 .as("'%s' on %s", command, node)
                 .isTrue();
@@ -192,7 +175,7 @@ class StrayAddressIT implements RepeatOnBusyMachine.Repeatable {
     }
 
     private Node awaitHeld(String name) {
-        awaitTrue("somebody holds " + name, READY, () -> holder(name).isPresent());
+        awaitTrue("somebody holds " + name, () -> holder(name).isPresent());
         return holder(name).orElseThrow();
     }
 
@@ -208,23 +191,18 @@ class StrayAddressIT implements RepeatOnBusyMachine.Repeatable {
         HttpReply reply =
                 cluster.rest(node(2)).request("POST", "/v1/vips/" + name + "/move", "{\"to\":\"" + to.name() + "\"}");
         assertThat(reply.status()).as(reply.body()).isEqualTo(202);
-        awaitTrue(
-                to + " holds " + name,
-                READY,
-                () -> holder(name).filter(to::equals).isPresent());
+        awaitTrue(to + " holds " + name, () -> holder(name).filter(to::equals).isPresent());
     }
 
     private void awaitNamed(String name, Node where) {
-        awaitTrue("status says that " + name + " is on " + where, SOON, () -> {
+        awaitTrue("status says that " + name + " is on " + where, () -> {
             JsonNode conflict = conflict(name);
             return conflict.path("member").asText().equals(where.name())
                     && conflict.path("interface").asText().equals(Node.INTERFACE);
         });
     }
 
-    private void awaitTrue(String what, Duration limit, BooleanSupplier condition) {
-        if (!Cluster.await(limit, condition)) {
-            throw new AssertionError("not within %s: %s%n%s".formatted(limit, what, cluster.condition()));
-        }
+    private void awaitTrue(String what, BooleanSupplier condition) {
+        cluster.awaitTrue(what, condition);
     }
 }

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,12 +15,10 @@ import org.junit.jupiter.api.Test;
 
 /** Two machines serve a VIP, and something goes wrong while the third one joins them. */
 class ThirdMachineIT extends ClusterFixture {
-    /** An election, two changes of voters and the end of a session, with leases of two seconds. */
-    private static final Duration RECOVERED = Duration.ofSeconds(30);
 
-    /** The long leases keep the cluster at two voters for long enough. */
+    /** The long lease keeps the cluster at two voters for long enough. */
     private AgentOptions options(Node node) {
-        AgentOptions alone = cluster.optionsAlone(node).with("--failover-profile", "conservative");
+        AgentOptions alone = cluster.optionsAlone(node);
         return node.equals(node(1)) ? alone : alone.joining(List.of(node(1)));
     }
 
@@ -31,7 +28,7 @@ class ThirdMachineIT extends ClusterFixture {
         cluster.start(node(2), options(node(2)));
         awaitReady(allBut(node(3)));
         assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
-        awaitServed(Instant.now(), READY);
+        awaitServed(Instant.now());
     }
 
     @Override
@@ -42,12 +39,12 @@ class ThirdMachineIT extends ClusterFixture {
     @Test
     void theFounderIsLostWhileTwoVote() {
         move("default", node(1));
-        awaitTrue("the founder answers", READY, probe.answersFromNowOn(node(1).mac()::equals));
+        awaitTrue("the founder answers", probe.answersFromNowOn(node(1).mac()::equals));
         cluster.start(node(3), options(node(3)));
-        awaitTrue("two vote", READY, () -> rest(node(1)).voters().size() >= 2);
+        awaitTrue("two vote", () -> rest(node(1)).voters().size() >= 2);
         network.sever(node(1));
 
-        awaitMovedFrom(node(1), RECOVERED);
+        awaitMovedFrom(node(1));
         awaitReady(allBut(node(1)));
     }
 
@@ -75,7 +72,6 @@ class ThirdMachineIT extends ClusterFixture {
         awaitBlocked(Set.of());
         awaitTrue(
                 "three vote without a restart",
-                READY,
                 () -> rest(node(1)).status().at("/failureTolerance/failures").asInt() == 1);
 
         // A voter's own firewall, on the way out. The next test of an open port is due within 15 s.
@@ -89,7 +85,6 @@ class ThirdMachineIT extends ClusterFixture {
     private void awaitBlocked(Set<String> expected) {
         awaitTrue(
                 "blocked are " + expected,
-                RECOVERED,
                 () -> allBut(node(2)).stream().allMatch(node -> {
                     JsonNode ports = rest(node).status().path("blockedPorts");
                     return ports.isArray()

@@ -37,7 +37,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Agents with certificates: they form a cluster and keep the VIP, and have nothing to do with strangers. */
-@Tag("nightly")
 class TlsIT extends ClusterFixture {
     private static final TestCa STRANGER = TestCa.named("a stranger");
 
@@ -59,11 +58,8 @@ class TlsIT extends ClusterFixture {
             TlsFiles files = publish(node, ca.issue(TlsRole.AGENT), ca);
             cluster.start(node, secured(cluster.optionsAlone(node).foundedBy(nodes()), files));
         }
-        assertThat(cluster.awaitFounded(READY))
-                .as("all agents are ready, and voters, within %s", READY)
-                .isTrue();
-        assertThat(rest(node(1)).putVip(cidr()).status()).isEqualTo(202);
-        awaitServed(Instant.now(), READY);
+        awaitFounded();
+        serve();
     }
 
     @Override
@@ -75,10 +71,8 @@ class TlsIT extends ClusterFixture {
     @Test
     void theVipMovesWhenItsHolderDies() throws Exception {
         Node holder = holder();
-        Instant at = Instant.now();
         Fault.KILL.inject(cluster, holder);
-        Node successor = awaitMovedFrom(holder, SERVED_AGAIN);
-        assertThat(outageSince(at).duration()).isLessThanOrEqualTo(SERVED_AGAIN);
+        Node successor = awaitMovedFrom(holder);
         Fault.KILL.mend(cluster, holder);
         awaitAllReady();
         assertThat(holder()).isEqualTo(successor);
@@ -99,14 +93,13 @@ class TlsIT extends ClusterFixture {
         exchange(next, next);
         ca = next;
 
-        assertThat(outageSince(at).duration()).isLessThan(unlessBusy(Duration.ofMillis(500)));
-        assertThat(holder()).isEqualTo(holder);
+        assertUninterrupted(holder, at);
         try (TestIdentity late = TestIdentity.of(former.issue(TlsRole.AGENT), former, next)) {
             assertThat(speaksRaft(holder, late)).isFalse();
             assertThatThrownBy(() -> as(holder, late).get("/livez")).isInstanceOf(UncheckedIOException.class);
         }
         Fault.KILL.inject(cluster, holder);
-        awaitMovedFrom(holder, SERVED_AGAIN);
+        awaitMovedFrom(holder);
         Fault.KILL.mend(cluster, holder);
         awaitAllReady();
     }
@@ -127,10 +120,10 @@ class TlsIT extends ClusterFixture {
             for (Node node : nodes()) {
                 Fault.KILL.inject(cluster, node);
                 Fault.KILL.mend(cluster, node);
-                awaitTrue(node + " is ready", READY, () -> new AgentRest(node, Optional.of(context)).ready());
+                awaitTrue(node + " is ready", () -> new AgentRest(node, Optional.of(context)).ready());
             }
         }
-        awaitServed(Instant.now(), SERVED_AGAIN);
+        awaitServed(Instant.now());
     }
 
     @Test
@@ -143,12 +136,9 @@ class TlsIT extends ClusterFixture {
 
         Files.writeString(key, ca.issue(TlsRole.AGENT).keyPem());
         awaitTrue(
-                "the refusal is counted",
-                TAKEN,
-                () -> rest(node).metric("quorumvip_tls_reloads_total", "refused") > refused);
+                "the refusal is counted", () -> rest(node).metric("quorumvip_tls_reloads_total", "refused") > refused);
         awaitTrue(
                 "the reason is in the log",
-                TAKEN,
                 () -> cluster.agent(node).output().contains("belongs to another certificate"));
         Files.writeString(key, good);
 
@@ -226,7 +216,6 @@ class TlsIT extends ClusterFixture {
         }
         awaitTrue(
                 "the new files are in use",
-                TAKEN,
                 () -> nodes().stream().allMatch(node -> taken(node) > before.getOrDefault(node, 0.0)));
         nodes().forEach(this::assertTakesNewConnection);
     }

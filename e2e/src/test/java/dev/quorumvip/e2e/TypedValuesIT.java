@@ -11,13 +11,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Definitions as people write them, through the command line to real agents. */
-class TypedValuesIT extends ClusterFixture {
+class TypedValuesIT extends SharedClusterFixture {
     private static final Duration HELD = Duration.ofSeconds(30);
-
-    @Override
-    boolean shares() {
-        return true;
-    }
 
     @Test
     void appliesDocumentsFromStandardInput() {
@@ -33,7 +28,7 @@ class TypedValuesIT extends ClusterFixture {
                 ---
                 """;
         assertThat(apply(documents)).contains("near created");
-        awaitTrue("n2 has the manifest's address", HELD, () -> hasAddress(node(2), "10.77.0.52"));
+        awaitTrue("n2 has the manifest's address", () -> hasAddress(node(2), "10.77.0.52"));
         JsonNode near = spec("near");
         assertThat(List.of("/addresses/0", "/priorities/n1", "/ports/0", "/lockDelay"))
                 .map(field -> near.at(field).asText())
@@ -53,7 +48,7 @@ class TypedValuesIT extends ClusterFixture {
                 ", ", addresses.stream().map(address -> '"' + address + '"').toList());
         for (int number : List.of(3, 2)) {
             apply("vips: {many: {addresses: [%s], nodes: [n%d]}}".formatted(list, number));
-            awaitTrue("n" + number + " has them all", HELD, () -> {
+            awaitTrue("n" + number + " has them all", () -> {
                 String bound = node(number).namespace().ip("-6", "-oneline", "address");
                 return addresses.stream().allMatch(address -> bound.contains(address + "/"));
             });
@@ -62,7 +57,6 @@ class TypedValuesIT extends ClusterFixture {
     }
 
     private String apply(String text) {
-        awaitTrue("the feature level has risen", READY, () -> rest(node(1)).hasNewestFeatureLevel());
         Command.Outcome outcome = node(1).namespace()
                 .attempt(
                         List.of(

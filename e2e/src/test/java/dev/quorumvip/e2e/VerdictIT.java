@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -17,7 +18,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** {@code status}, the page and {@code doctor} show the same findings, whichever machine has the trouble. */
 class VerdictIT extends ClusterFixture {
-    private static final Duration SHOWN = Duration.ofSeconds(40);
     private static final int WEB_PORT = 8080;
     private static final int DB_PORT = 8081;
     private static final String TAKEN = "10.77.0.66";
@@ -85,11 +84,9 @@ class VerdictIT extends ClusterFixture {
         put("frozen", 62, "");
         awaitTrue(
                 "all is well",
-                READY,
                 () -> rest(asked).status().at("/verdict/severity").asText().equals("OK"));
         awaitTrue(
                 "status --check succeeds",
-                READY,
                 () -> cluster.cli(asked, "status", "--check").succeeded());
 
         makeTroubles();
@@ -111,10 +108,7 @@ class VerdictIT extends ClusterFixture {
             assertThat(move.output()).contains("node n3 cannot hold virtual IP db now: the node fails a health check");
 
             node(3).namespace().sysctl(SYSCTL + "=0");
-            awaitTrue(
-                    "a finding ends with its cause",
-                    READY,
-                    () -> !findings(asked).contains(SYSCTL));
+            awaitTrue("a finding ends with its cause", () -> !findings(asked).contains(SYSCTL));
 
             allBut(asked).forEach(node -> cluster.agent(node).kill());
             List<String> noQuorum = List.of(
@@ -123,7 +117,7 @@ class VerdictIT extends ClusterFixture {
             awaitFindings(asked, noQuorum);
             assertShownEverywhere(asked, browser, noQuorum);
             assertThat(browser.run("return document.body.innerText").asText()).doesNotContain("leads", "0 of 3");
-            awaitTrue("no leader is named", READY, () -> leaderSeenBy(asked).isEmpty());
+            awaitTrue("no leader is named", () -> leaderSeenBy(asked).isEmpty());
         }
     }
 
@@ -146,11 +140,11 @@ class VerdictIT extends ClusterFixture {
         network.client().ip("address", "add", TAKEN + "/24", "dev", Node.INTERFACE);
         put("taken", 66, "");
         put("frozen", 62, ", 'paused': true");
-        awaitTrue("web is on n1", READY, () -> hasAddress(node(1), "10.77.0.63"));
+        awaitTrue("web is on n1", () -> hasAddress(node(1), "10.77.0.63"));
         web.close();
     }
 
-    /** On a busy machine a lease may lapse for a moment, so each is asked until it agrees. */
+    /** Findings reach the nodes one after the other, so each is asked until it agrees. */
     private void assertShownEverywhere(Node node, Browser browser, List<String> texts) throws Exception {
         awaitOutput(node, texts, 0, "status");
         awaitOutput(node, texts, 2, "status", "--check");
@@ -163,7 +157,7 @@ class VerdictIT extends ClusterFixture {
     }
 
     private void awaitOutput(Node node, List<String> texts, int exitCode, String... command) {
-        awaitTrue(List.of(command) + " exits with " + exitCode + " and prints " + texts, SHOWN, () -> {
+        awaitTrue(List.of(command) + " exits with " + exitCode + " and prints " + texts, () -> {
             Outcome outcome = cluster.cli(node, command);
             System.out.println(outcome.output());
             return outcome.exitCode() == exitCode && texts.stream().allMatch(outcome.output()::contains);
@@ -171,7 +165,7 @@ class VerdictIT extends ClusterFixture {
     }
 
     private void awaitFindings(Node node, List<String> texts) {
-        if (!Cluster.await(SHOWN, () -> texts.stream().allMatch(findings(node)::contains))) {
+        if (!Cluster.await(PATIENCE, () -> texts.stream().allMatch(findings(node)::contains))) {
             assertThat(findings(node)).contains(texts);
         }
     }
@@ -189,11 +183,6 @@ class VerdictIT extends ClusterFixture {
     }
 
     private void put(String name, String definition) {
-        // Some fields are refused until the new cluster has reached its feature level.
-        awaitTrue(
-                "feature level 3",
-                READY,
-                () -> rest(node(1)).status().at("/featureLevel/level").asInt() >= 3);
         HttpReply reply = rest(node(1)).request("PUT", "/v1/vips/" + name, definition.replace('\'', '"'));
         assertThat(reply.status()).as(reply.body()).isEqualTo(202);
     }

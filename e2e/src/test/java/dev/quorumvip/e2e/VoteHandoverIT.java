@@ -8,20 +8,18 @@ import dev.quorumvip.e2e.net.Node;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Machines are stopped until one is left. Drained ones hand over their votes first, and the last machine serves. Others keep them. */
-@Tag("nightly")
 class VoteHandoverIT extends ClusterFixture {
     /** After this time systemd kills an agent. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(15);
 
-    @Override
+    @BeforeEach
     void prepare() {
         awaitTrue(
                 "three vote, and know each other's release",
-                READY,
                 () -> haveSettled(3)
                         && nodes().stream().allMatch(node -> rest(node).hasNewestFeatureLevel()));
     }
@@ -34,7 +32,7 @@ class VoteHandoverIT extends ClusterFixture {
         allBut(node(3)).forEach(cluster::restart);
 
         awaitReady(allBut(node(3)));
-        assertThat(awaitServed(Instant.now(), READY)).isNotEqualTo(node(3));
+        assertThat(awaitServed(Instant.now())).isNotEqualTo(node(3));
         assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
         assertThat(rest(node(1)).status().path("voterSetVersion").asLong()).isEqualTo(version);
     }
@@ -55,13 +53,13 @@ class VoteHandoverIT extends ClusterFixture {
                 .forEach(node -> assertThat(cluster.cli(last, "node", "undrain", node.name())
                                 .succeeded())
                         .isTrue());
-        awaitTrue("one failure is survived again", READY, () -> survived(last) == 1 && rests(last));
+        awaitTrue("one failure is survived again", () -> survived(last) == 1 && rests(last));
         assertThat(cluster.cli(last, "status").output()).contains("survives 1 failure");
 
         Node other = allBut(last).getFirst();
         long version = rest(other).status().path("voterSetVersion").asLong();
         stop(List.of(last));
-        awaitTrue("no failure is survived", READY, () -> survived(other) == 0);
+        awaitTrue("no failure is survived", () -> survived(other) == 0);
         assertThat(rest(other).status().path("voterSetVersion").asLong()).isEqualTo(version);
     }
 
@@ -71,7 +69,6 @@ class VoteHandoverIT extends ClusterFixture {
                 .isEqualTo(202);
         awaitTrue(
                 "two members",
-                READY,
                 () -> rest(node(1)).members().count() == 2
                         && rest(node(1)).voters().size() == 1);
         cluster.kill(node(3));
@@ -89,7 +86,7 @@ class VoteHandoverIT extends ClusterFixture {
                         .request("POST", "/v1/members/" + first + "/undrain", "")
                         .status())
                 .isEqualTo(202);
-        awaitTrue("the metric says 0", READY, () -> rest(second).metric("quorumvip_failure_tolerance", "") == 0);
+        awaitTrue("the metric says 0", () -> rest(second).metric("quorumvip_failure_tolerance", "") == 0);
         assertThat(cluster.cli(second, "status").output())
                 .contains("survives 0 failures", second + " is the only voter; add a third machine");
 
@@ -104,7 +101,7 @@ class VoteHandoverIT extends ClusterFixture {
 
     /** It serves for longer than a lease, and the log takes entries. */
     private void assertServesAlone(Node node) {
-        assertThat(awaitServed(Instant.now().plusSeconds(1), STOP_TIMEOUT)).isEqualTo(node);
+        assertThat(awaitServed(Instant.now().plusSeconds(1))).isEqualTo(node);
         assertThat(rest(node).putVip(CIDR).status()).isEqualTo(202);
         assertThat(rest(node).voters()).containsExactly(rest(node).id());
     }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.fault.Fault;
 import dev.quorumvip.e2e.net.Node;
-import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -15,17 +14,13 @@ import org.junit.jupiter.params.provider.EnumSource;
  * and is on two nodes as little as elsewhere.
  */
 @Tag("thorough")
-@Tag("nightly")
 class WithoutKernelFenceIT extends ClusterFixture {
     @Override
-    void form() throws Exception {
+    void startAgents() {
         for (Node node : nodes()) {
             var options = cluster.optionsAlone(node).foundedBy(nodes());
             cluster.start(node, node.equals(node(1)) ? options : options.with("--kernel-fence", "off"));
         }
-        assertThat(cluster.awaitFounded(READY)).as("all agents are ready").isTrue();
-        assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
-        awaitServed(Instant.now(), READY);
     }
 
     @ParameterizedTest
@@ -39,7 +34,7 @@ class WithoutKernelFenceIT extends ClusterFixture {
         assertThat(status.path("timing").path("promiseMillis").asLong())
                 .isGreaterThan(status.path("timing").path("leaseMillis").asLong() + 1_000);
         fault.inject(cluster, slow);
-        awaitMovedFrom(slow, SERVED_AGAIN);
+        awaitMovedFrom(slow);
         fault.mend(cluster, slow);
         awaitAllReady();
     }
@@ -50,7 +45,7 @@ class WithoutKernelFenceIT extends ClusterFixture {
             return holder;
         }
         Fault.TERMINATE.inject(cluster, holder);
-        Node next = awaitMovedFrom(holder, SERVED_AGAIN);
+        Node next = awaitMovedFrom(holder);
         Fault.TERMINATE.mend(cluster, holder);
         awaitAllReady();
         return next;

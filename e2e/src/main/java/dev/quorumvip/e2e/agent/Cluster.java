@@ -28,6 +28,9 @@ import javax.net.ssl.SSLContext;
  * is a node's data, {@code NODE.log} its agent's output through all lives.
  */
 public final class Cluster implements Services, AutoCloseable {
+    /** Ends a test that waits in vain. It is no measure of speed. */
+    public static final Duration PATIENCE = Duration.ofSeconds(90);
+
     /** Of a cluster that was not told otherwise. */
     private static final int MOST_VOTERS = 5;
 
@@ -42,6 +45,7 @@ public final class Cluster implements Services, AutoCloseable {
     private final Map<Node, AgentOptions> options = new HashMap<>();
     private final Map<Node, Path> launchers = new HashMap<>();
     private String javaOptions = "";
+    private String[] common = {};
     private Optional<SSLContext> tls = Optional.empty();
     private Optional<KeptConnections> kept = Optional.empty();
 
@@ -67,6 +71,23 @@ public final class Cluster implements Services, AutoCloseable {
         return new Cluster(network, directory, secret);
     }
 
+    /**
+     * A cluster for a test whose subject is not the lease. Its lease outlasts the pauses of a busy machine, so only the
+     * test's own faults move a VIP.
+     *
+     * @param name of its directory under {@code target/e2e}
+     */
+    public static Cluster withLongLease(TestNetwork network, String name) throws IOException {
+        Cluster cluster = on(network, Path.of("target", "e2e", name).toAbsolutePath());
+        cluster.common = new String[] {"--failover-profile", "conservative"};
+        return cluster;
+    }
+
+    /** For the agents configured from now on: the lease that users get by default. */
+    public void useDefaultLease() {
+        common = new String[0];
+    }
+
     @Override
     public TestNetwork network() {
         return network;
@@ -90,7 +111,7 @@ public final class Cluster implements Services, AutoCloseable {
 
     /** The options of an agent that founds a cluster alone on this node. */
     public AgentOptions optionsAlone(Node node) {
-        return AgentOptions.alone(node, dataDir(node), secret);
+        return AgentOptions.alone(node, dataDir(node), secret).with(common);
     }
 
     /** Starts agents on these nodes that found the cluster together. */
@@ -179,7 +200,7 @@ public final class Cluster implements Services, AutoCloseable {
     public Command.Outcome cli(Node node, String... arguments) {
         List<String> command = new ArrayList<>(List.of(Launcher.path().toString()));
         command.addAll(List.of(arguments));
-        return node.namespace().attempt(command, Duration.ofSeconds(30));
+        return node.namespace().attempt(command, PATIENCE);
     }
 
     /** The node that leads, in the eyes of the first agent that answers; empty if it knows of none. */
@@ -226,6 +247,13 @@ public final class Cluster implements Services, AutoCloseable {
         return awaitReady(nodes(), limit)
                 && awaitVoters(
                         Math.min(odd, MOST_VOTERS), nodes().getFirst(), limit.minusNanos(System.nanoTime() - start));
+    }
+
+    /** Waits for the condition, and fails with the state of the agents if it does not come true. */
+    public void awaitTrue(String what, BooleanSupplier condition) {
+        if (!await(PATIENCE, condition)) {
+            throw new AssertionError("not within %s: %s%n%s".formatted(PATIENCE, what, condition()));
+        }
     }
 
     /**
@@ -323,11 +351,16 @@ public final class Cluster implements Services, AutoCloseable {
         }
     }
 
-    /** Kills all agents, and removes the network. The directory stays, for who wants to read the logs. */
-    @Override
-    public void close() {
+    /** Kills all agents, and leaves the network. The directory stays, with the logs. */
+    public void killAll() {
         agents.values().forEach(AgentProcess::kill);
         kept.ifPresent(KeptConnections::close);
+    }
+
+    /** Kills all agents, and removes the network. */
+    @Override
+    public void close() {
+        killAll();
         network.close();
     }
 }

@@ -1,6 +1,7 @@
 package dev.quorumvip.e2e.kube;
 
 import dev.quorumvip.crd.VirtualIP;
+import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.Launcher;
@@ -12,6 +13,7 @@ import dev.quorumvip.kubetesting.ApiServer;
 import dev.quorumvip.kubetesting.ApiServerOptions;
 import dev.quorumvip.kubetesting.KubeAssets;
 import dev.quorumvip.kubetesting.Kubectl;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -21,12 +23,16 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A Kubernetes API server on the observer's address of a test network, with our resources and the operator's rights. There
@@ -42,6 +48,7 @@ public final class ControlPlane implements AutoCloseable {
 
     private final NetworkNamespace namespace;
     private final Path directory;
+    private Path logs;
     private final ApiServer server;
     private final Relay relay;
     private final KubernetesClient client;
@@ -50,6 +57,7 @@ public final class ControlPlane implements AutoCloseable {
             NetworkNamespace namespace, Path directory, ApiServer server, Relay relay, KubernetesClient client) {
         this.namespace = namespace;
         this.directory = directory;
+        this.logs = directory;
         this.server = server;
         this.relay = relay;
         this.client = client;
@@ -106,6 +114,40 @@ public final class ControlPlane implements AutoCloseable {
                         "crd/virtualips.quorumvip.io",
                         "crd/virtualippools.quorumvip.io",
                         "--timeout=30s");
+    }
+
+    /** Where operators that are started from now on write their logs. */
+    public void keepLogsIn(Path other) {
+        logs = other;
+    }
+
+    /** Deletes what tests and operators have created, without waiting for finalizers. No operator may run. */
+    public void deleteAll() {
+        Stream.<List<? extends HasMetadata>>of(
+                        client.resources(VirtualIP.class).list().getItems(),
+                        client.resources(VirtualIPPool.class).list().getItems(),
+                        client.services()
+                                .inNamespace("default")
+                                .withoutField("metadata.name", "kubernetes")
+                                .list()
+                                .getItems(),
+                        client.nodes().list().getItems(),
+                        client.pods().inAnyNamespace().list().getItems(),
+                        client.configMaps().inNamespace(NAMESPACE).list().getItems(),
+                        client.secrets().inNamespace(NAMESPACE).list().getItems(),
+                        client.leases().inNamespace(NAMESPACE).list().getItems())
+                .flatMap(List::stream)
+                .forEach(this::delete);
+        List.of("default", NAMESPACE)
+                .forEach(name -> client.v1().events().inNamespace(name).delete());
+    }
+
+    private void delete(HasMetadata object) {
+        if (!object.getFinalizers().isEmpty()) {
+            client.resource(object)
+                    .patch(PatchContext.of(PatchType.JSON_MERGE), "{\"metadata\":{\"finalizers\":null}}");
+        }
+        client.resource(object).withGracePeriod(0).delete();
     }
 
     /** For a test. */
@@ -187,7 +229,7 @@ public final class ControlPlane implements AutoCloseable {
     /** Starts a replica of another checkout's operator. */
     public OperatorReplica operatorOf(Path home, String identity, String... arguments) throws IOException {
         return OperatorReplica.start(
-                home, namespace, operatorKubeconfig(), directory.resolve(identity + ".log"), identity, arguments);
+                home, namespace, operatorKubeconfig(), logs.resolve(identity + ".log"), identity, arguments);
     }
 
     /** A way to the API server that can be closed. */
@@ -204,7 +246,7 @@ public final class ControlPlane implements AutoCloseable {
     public OperatorReplica operator(String identity, Relay way, String... arguments) throws IOException {
         Path file = viaPort(operatorKubeconfig(), way.port(), directory.resolve(identity + ".kubeconfig"));
         Path home = Launcher.path().resolveSibling("..").normalize();
-        return OperatorReplica.start(home, namespace, file, directory.resolve(identity + ".log"), identity, arguments);
+        return OperatorReplica.start(home, namespace, file, logs.resolve(identity + ".log"), identity, arguments);
     }
 
     /** By kubectl, which runs inside: this JVM has no way to the server's own address. */

@@ -58,6 +58,12 @@ final class ProbeLog {
         return answers.isEmpty() ? Optional.empty() : Optional.of(answers.getLast());
     }
 
+    /** How many rounds have ended since the last one that a node answered. */
+    synchronized long silentRounds() {
+        long ended = firstRound + rounds.size() - 1;
+        return Math.max(0, ended - latest().map(answer -> answer.round() + 1).orElse(0L));
+    }
+
     /** Waits for an answer to a request sent after {@code since}; empty when none came in time. */
     synchronized Optional<Answer> awaitAnswer(Instant since, Duration limit) throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();

@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
 
 /** What a recording proves. */
 public final class Verdict {
@@ -154,6 +156,16 @@ public final class Verdict {
             }
         }
         return holdings;
+    }
+
+    /** The rounds that no node answered, up to the last one that a node did. */
+    public List<Long> unansweredRounds() {
+        NavigableSet<Long> answered = new TreeSet<>();
+        recording.answers().forEach(answer -> answered.add(answer.round()));
+        return recording.echoes().stream()
+                .map(Echo::round)
+                .filter(round -> answered.higher(round) != null && !answered.contains(round))
+                .toList();
     }
 
     /** The longest time from one echo request of the client that was answered to the next one that was, up to the end. */

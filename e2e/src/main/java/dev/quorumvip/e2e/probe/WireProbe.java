@@ -130,6 +130,11 @@ public final class WireProbe implements AutoCloseable {
         return () -> answeringSince(since).filter(node).isPresent();
     }
 
+    /** How many rounds in a row no node has answered, up to now. A probe that waits for a CPU counts no rounds. */
+    public long silentRounds() {
+        return log.silentRounds();
+    }
+
     private Optional<MacAddress> answeringSince(Instant since) {
         return log.latest().filter(answer -> answer.sentAt().isAfter(since)).map(Answer::mac);
     }

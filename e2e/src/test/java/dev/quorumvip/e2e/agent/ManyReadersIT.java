@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The status of a thousand VIPs has almost a megabyte, and an agent's heap has 48. */
 @Tag("thorough")
-@Tag("nightly")
+@Tag("size")
 class ManyReadersIT {
     private static final int VIPS = 1_000;
     private static final int READERS = 40;
@@ -34,16 +34,20 @@ class ManyReadersIT {
             assertThat(cluster.awaitFounded(LIMIT)).as("the agent is ready").isTrue();
             new Fleet(cluster, VIPS).define();
 
+            cluster.awaitTrue(
+                    "all are held",
+                    () -> cluster.rest(node)
+                                    .status()
+                                    .path("vips")
+                                    .valueStream()
+                                    .filter(vip -> vip.path("state").asText().equals("HELD"))
+                                    .count()
+                            == VIPS);
             InetSocketAddress rest = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), AgentOptions.HTTP_PORT);
             while (readers.size() < READERS) {
                 HttpExchange reader = HttpExchange.open(node.namespace(), rest, Optional.empty(), LIMIT);
                 readers.add(reader);
-                // A busy machine may answer 503 at first.
-                HttpReply reply = reader.get("/v1/status");
-                for (int attempt = 1; attempt < 5 && reply.status() == 503; attempt++) {
-                    reply = reader.get("/v1/status");
-                }
-                assertThat(reply.json().path("vips")).hasSize(VIPS);
+                assertThat(reader.get("/v1/status").json().path("vips")).hasSize(VIPS);
             }
             assertThat(cluster.agent(node).isAlive()).isTrue();
         } finally {

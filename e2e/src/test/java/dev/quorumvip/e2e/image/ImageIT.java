@@ -23,11 +23,10 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The image that a plain bin/image writes. */
+/** The image that bin/image writes. */
 @Tag("thorough")
-@Tag("background")
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("nightly")
 class ImageIT {
     /** On a busy machine. */
     private static final Duration START = Duration.ofMinutes(3);

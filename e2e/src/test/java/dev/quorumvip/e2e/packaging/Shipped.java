@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The files that plain {@code bin/package} and {@code bin/image} write, built once by {@code bin/lib/shipped}. */
+/** The files that {@code bin/package} and {@code bin/image} write for the jars under test; see {@code bin/lib/shipped}. */
 public final class Shipped {
     /** The build may have to fetch Debian's JDK first. */
     public static final int LIMIT_MINUTES = 20;
@@ -33,9 +33,13 @@ public final class Shipped {
         return packages().resolve("image.tar");
     }
 
-    /** Builds the image a second time, in another directory. */
+    /** Builds the image a second time, in another directory. {@code bin/test --all} also compiles its jars again. */
     public static void buildImageAgain(Path file) {
-        build("--image", file.toString());
+        if (Boolean.getBoolean("image.fromSource")) {
+            build("--image", file.toString(), "--from-source");
+        } else {
+            build("--image", file.toString());
+        }
     }
 
     /** What {@code --version} prints after the program's name: the version, and the commit if git knows it. */

@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * with copies of this machine's files.
  */
 @Tag("thorough")
+@Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ThreeMachinesIT {
@@ -301,16 +302,15 @@ class ThreeMachinesIT {
                 .doesNotContain(VIP, "quorumvip");
     }
 
-    /** No command of the package of 0.2.0 starts, so its service fails again and again until the upgrade. */
     @Test
     @Order(9)
     @Timeout(value = Shipped.LIMIT_MINUTES, unit = TimeUnit.MINUTES)
     void aMachineWithThePreviousReleasesPackageUpgradesAndServes() throws Exception {
-        FormerRelease.PREVIOUS.assumeInRepository();
+        FormerRelease.previous().assumeInRepository();
         Machine machine = machine(1);
         assumeTrue(machine.format() == PackageFormat.DEB, "skipped: this run has no .deb");
         machine(2).close();
-        machine.receive(FormerRelease.PREVIOUS.packages());
+        machine.receive(FormerRelease.previous().packages());
         machine.run("""
                 set -e
                 apt install --yes /root/quorumvip_*.deb

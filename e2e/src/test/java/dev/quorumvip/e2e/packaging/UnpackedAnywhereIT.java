@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The shipped .tar.gz file, unpacked somewhere else than at /. */
 @Tag("thorough")
-@Tag("nightly")
 class UnpackedAnywhereIT {
     /** One for each ahead-of-time cache. */
     private static final List<String> COMMANDS = List.of("--version", "start --version", "elect --version");

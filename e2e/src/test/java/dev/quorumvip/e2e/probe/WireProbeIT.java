@@ -1,11 +1,14 @@
 package dev.quorumvip.e2e.probe;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -15,7 +18,6 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 /** The judge is judged first: with addresses set by hand, so that what it must find is known. */
 @TestInstance(Lifecycle.PER_CLASS)
 class WireProbeIT {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private TestNetwork network;
     private WireProbe probe;
@@ -53,10 +55,14 @@ class WireProbeIT {
 
         give(node);
         assertThat(probe.awaitAnswer(start, PATIENCE)).map(Answer::mac).contains(node.mac());
-        Thread.sleep(2000); // nobody announced it: the client's kernel asks for the address once a second
+        // Nothing announced it, so the client's kernel has to ask for the address.
+        await(() -> probe.recording(start, Instant.now()).echoes().stream()
+                        .filter(Echo::answered)
+                        .count()
+                > 30);
         take(node);
         Instant taken = Instant.now();
-        Thread.sleep(WireProbe.ECHO_PATIENCE.toMillis());
+        await(() -> probe.silentRounds() > 30);
 
         Recording recording = probe.recording(start, Instant.now());
         Verdict verdict = new Verdict(recording);
@@ -75,8 +81,9 @@ class WireProbeIT {
         Instant start = Instant.now();
         give(first);
         give(second);
-        assertThat(probe.awaitAnswer(Instant.now(), PATIENCE)).isPresent();
-        Thread.sleep(100);
+        await(() -> !new Verdict(probe.recording(start, Instant.now()))
+                .doubleAnswers()
+                .isEmpty());
         take(first);
         take(second);
 
@@ -96,18 +103,22 @@ class WireProbeIT {
         assertThat(probe.awaitAnswer(start, PATIENCE)).isPresent();
         Instant fault = Instant.now();
         take(first);
-        Thread.sleep(300);
+        await(() -> probe.silentRounds() >= 30);
         Instant given = Instant.now();
         give(second);
         assertThat(probe.awaitAnswer(given, PATIENCE)).isPresent();
-        Thread.sleep(100);
         take(second);
 
         Instant end = probe.recording(start, Instant.now()).answers().getLast().sentAt();
         Verdict verdict = new Verdict(probe.recording(start, end));
         assertThat(verdict.doubleAnswers()).isEmpty();
-        assertThat(verdict.longestOutageSince(fault).duration())
-                .isBetween(Duration.ofMillis(290), Duration.ofMillis(600));
+        assertThat(verdict.unansweredRounds()).hasSizeGreaterThanOrEqualTo(30);
+        assertThat(verdict.longestOutageSince(fault).from()).isBefore(given);
+        assertThat(verdict.longestOutageSince(fault).to()).isAfter(given);
         assertThat(verdict.holdings()).extracting(Verdict.Holding::mac).containsExactly(first.mac(), second.mac());
+    }
+
+    private static void await(BooleanSupplier condition) {
+        assertThat(Cluster.await(PATIENCE, condition)).isTrue();
     }
 }

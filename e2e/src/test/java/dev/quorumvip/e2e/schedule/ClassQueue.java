@@ -8,30 +8,33 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides which class begins next. One for each processor always runs. More begin only while processors are idle, because
- * on an overloaded machine leases run out, and tests fail for what the machine did.
+ * Decides which class begins next. One class for each CPU always runs. Most tests wait for timers, so more classes begin
+ * while the CPUs have idle time.
  */
 final class ClassQueue {
     /** More would not fit into the tests' heap. */
     private static final int MOST = 8;
 
-    /** If the processors are idle for this share of the time, three classes may run on every two processors. */
-    private static final double SOME_ROOM = 0.15;
+    /** Another class begins only if the CPUs were idle for this share of the time. Its agents need it to start. */
+    private static final double ROOM = 0.35;
 
-    /** From this share on, two classes may run on each processor. It is high because waiting clusters use processors too. */
-    private static final double MUCH_ROOM = 0.45;
-
-    /** In the order in which they begin. Each but {@code OTHER} is a tag. */
+    /** Each but {@code OTHER} is a tag. A class with several tags is of the first kind, and earlier kinds begin first. */
     enum Kind {
+        /** Keeps all CPUs busy, so it runs alone, after all others. */
+        SIZE(1),
+        /** These share one API server. */
+        KUBERNETES(1),
+        /** These share as many clusters as classes run at a time. */
+        SHARED(2),
         /** Takes minutes, and would keep all waiting if it began last. */
-        LONG,
-        OTHER,
-        /** Goes on with the cluster of another one. These run together, so that their clusters are not idle for long. */
-        SHARED,
-        /** Mostly computes, and has no lease to lose. It uses the time that those which run alone spend waiting. */
-        BACKGROUND,
-        /** Keeps all processors busy at times, so that other clusters would lose their leases. */
-        ALONE
+        LONG(2),
+        OTHER(MOST);
+
+        private final int atATime;
+
+        Kind(int atATime) {
+            this.atATime = atATime;
+        }
     }
 
     record Entry(Kind kind, String name) {}
@@ -52,29 +55,26 @@ final class ClassQueue {
     /**
      * The class that begins now, if any.
      *
-     * @param idle the share of the processors' time that was idle since the last one began
+     * @param idle the share of the CPUs' time that was idle since the last one began
      */
     Optional<Entry> begin(double idle) {
-        if (waiting.isEmpty() || !hasRoomFor(waiting.first(), idle)) {
+        int allowed = Math.min(idle >= ROOM ? 2 * processors + 1 : processors, MOST);
+        if (running.size() >= allowed) {
             return Optional.empty();
         }
-        Entry next = waiting.removeFirst();
-        running.add(next);
-        return Optional.of(next);
+        Optional<Entry> next = waiting.stream().filter(this::mayBegin).findFirst();
+        next.ifPresent(entry -> {
+            waiting.remove(entry);
+            running.add(entry);
+        });
+        return next;
     }
 
-    private boolean hasRoomFor(Entry next, double idle) {
-        if (next.kind() == Kind.ALONE || running.stream().anyMatch(each -> each.kind() == Kind.ALONE)) {
-            return running.stream().allMatch(each -> each.kind() == Kind.BACKGROUND);
+    private boolean mayBegin(Entry entry) {
+        if (entry.kind() == Kind.SIZE) {
+            return running.isEmpty() && waiting.stream().allMatch(each -> each.kind() == Kind.SIZE);
         }
-        return running.size() < Math.min(allowed(idle), MOST);
-    }
-
-    private int allowed(double idle) {
-        if (idle >= MUCH_ROOM) {
-            return 2 * processors;
-        }
-        return idle >= SOME_ROOM ? processors * 3 / 2 : processors;
+        return running.stream().filter(each -> each.kind() == entry.kind()).count() < entry.kind().atATime;
     }
 
     boolean runs(Entry entry) {

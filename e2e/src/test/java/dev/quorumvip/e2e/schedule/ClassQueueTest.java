@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ClassQueueTest {
     @ParameterizedTest
-    @CsvSource({"1, 0, 1", "2, 0, 2", "2, 0.1, 2", "2, 0.2, 3", "2, 0.4, 3", "2, 0.5, 4", "64, 1, 8"})
+    @CsvSource({"1, 0, 1", "2, 0, 2", "2, 0.3, 2", "2, 0.4, 5", "64, 1, 8"})
     void moreThanOneForEachProcessorBeginOnlyWhileThereIsRoom(int processors, double idle, int expected) {
         ClassQueue queue = new ClassQueue(processors);
         IntStream.range(0, 20).forEach(i -> queue.add(new Entry(Kind.OTHER, "class " + i)));
@@ -23,32 +23,29 @@ class ClassQueueTest {
     }
 
     @Test
-    void longOnesBeginFirstAndThoseThatRunAloneLast() {
-        Entry alone = new Entry(Kind.ALONE, "a");
-        Entry shared = new Entry(Kind.SHARED, "b");
-        Entry other = new Entry(Kind.OTHER, "c");
-        Entry longOne = new Entry(Kind.LONG, "d");
+    void classesThatShareSomethingTakeTurnsWhileOthersRun() {
+        Entry first = new Entry(Kind.KUBERNETES, "b");
+        Entry second = new Entry(Kind.KUBERNETES, "c");
+        Entry other = new Entry(Kind.OTHER, "a");
         ClassQueue queue = new ClassQueue(4);
-        List.of(alone, shared, other, longOne).forEach(queue::add);
+        List.of(other, second, first).forEach(queue::add);
 
-        assertThat(beginning(queue, 1)).containsExactly(longOne, other, shared);
-        List.of(other, shared).forEach(queue::ended);
-        assertThat(beginning(queue, 1)).isEmpty();
-        queue.ended(longOne);
-        assertThat(beginning(queue, 1)).containsExactly(alone);
-        queue.add(other);
-        assertThat(beginning(queue, 1)).isEmpty();
+        assertThat(beginning(queue, 1)).containsExactly(first, other);
+        queue.ended(first);
+        assertThat(beginning(queue, 1)).containsExactly(second);
     }
 
     @Test
-    void oneThatRunsAloneDoesNotWaitForTheBackground() {
-        Entry alone = new Entry(Kind.ALONE, "a");
-        Entry next = new Entry(Kind.ALONE, "b");
-        Entry background = new Entry(Kind.BACKGROUND, "c");
+    void largeOnesRunLastAndAlone() {
+        Entry large = new Entry(Kind.SIZE, "a");
+        Entry next = new Entry(Kind.SIZE, "b");
+        Entry other = new Entry(Kind.OTHER, "c");
         ClassQueue queue = new ClassQueue(4);
-        List.of(alone, next, background).forEach(queue::add);
+        List.of(large, next, other).forEach(queue::add);
 
-        assertThat(beginning(queue, 1)).containsExactly(background, alone);
+        assertThat(beginning(queue, 1)).containsExactly(other);
+        queue.ended(other);
+        assertThat(beginning(queue, 1)).containsExactly(large);
     }
 
     private static List<Entry> beginning(ClassQueue queue, double idle) {

@@ -28,7 +28,7 @@ public final class ClassScheduler implements TestExecutionListener {
     private static final Duration TICK = Duration.ofMillis(250);
 
     /** Idle time is measured over so many ticks. A class that has just begun may not have started its agents yet. */
-    private static final int WINDOW = 12;
+    private static final int WINDOW = 16;
 
     private final ClassQueue queue = new ClassQueue(Runtime.getRuntime().availableProcessors());
     private final Deque<ProcessorTimes> recent = new ArrayDeque<>();

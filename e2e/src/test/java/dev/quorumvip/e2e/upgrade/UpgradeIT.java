@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs {@code bin/upgrade-test} with the unmodified releases in packaging/releases.txt. */
 @Tag("thorough")
@@ -23,18 +25,28 @@ class UpgradeIT {
 
     @Test
     void agentsOfThePreviousReleaseAreReplacedAndComeBack() {
-        upgrade(FormerRelease.PREVIOUS);
+        upgrade(FormerRelease.previous());
     }
 
-    @Test
-    void dataDirectoriesOfTheOldestReleaseAreOpened() {
-        upgrade(FormerRelease.OLDEST, "--data-only");
+    static List<FormerRelease> olderReleases() {
+        List<FormerRelease> all = FormerRelease.all();
+        return all.subList(0, all.size() - 1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("olderReleases")
+    void dataDirectoriesOfOlderReleasesAreOpened(FormerRelease release) {
+        upgrade(release, "--data-only");
     }
 
     private static void upgrade(FormerRelease from, String... options) {
         from.assumeInRepository();
-        List<String> command = new ArrayList<>(
-                List.of(Launcher.path().resolveSibling("upgrade-test").toString(), "--as-is", from.version()));
+        List<String> command = new ArrayList<>(List.of(
+                Launcher.path().resolveSibling("upgrade-test").toString(),
+                "--as-is",
+                "--profile",
+                "conservative",
+                from.version()));
         command.addAll(List.of(options));
         Command.Outcome upgrade = Command.attempt(command, Duration.ofMinutes(LIMIT_MINUTES));
         System.out.println(upgrade.output());
