@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.agent.app.findings.Diagnosis;
 import dev.quorumvip.agent.app.findings.MachineFindings;
 import dev.quorumvip.agent.app.findings.Obstacle;
+import dev.quorumvip.agent.app.recovery.Outage;
 import dev.quorumvip.agent.net.rest.FakeControlPlane;
 import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
 import dev.quorumvip.agent.net.rest.RunningServer;
@@ -97,7 +98,8 @@ class StatusVerdictTest {
     void aLostQuorumComesBeforeOtherCriticalFindings() {
         tell(
                 List.of(vip("web", PLAIN, null, null)),
-                MachineFindings.noQuorum("a", List.of("a"), List.of("b", "c")).about("a"));
+                MachineFindings.noQuorum("a", new Outage(Outage.Kind.NO_MAJORITY, List.of("a"), List.of("b", "c")))
+                        .about("a"));
 
         assertThat(status("--check").out()).startsWith("CRITICAL: a has no quorum (and 1 more)");
     }

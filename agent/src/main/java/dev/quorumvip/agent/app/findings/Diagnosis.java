@@ -127,7 +127,7 @@ public final class Diagnosis {
     private static Finding unconfirmed(NodeStatus status) {
         String node = status.node().name();
         return status.state() == MembershipState.MEMBER
-                ? MachineFindings.noQuorum(node, List.of(), List.of()).about(node)
+                ? MachineFindings.noQuorum(node).about(node)
                 : Finding.of(
                                 CRITICAL,
                                 MachineFindings.NO_CLUSTER,

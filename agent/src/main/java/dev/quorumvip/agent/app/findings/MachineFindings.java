@@ -3,6 +3,7 @@ package dev.quorumvip.agent.app.findings;
 import static dev.quorumvip.api.Severity.CRITICAL;
 import static dev.quorumvip.api.Severity.WARNING;
 
+import dev.quorumvip.agent.app.recovery.Outage;
 import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.api.CheckStatus;
@@ -34,27 +35,36 @@ public final class MachineFindings {
                 check.lastResult(), check.state().equals(FAILING) ? CheckPolicy.NOT_ALLOWED : "");
     }
 
-    /**
-     * No majority of the voters answers a node.
-     *
-     * @param answering the voters that do answer; with {@code silent} empty if they are not known
-     */
-    public static Finding noQuorum(String node, List<String> answering, List<String> silent) {
-        int voters = answering.size() + silent.size();
-        String cause = node + " has no quorum: ";
-        if (silent.isEmpty() || answering.size() > voters / 2) {
-            return Finding.of(
-                    CRITICAL,
-                    NO_QUORUM,
-                    cause + "its lease is not confirmed by a majority of the voters",
-                    "if this persists, check that the voters' agents are running and their cluster ports are open. Then read the agent's log");
+    /** A node's lease is not confirmed, and no more is known. */
+    public static Finding noQuorum(String node) {
+        return Finding.of(
+                CRITICAL,
+                NO_QUORUM,
+                node + " has no quorum: its lease is not confirmed by a majority of the voters",
+                "if this persists, check that the voters' agents are running and their cluster ports are open. Then read the agent's log");
+    }
+
+    /** @param outage one that {@linkplain Outage#allowsRecovery allows a recovery} */
+    public static Finding noQuorum(String node, Outage outage) {
+        List<String> silent = outage.silent();
+        int voters = outage.answering().size() + silent.size();
+        String cause;
+        if (outage.kind() == Outage.Kind.STALLED) {
+            cause = "a majority of the voters answers, but elects no leader and accepts no change"
+                    + (silent.isEmpty() ? "" : "; " + Names.with(silent, "does", "do") + " not answer");
+        } else if (voters == 1) {
+            cause = "the cluster depends on its only voter, " + silent.getFirst() + ", which does not answer";
+        } else {
+            cause = "it reaches " + outage.answering().size() + " of " + voters + " voters and needs "
+                    + (voters / 2 + 1) + "; " + Names.with(silent, "does", "do") + " not answer";
         }
         return Finding.of(
                 CRITICAL,
                 NO_QUORUM,
-                cause + "it reaches " + answering.size() + " of " + voters + " voters and needs " + (voters / 2 + 1)
-                        + "; " + Names.with(silent, "does", "do") + " not answer",
-                "start the agents on those machines, or repair the network. If the machines are permanently lost, run 'quorumvip recover'");
+                node + " has no quorum: " + cause,
+                silent.isEmpty()
+                        ? "check the disks and the logs of the voters. If that shows no cause, run 'quorumvip recover'"
+                        : "start the agents on those machines, or repair the network. If the machines are permanently lost, run 'quorumvip recover'");
     }
 
     /** One finding for each way in which a health check fails. */

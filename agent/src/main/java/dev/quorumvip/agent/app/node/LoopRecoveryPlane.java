@@ -1,13 +1,16 @@
 package dev.quorumvip.agent.app.node;
 
+import dev.quorumvip.agent.app.lifecycle.NodeRecovery;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterStatusReport;
 import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.app.recovery.Definitions;
+import dev.quorumvip.agent.app.recovery.FormerVips;
 import dev.quorumvip.agent.app.recovery.MemberSurvey;
 import dev.quorumvip.agent.app.recovery.RecoveryPlans;
 import dev.quorumvip.agent.app.recovery.RecoveryProtocol;
 import dev.quorumvip.agent.app.recovery.RecoveryProtocol.Refusal;
+import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.net.rest.ConflictException;
 import dev.quorumvip.agent.net.rest.NoQuorumException;
 import dev.quorumvip.agent.net.rest.RecoveryPlane;
@@ -17,6 +20,7 @@ import dev.quorumvip.agent.storage.SavedDefinitions;
 import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.Recovered;
 import dev.quorumvip.api.RecoveryPlan;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,9 +42,11 @@ final class LoopRecoveryPlane implements RecoveryPlane {
     private final AgentLoop loop;
     private final NodeRecovery recovery;
     private final RecoveryProtocol protocol;
+    private final Path dataDirectory;
     private final boolean witness;
 
-    LoopRecoveryPlane(AgentParts parts, NodeRecovery recovery, boolean witness) {
+    LoopRecoveryPlane(AgentParts parts, NodeRecovery recovery, Path dataDirectory, boolean witness) {
+        this.dataDirectory = dataDirectory;
         this.parts = parts;
         this.loop = parts.loop();
         this.recovery = recovery;
@@ -134,7 +140,8 @@ final class LoopRecoveryPlane implements RecoveryPlane {
                 record.retired().getLast().clusterId().toString(),
                 record.next()
                         .filter(next -> !next.founds())
-                        .flatMap(recovery::saved)
+                        .flatMap(next ->
+                                FormerVips.describe(dataDirectory, new NodeId(next.former()), next.definitions()))
                         .orElse(null));
     }
 

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.lifecycle.StoredNode;
 import dev.quorumvip.agent.app.recovery.FormerVips;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.MacAddress;
@@ -61,7 +62,7 @@ final class NodeDirectory {
                                         .addKeyValue("file", saved.file())
                                         .log(
                                                 "saved the former node's VIP definitions: if the cluster lacks any, restore them with 'quorumvip apply -f'"));
-                if (!handsOver(data)) {
+                if (!stored(data).handsOver()) {
                     // Only the node right after the recovery may found its cluster.
                     DurableRecord<RecoveryRecord> recovery = data.recovery();
                     recovery.value().ifPresent(known -> recovery.write(known.withNext(Optional.empty())));
@@ -74,7 +75,7 @@ final class NodeDirectory {
             }
             data.settleAt(config.bindCluster());
             data.runsOn(here, config.bindCluster());
-            foundRecovered(config, data);
+            stored(data).asFounder(config.bindCluster()).ifPresent(data.membership()::write);
             checkWayIn(config, data);
             return data;
         } catch (RuntimeException | AgentStartException e) {
@@ -90,13 +91,13 @@ final class NodeDirectory {
 
     /** The reason to start a new node in this directory; empty if the former one is still needed. */
     private static Optional<String> whyOver(AgentConfig config, DataDirectory data, MachineMarks here) {
-        if (handsOver(data)) {
+        if (stored(data).handsOver()) {
             return Optional.of("'quorumvip recover' is moving this node to a new cluster");
         }
-        if (config.awaitFounding() && isReplaced(data)) {
+        if (config.awaitFounding() && stored(data).isReplaced()) {
             return Optional.of("the cluster was recovered on another machine");
         }
-        if (config.awaitFounding() && isRemoved(data)) {
+        if (config.awaitFounding() && stored(data).isRemoved()) {
             return Optional.of("this node was removed from its cluster");
         }
         boolean moved = hasMoved(config, data);
@@ -114,7 +115,7 @@ final class NodeDirectory {
     private static void refuseOther(
             AgentConfig config, DataDirectory data, MachineMarks here, Supplier<Optional<MacAddress>> otherOwner)
             throws AgentStartException {
-        if (isRemoved(data) && !isReplaced(data)) {
+        if (stored(data).isRemoved() && !stored(data).isReplaced()) {
             throw AgentStartException.notThisNode(
                     "node " + data.identity().id() + " was removed from its cluster", data.path());
         }
@@ -166,39 +167,9 @@ final class NodeDirectory {
         return data.hasMovedTo(here) && !voted && sure;
     }
 
-    private static boolean isRemoved(DataDirectory data) {
-        return data.membership().value().filter(Membership::removed).isPresent();
-    }
-
-    private static boolean isReplaced(DataDirectory data) {
-        return data.membership()
-                .value()
-                .flatMap(own -> data.recovery().value().filter(known -> known.retires(own.clusterId())))
-                .isPresent();
-    }
-
-    /** Whether this node has recovered or rejoined, which a new node has to complete. */
-    private static boolean handsOver(DataDirectory data) {
-        return data.recovery()
-                .value()
-                .flatMap(RecoveryRecord::next)
-                .filter(next -> next.former() == data.identity().nodeId())
-                .isPresent();
-    }
-
-    /** Makes the new node after a recovery the founder of the new cluster. */
-    private static void foundRecovered(AgentConfig config, DataDirectory data) {
-        data.recovery()
-                .value()
-                .filter(known ->
-                        known.next().filter(RecoveryRecord.NextNode::founds).isPresent())
-                .filter(known -> data.membership().value().isEmpty())
-                .ifPresent(known -> data.membership()
-                        .write(new Membership(
-                                known.successor().id(),
-                                List.of(config.bindCluster().toString()),
-                                1,
-                                false)));
+    private static StoredNode stored(DataDirectory data) {
+        return new StoredNode(
+                data.identity().id(), data.membership().value(), data.recovery().value());
     }
 
     private static boolean hasPromised(DataDirectory data) {

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.member.ClusterStatusReport;
 import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.app.member.PortReport;
+import dev.quorumvip.agent.app.recovery.Outage;
 import dev.quorumvip.agent.model.AgentVersion;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
@@ -138,8 +139,8 @@ final class NodeStatusReport {
         Optional<ClusterMember> cluster = residence.cluster();
         return new ClusterStanding(
                 identity(),
-                residence.clusterId().map(Object::toString).orElse(null),
-                residence.state(),
+                residence.machine().clusterId().map(Object::toString).orElse(null),
+                residence.machine().state(),
                 quorum(cluster),
                 leader(cluster, ownMembers().orElse(List.of())),
                 timing(),
@@ -162,15 +163,15 @@ final class NodeStatusReport {
                 .orElse(config.nodeName());
         QuorumStatus quorum = quorum(cluster);
         List<Finding> here = new ArrayList<>();
-        own.standing(quorum.state() == QuorumState.CONFIRMED, view.members()).ifPresent(here::add);
-        if (residence.state() != MembershipState.REMOVED) {
+        own.standing(quorum.state() == QuorumState.CONFIRMED).ifPresent(here::add);
+        if (residence.machine().state() != MembershipState.REMOVED) {
             here.addAll(own.shared(examined));
             here.addAll(unshared(view, name));
         }
         NodeStatus status = new NodeStatus(
                 identity(),
-                residence.clusterId().map(Object::toString).orElse(null),
-                residence.state(),
+                residence.machine().clusterId().map(Object::toString).orElse(null),
+                residence.machine().state(),
                 quorum,
                 leader(cluster, view.members()),
                 cluster.map(c -> c.session().voters().version().value()).orElse(0L),
@@ -212,18 +213,19 @@ final class NodeStatusReport {
     Readiness readiness() {
         List<String> reasons = new ArrayList<>();
         Optional<ClusterMember> cluster = residence.cluster();
-        if (residence.recoveryAdvice().isPresent()) {
-            reasons.add(residence.recoveryAdvice().get());
+        if (residence.machine().recoveryAdvice().isPresent()) {
+            reasons.add(residence.machine().recoveryAdvice().get());
         } else if (cluster.isEmpty()) {
             reasons.add(
-                    residence.state() == MembershipState.REMOVED
+                    residence.machine().state() == MembershipState.REMOVED
                             ? "this node was removed from its cluster"
-                            : "this node is in no cluster yet: it " + residence.waitingFor());
+                            : "this node is in no cluster yet: it "
+                                    + residence.machine().waitingFor());
         } else {
             if (!report.confirmed(cluster.get(), parts.loop().now())) {
                 reasons.add("no majority of the voters answers this node");
             }
-            if (!residence.raftRuns()) {
+            if (!residence.machine().raftRuns()) {
                 reasons.add("this node's Raft peer is being started");
             } else if (cluster.get().session().catchesUp()) {
                 reasons.add("this node is a voter, and is still catching up with the log");
@@ -240,6 +242,15 @@ final class NodeStatusReport {
         return !config.iface().isNone() && !cluster.interfaceUsable();
     }
 
+    /** Leases may still be renewed then, but no VIP can move. */
+    private boolean isStalled() {
+        return residence
+                .machine()
+                .outage()
+                .filter(outage -> outage.kind() == Outage.Kind.STALLED)
+                .isPresent();
+    }
+
     private QuorumStatus quorum(Optional<ClusterMember> cluster) {
         @Nullable SessionLease lease = cluster.map(c -> c.session().lease()).orElse(null);
         long now = parts.loop().now();
@@ -248,7 +259,7 @@ final class NodeStatusReport {
             return new QuorumStatus(QuorumState.UNKNOWN, null);
         }
         return new QuorumStatus(
-                report.confirmed(cluster.get(), now) ? QuorumState.CONFIRMED : QuorumState.LOST,
+                report.confirmed(cluster.get(), now) && !isStalled() ? QuorumState.CONFIRMED : QuorumState.LOST,
                 TimeUnit.NANOSECONDS.toMillis(since));
     }
 

@@ -10,13 +10,12 @@ import dev.quorumvip.agent.app.config.KernelFenceMode;
 import dev.quorumvip.agent.app.findings.MachineFindings;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
+import dev.quorumvip.agent.app.recovery.Outage;
 import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.agent.model.check.ExecCheck;
-import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.quorum.founding.ClusterBootstrap;
 import dev.quorumvip.api.Finding;
-import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.MembershipState;
 import dev.quorumvip.api.Severity;
 import java.util.ArrayList;
@@ -144,24 +143,30 @@ final class OwnFindings {
     }
 
     /** Why this node confirms nothing, which it cannot tell other members. */
-    Optional<Finding> standing(boolean quorum, List<MemberStatus> members) {
+    Optional<Finding> standing(boolean quorum) {
+        Optional<Outage> outage = node.machine().outage();
         Optional<ClusterMember> cluster = node.cluster();
-        if (node.recoveryAdvice().isPresent()) {
-            return node.recoveryAdvice().map(advice -> split(CRITICAL, "CLUSTER_REPLACED", advice));
-        } else if (node.state() == MembershipState.REMOVED) {
+        if (node.machine().recoveryAdvice().isPresent()) {
+            return node.machine().recoveryAdvice().map(advice -> split(CRITICAL, "CLUSTER_REPLACED", advice));
+        } else if (node.machine().state() == MembershipState.REMOVED) {
             return Optional.of(Finding.of(
                     CRITICAL,
                     "REMOVED",
                     "this node was removed from its cluster",
                     "to join again, stop the agent and run 'quorumvip reset'"));
+        } else if (!quorum && outage.filter(Outage::allowsRecovery).isPresent()) {
+            return outage.map(known -> MachineFindings.noQuorum(config.nodeName(), known));
         } else if (cluster.isEmpty()) {
             return Optional.of(Finding.of(
                     CRITICAL,
                     MachineFindings.NO_CLUSTER,
-                    "this node is in no cluster yet: it " + node.waitingFor(),
-                    stepWithoutCluster(node.state(), node.awaitsOldLeases(), node.waitingFor())));
+                    "this node is in no cluster yet: it " + node.machine().waitingFor(),
+                    stepWithoutCluster(
+                            node.machine().state(),
+                            node.machine().awaitsOldLeases(),
+                            node.machine().waitingFor())));
         }
-        return quorum ? Optional.empty() : Optional.of(noQuorum(cluster.get(), members));
+        return quorum ? Optional.empty() : Optional.of(MachineFindings.noQuorum(config.nodeName()));
     }
 
     /** What to do about a node that is in no cluster yet. */
@@ -175,31 +180,6 @@ final class OwnFindings {
         }
         return "if this persists, check that the other agents are running with the same secret. "
                 + "Then run 'quorumvip doctor'";
-    }
-
-    private Finding noQuorum(ClusterMember cluster, List<MemberStatus> members) {
-        List<String> answering = new ArrayList<>();
-        List<String> silent = new ArrayList<>();
-        cluster.session()
-                .voters()
-                .members()
-                .forEach((voter, address) -> (answers(cluster, voter) ? answering : silent)
-                        .add(members.stream()
-                                .filter(member -> member.id() == voter.value())
-                                .map(MemberStatus::name)
-                                .findFirst()
-                                .orElse(address.toString())));
-        silent.sort(Comparator.naturalOrder());
-        return MachineFindings.noQuorum(config.nodeName(), answering, silent);
-    }
-
-    private boolean answers(ClusterMember cluster, NodeId voter) {
-        long span = parts.timing().leaseDuration().toNanos();
-        return voter.equals(parts.self())
-                || cluster.session()
-                        .lastAnswerFrom(voter)
-                        .filter(at -> parts.loop().now() - at < span)
-                        .isPresent();
     }
 
     /** A finding from a sentence that has what to do after its last colon. */

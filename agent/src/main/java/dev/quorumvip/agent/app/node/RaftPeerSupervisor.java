@@ -7,12 +7,10 @@ import dev.quorumvip.agent.app.member.DefinitionsQuery;
 import dev.quorumvip.agent.linux.netlink.SmallSegments;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
-import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.events.ClusterEvents;
 import dev.quorumvip.agent.model.events.EventLog;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
-import dev.quorumvip.agent.quorum.founding.FirstEntries;
 import dev.quorumvip.agent.raft.RatisConfig;
 import dev.quorumvip.agent.raft.RatisConsensus;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
@@ -45,9 +43,6 @@ import org.slf4j.LoggerFactory;
 final class RaftPeerSupervisor {
     private static final Logger LOG = LoggerFactory.getLogger(RaftPeerSupervisor.class);
 
-    /** How long the leader has to remove a peer that is no voter any more, before the peer starts anew by itself. */
-    private static final Duration LEAVE_WITHIN = Duration.ofSeconds(3);
-
     /** How long a peer that is replaced waits for the leader's answers. Without them, clients get 503. */
     private static final Duration ANSWERS_WITHIN = Duration.ofSeconds(1);
 
@@ -64,12 +59,11 @@ final class RaftPeerSupervisor {
     private final EventLog events;
     private final Supplier<View> view;
     private final SharedAnswers<byte[]> views = new SharedAnswers<>();
-    private final Runnable changed;
+
     private final Runnable leftGroup;
     private final AgentLoop.Signal moved;
     private final RaftPeerStarter starter;
     private SortedMap<NodeId, RaftMember> voters = new TreeMap<>();
-    private boolean watching;
 
     /**
      * @param view this node's own view of the cluster, for nodes that ask while it leads
@@ -96,7 +90,7 @@ final class RaftPeerSupervisor {
         this.faults = faults;
         this.events = events;
         this.view = view;
-        this.changed = changed;
+
         this.leftGroup = leftGroup;
         this.moved = loop.signal(changed);
         this.starter = new RaftPeerStarter(
@@ -110,10 +104,9 @@ final class RaftPeerSupervisor {
     /**
      * Starts a peer with this incarnation number. It replaces the former one, even if that is still starting.
      *
-     * @param foundingVips the VIPs that the cluster starts with, if this node founds it
-     * @param numbersAbove see {@link Command.Found}
+     * @param founds whether the peer has to begin a new log, unless it has one
      */
-    void start(Membership membership, SortedMap<String, VipDefinition> foundingVips, Optional<Long> numbersAbove) {
+    void start(Membership membership, boolean founds, Runnable started) {
         consensus.expectNext();
         consensus.use(null);
         RatisConfig peerConfig = new RatisConfig(
@@ -122,7 +115,7 @@ final class RaftPeerSupervisor {
                 membership.clusterId(),
                 directory,
                 membership.raftIncarnation(),
-                foundedHere(membership) ? RatisConfig.Start.FOUND : RatisConfig.Start.JOIN,
+                founds ? RatisConfig.Start.FOUND : RatisConfig.Start.JOIN,
                 voters,
                 RatisConfig.Timing.forLease(config.timing().leaseDuration()),
                 port.security(),
@@ -130,7 +123,7 @@ final class RaftPeerSupervisor {
         DefinitionsQuery definitions = new DefinitionsQuery();
         starter.start(
                 () -> new RatisConsensus(peerConfig, new Listener(), question -> answer(question, definitions)),
-                peer -> use(peer, membership, foundingVips, numbersAbove));
+                peer -> use(peer, membership, started));
     }
 
     private byte[] answer(byte[] question, DefinitionsQuery definitions) {
@@ -139,22 +132,14 @@ final class RaftPeerSupervisor {
                 : Views.answer(views, () -> loop.ask(view));
     }
 
-    private void use(
-            RatisConsensus peer,
-            Membership membership,
-            SortedMap<String, VipDefinition> foundingVips,
-            Optional<Long> numbersAbove) {
+    private void use(RatisConsensus peer, Membership membership, Runnable started) {
         port.peerStarted();
         consensus.use(peer);
         consensus.useVoters(voters);
         LOG.atInfo().addKeyValue("incarnation", membership.raftIncarnation()).log("Raft peer started");
-        if (foundedHere(membership)) {
-            Command.Found found = new Command.Found(
-                    membership.clusterId(), parts.self(), config.nodeName(), parts.address(), numbersAbove);
-            new FirstEntries(loop, consensus, found, foundingVips).propose();
-        }
         loop.after(SETTLING, () -> Thread.ofVirtual().name("earlier-events").start(() -> tellEarlier(peer)));
-        changed.run();
+        started.run();
+        moved.raise();
     }
 
     /** Adds the events from before this start. The peer began with a snapshot, which has their result only. */
@@ -181,11 +166,6 @@ final class RaftPeerSupervisor {
         starter.afterStop(then);
     }
 
-    /** Whether a peer runs. None does before the first has started, and while one is replaced. */
-    boolean running() {
-        return consensus.inUse();
-    }
-
     void useVoters(VoterSet known) {
         SortedMap<NodeId, RaftMember> next = new TreeMap<>();
         known.members().forEach((node, where) -> {
@@ -194,41 +174,6 @@ final class RaftPeerSupervisor {
         });
         voters = next;
         consensus.useVoters(next);
-    }
-
-    /**
-     * Notices that this peer was removed while it was unreachable. No other peer sends it that change, so its own log
-     * goes on to list it as a voter. If the log still does so some seconds after the cluster has named other voters,
-     * the peer counts as removed.
-     */
-    void watchOwnVote(VoterSet known) {
-        if (known.contains(parts.self()) || watching || !believesToVote(known)) {
-            return;
-        }
-        watching = true;
-        loop.after(LEAVE_WITHIN, () -> {
-            watching = false;
-            if (believesToVote(known)) {
-                leftGroup.run();
-            }
-        });
-    }
-
-    private boolean believesToVote(VoterSet known) {
-        ClusterState state = consensus.applied().state();
-        return state.isVoter(parts.self())
-                && state.voters()
-                        .filter(v -> v.version().compareTo(known.version()) < 0)
-                        .isPresent();
-    }
-
-    /**
-     * Whether this peer has to begin a new log. Only the first peer of the node that founded the cluster does; its
-     * record names no other members until there are other voters.
-     */
-    private boolean foundedHere(Membership membership) {
-        return membership.raftIncarnation() == 1
-                && membership.contacts().equals(List.of(parts.address().toString()));
     }
 
     private final class Listener implements Consensus.Listener {

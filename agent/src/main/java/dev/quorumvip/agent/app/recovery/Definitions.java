@@ -34,7 +34,7 @@ public final class Definitions {
     private Definitions() {}
 
     /** From a replica of the log. */
-    static SavedDefinitions of(UUID clusterId, NodeId self, Applied applied) {
+    public static SavedDefinitions of(UUID clusterId, NodeId self, Applied applied) {
         ClusterState state = applied.state();
         Optional<Member> own = state.member(self);
         return new SavedDefinitions(
@@ -60,7 +60,7 @@ public final class Definitions {
      *
      * @param configured the labels in this node's configuration
      */
-    static SavedDefinitions of(UUID clusterId, NodeId self, Map<String, String> configured, View view) {
+    public static SavedDefinitions of(UUID clusterId, NodeId self, Map<String, String> configured, View view) {
         Optional<MemberStatus> own =
                 view.members().stream().filter(m -> m.id() == self.value()).findFirst();
         return new SavedDefinitions(

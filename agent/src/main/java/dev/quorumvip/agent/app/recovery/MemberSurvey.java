@@ -82,8 +82,8 @@ public final class MemberSurvey {
     }
 
     /** A member with a valid lease: a majority answers that one, though perhaps not this node. */
-    Optional<ClusterAddress> anyWithQuorum() {
-        return members.stream()
+    Optional<ClusterAddress> anyWithQuorum(List<ClusterAddress> among) {
+        return among.stream()
                 .filter(member ->
                         answers.containsKey(member) && answers.get(member).quorum())
                 .findFirst();

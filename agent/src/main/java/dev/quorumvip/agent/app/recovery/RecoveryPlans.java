@@ -42,7 +42,7 @@ public final class RecoveryPlans {
                 refusal.isPresent() ? List.of() : warnings(members, own, witness));
     }
 
-    private static String nameOf(ClusterAddress address, SavedDefinitions own) {
+    static String nameOf(ClusterAddress address, SavedDefinitions own) {
         return own.members().stream()
                 .filter(member -> member.address().equals(address))
                 .map(SavedDefinitions.Member::name)

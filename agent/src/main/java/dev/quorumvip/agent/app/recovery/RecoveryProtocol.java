@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * Replaces a lost cluster with a new one, and takes this node out of a cluster that was replaced.
  *
  * <ul>
- *   <li>After a request to recover: ask all members, and refuse if the cluster has a majority. Otherwise retire this
+ *   <li>After a request to recover: ask all members, and refuse unless the {@link Outage} allows it. Otherwise retire this
  *       node, and record that a new node founds the successor once all leases have expired.
  *   <li>After a notice that this node's cluster was replaced: retire this node at once, record it, then acknowledge.
  *   <li>After either is on disk: notify the other members, and answer each datagram of the old cluster with a notice.
@@ -45,8 +46,16 @@ public final class RecoveryProtocol {
 
     private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(250);
 
-    /** An only voter that has no quorum so long after its start is stuck: its Raft group had more peers. */
+    /** A majority that has answered for this long has had the time to start its Raft peers and to elect a leader. */
     private static final Duration STARTING = Duration.ofSeconds(10);
+
+    /** A start or an election takes less, and needs no survey. */
+    private static final Duration LASTING = Duration.ofSeconds(2);
+
+    private static final Duration LOOK_AGAIN = Duration.ofSeconds(1);
+
+    /** During an outage, so many members are asked all the time besides the voters. In a large cluster, all would be too many. */
+    private static final int WATCHED = 8;
 
     /** The node on which the protocol runs. */
     public interface Host {
@@ -57,6 +66,16 @@ public final class RecoveryProtocol {
         boolean wasRemoved();
 
         boolean hasQuorum();
+
+        /** Whether this node votes, and its Raft peer knows no leader. Leases may be renewed all the same. */
+        default boolean lacksLeader() {
+            return false;
+        }
+
+        /** False if a running member's Raft port is known to be blocked. */
+        default boolean raftPortsAreOpen() {
+            return true;
+        }
 
         Optional<VoterSet> voters();
 
@@ -86,7 +105,13 @@ public final class RecoveryProtocol {
     private final Host host;
     private final RetirementNotices notices;
     private final List<MemberSurvey> surveys = new ArrayList<>();
-    private final long startedAt;
+    private boolean watching;
+    private long workedAt;
+
+    /** The last survey of the present outage, and since when no more members have answered than in it. */
+    private Optional<MemberSurvey> latest = Optional.empty();
+
+    private long unchangedSince;
     private Optional<RecoveryRecord> record;
     private CompletableFuture<Void> onDisk = CompletableFuture.completedFuture(null);
 
@@ -105,12 +130,100 @@ public final class RecoveryProtocol {
         this.record = record;
         this.host = host;
         this.notices = new RetirementNotices(self, address, loop, outbox);
-        this.startedAt = loop.now();
     }
 
     /** Continues to notify the members of replaced clusters. */
     public void start() {
         record.ifPresent(notices::announce);
+    }
+
+    /** From now on, surveys the members whenever this node has had no quorum or no leader for a while. */
+    public void watchOutages() {
+        if (!watching) {
+            watching = true;
+            workedAt = loop.now();
+            watch();
+        }
+    }
+
+    private void watch() {
+        long now = loop.now();
+        if (!hasOutage()) {
+            workedAt = now;
+            latest = Optional.empty();
+        }
+        if (now - workedAt < LASTING.toNanos()) {
+            loop.whenAwakeAfter(LOOK_AGAIN, this::watch);
+            return;
+        }
+        loop.whenDone(survey(this::askWatched), (survey, failure) -> {
+            if (latest.filter(before -> !hasNewcomer(survey, before)).isEmpty()) {
+                unchangedSince = now;
+            }
+            latest = Optional.of(survey);
+            watch();
+        });
+    }
+
+    private boolean hasOutage() {
+        return host.clusterId().isPresent() && replacedBy().isEmpty() && !host.wasRemoved() && !works();
+    }
+
+    private boolean works() {
+        return host.hasQuorum() && !host.lacksLeader();
+    }
+
+    private void askWatched(MemberSurvey survey) {
+        // Releases before 0.3.0 would log the question as garbage. Their other datagrams are overheard.
+        if (host.definitions()
+                .filter(saved -> saved.level() < FeatureLevel.THIRD.value())
+                .isEmpty()) {
+            outbox.sendToAll(watched(survey), new Recovery.Ask(survey.clusterId()));
+        }
+    }
+
+    private List<ClusterAddress> watched(MemberSurvey survey) {
+        return Stream.concat(survey.voters().stream(), survey.members().stream().limit(WATCHED))
+                .filter(member -> !member.equals(address))
+                .distinct()
+                .toList();
+    }
+
+    private boolean hasNewcomer(MemberSurvey survey, MemberSurvey before) {
+        return watched(survey).stream().anyMatch(member -> survey.answers(member) && !before.answers(member));
+    }
+
+    /** Why this member gets no change committed; empty if it does, or has not asked the others yet. */
+    public Optional<Outage> outage() {
+        return latest.filter(any -> hasOutage()).map(survey -> {
+            Outage.Kind kind = kindOf(survey);
+            List<ClusterAddress> needed = kind == Outage.Kind.STALLED ? watched(survey) : survey.voters();
+            return new Outage(
+                    kind,
+                    names(survey.voters().stream().filter(survey::answers), survey),
+                    names(needed.stream().filter(member -> !survey.answers(member)), survey));
+        });
+    }
+
+    private List<String> names(Stream<ClusterAddress> members, MemberSurvey survey) {
+        SavedDefinitions own = definitions(survey.clusterId());
+        return members.map(member -> RecoveryPlans.nameOf(member, own)).sorted().toList();
+    }
+
+    private Outage.Kind kindOf(MemberSurvey survey) {
+        if (!survey.majorityAnswers()) {
+            return survey.anyWithQuorum(survey.members()).isPresent()
+                    ? Outage.Kind.QUORUM_ELSEWHERE
+                    : Outage.Kind.NO_MAJORITY;
+        }
+        // A spare's lease does not show whether there is a leader.
+        if (survey.anyWithQuorum(survey.voters()).isPresent()) {
+            return Outage.Kind.QUORUM_ELSEWHERE;
+        }
+        boolean stalled = latest.filter(before -> !hasNewcomer(survey, before)).isPresent()
+                && loop.now() - unchangedSince > STARTING.toNanos()
+                && host.raftPortsAreOpen();
+        return stalled ? Outage.Kind.STALLED : Outage.Kind.ELECTING;
     }
 
     public Optional<RecoveryRecord> record() {
@@ -179,7 +292,7 @@ public final class RecoveryProtocol {
         if (retires(clusterId)) {
             notices.answer(sender, from, clusterId);
         } else if (host.clusterId().equals(Optional.of(clusterId)) && !host.wasRemoved()) {
-            boolean quorum = host.hasQuorum();
+            boolean quorum = works();
             SavedDefinitions own = quorum ? SavedDefinitions.none(clusterId) : definitions(clusterId);
             outbox.send(from, new Recovery.Answer(clusterId, quorum, own.logIndex(), own.digest(), host.voters()));
         }
@@ -209,10 +322,14 @@ public final class RecoveryProtocol {
 
     /** Asks the members of {@link #target}, which must exist, for a while. */
     public CompletableFuture<MemberSurvey> survey() {
+        return survey(this::askAll);
+    }
+
+    private CompletableFuture<MemberSurvey> survey(Consumer<MemberSurvey> round) {
         MemberSurvey survey = newSurvey(target().orElseThrow());
         surveys.add(survey);
         CompletableFuture<MemberSurvey> done = new CompletableFuture<>();
-        ask(survey, SURVEY_ROUNDS, done);
+        ask(survey, round, SURVEY_ROUNDS, done);
         return done;
     }
 
@@ -249,19 +366,24 @@ public final class RecoveryProtocol {
         });
     }
 
-    private void ask(MemberSurvey survey, int roundsLeft, CompletableFuture<MemberSurvey> done) {
+    private void ask(
+            MemberSurvey survey, Consumer<MemberSurvey> round, int roundsLeft, CompletableFuture<MemberSurvey> done) {
         addKnownMembers(survey);
         if (roundsLeft == 0) {
             surveys.remove(survey);
             done.complete(survey);
             return;
         }
+        round.accept(survey);
+        loop.after(BETWEEN_ROUNDS, () -> ask(survey, round, roundsLeft - 1, done));
+    }
+
+    private void askAll(MemberSurvey survey) {
         outbox.sendToAll(survey.members(), new Recovery.Ask(survey.clusterId()));
         if (hasOlderReleases(survey.clusterId())) {
             // They drop the question, but answer this with a beacon.
             outbox.sendToAll(survey.members(), new Message.Founding.Hello(self, address));
         }
-        loop.after(BETWEEN_ROUNDS, () -> ask(survey, roundsLeft - 1, done));
     }
 
     private boolean hasOlderReleases(UUID clusterId) {
@@ -288,17 +410,17 @@ public final class RecoveryProtocol {
             return refuse(
                     ProblemReason.CONFLICT, "this node was removed from the cluster: run the recovery on a member");
         }
-        if (host.hasQuorum()) {
+        if (works()) {
             return majority("this node has a quorum");
         }
-        Optional<ClusterAddress> withQuorum = survey.anyWithQuorum();
-        if (withQuorum.isPresent()) {
-            return majority("the member at " + withQuorum.get() + " has a quorum");
-        }
-        boolean stuck = survey.voters().equals(List.of(address)) && loop.now() - startedAt > STARTING.toNanos();
-        return survey.majorityAnswers() && !stuck
-                ? majority(survey.answeringVoters() + " of " + survey.voters().size() + " voters answer")
-                : Optional.empty();
+        return switch (kindOf(survey)) {
+            case QUORUM_ELSEWHERE ->
+                majority("the member at "
+                        + survey.anyWithQuorum(survey.members()).orElseThrow() + " has a quorum");
+            case ELECTING ->
+                majority(survey.answeringVoters() + " of " + survey.voters().size() + " voters answer");
+            case NO_MAJORITY, STALLED -> Optional.empty();
+        };
     }
 
     private static Optional<Refusal> majority(String evidence) {

@@ -1,100 +1,64 @@
-package dev.quorumvip.agent.app.node;
+package dev.quorumvip.agent.app.lifecycle;
 
-import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.recovery.DefinitionRestorer;
-import dev.quorumvip.agent.app.recovery.FormerVips;
-import dev.quorumvip.agent.app.recovery.NewestDefinitions;
 import dev.quorumvip.agent.app.recovery.NumberFloor;
 import dev.quorumvip.agent.app.recovery.RecoveryProtocol;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.quorum.lease.ClockRate;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
 import dev.quorumvip.agent.runtime.AgentLoop;
-import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.Membership;
 import dev.quorumvip.agent.storage.RecoveryRecord;
 import dev.quorumvip.agent.storage.RecoveryRecord.NextNode;
 import dev.quorumvip.agent.storage.SavedDefinitions;
-import dev.quorumvip.agent.storage.StorageException;
-import dev.quorumvip.agent.storage.VoterPromises;
-import dev.quorumvip.agent.storage.WaitingWrite;
-import dev.quorumvip.api.SavedVips;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Connects {@link RecoveryProtocol} to this node's lifecycle and data directory. Use it on the agent's loop. */
-final class NodeRecovery implements RecoveryProtocol.Host {
+/** Connects {@link RecoveryProtocol} to this node's lifecycle and disk. Use it on the agent's loop. */
+public final class NodeRecovery implements RecoveryProtocol.Host {
     /** Clients poll the status, and reading the log may take 100 ms. */
     private static final Duration READ_AGAIN = Duration.ofSeconds(1);
 
+    private static final Duration STALE = Duration.ofSeconds(10);
+
     private final AgentParts parts;
     private final AgentLoop loop;
-    private final AgentConfig config;
-    private final DataDirectory data;
-    private final NodeLifecycle node;
+    private final NodeSettings config;
+    private final NodeHost host;
+    private final LifecycleMachine node;
     private final RecoveryProtocol protocol;
-    private final NewestDefinitions newest;
+
     private final long startedAt;
-    private final Executor writer = singleThread("recovery");
+
     private @Nullable CompletableFuture<Optional<SavedDefinitions>> reading;
     private long readAt;
+    private long readIndex;
     private Optional<SavedDefinitions> lastRead = Optional.empty();
 
-    NodeRecovery(AgentParts parts, AgentConfig config, DataDirectory data, NodeLifecycle node) {
+    NodeRecovery(AgentParts parts, NodeSettings config, NodeHost host, LifecycleMachine node) {
         this.parts = parts;
         this.loop = parts.loop();
         this.config = config;
-        this.data = data;
+        this.host = host;
         this.node = node;
         this.startedAt = loop.now();
-        this.protocol = new RecoveryProtocol(
-                parts.self(),
-                parts.address(),
-                loop,
-                parts.outbox(),
-                data.recovery().value(),
-                this);
-        this.newest = new NewestDefinitions(
-                parts.self(),
-                parts.labels(),
-                data.raftDirectory(),
-                data::savedDefinitions,
-                singleThread("definitions"));
+        this.protocol =
+                new RecoveryProtocol(parts.self(), parts.address(), loop, parts.outbox(), host.recovery(), this);
     }
 
-    /** Its thread exists only while there is work. */
-    private static Executor singleThread(String name) {
-        return new ThreadPoolExecutor(
-                0,
-                1,
-                1,
-                TimeUnit.SECONDS,
-                new LinkedBlockingQueue<>(),
-                Thread.ofPlatform().name(name).daemon().factory());
-    }
-
-    RecoveryProtocol protocol() {
+    public RecoveryProtocol protocol() {
         return protocol;
     }
 
-    NewestDefinitions newest() {
-        return newest;
-    }
-
     /** What this node still has to do as the successor of one that has recovered or rejoined. */
-    Optional<NextNode> pending() {
+    public Optional<NextNode> pending() {
         return protocol.record()
                 .flatMap(RecoveryRecord::next)
                 .filter(next -> next.former() != parts.self().value());
@@ -105,13 +69,8 @@ final class NodeRecovery implements RecoveryProtocol.Host {
         return protocol.record().flatMap(NumberFloor::of);
     }
 
-    /** Where the definitions that a rejoining node gives up are saved. Any thread may call it. */
-    Optional<SavedVips> saved(NextNode next) {
-        return FormerVips.describe(data.path(), new NodeId(next.former()), next.definitions());
-    }
-
     /** Whether that cluster was founded by a recovery. */
-    boolean isRecovered(UUID clusterId) {
+    public boolean isRecovered(UUID clusterId) {
         return protocol.record()
                 .filter(known -> known.successor().id().equals(clusterId))
                 .isPresent();
@@ -119,7 +78,7 @@ final class NodeRecovery implements RecoveryProtocol.Host {
 
     /** This node has become a member. */
     void joined(UUID clusterId, ClusterMember member) {
-        member.onLeaderView(view -> newest.save(clusterId, view));
+        member.onLeaderView(view -> host.saveDefinitions(clusterId, view));
         pending()
                 .ifPresent(next -> new DefinitionRestorer(
                                 parts.self(),
@@ -140,16 +99,17 @@ final class NodeRecovery implements RecoveryProtocol.Host {
     }
 
     /** The newest definitions on disk, as they were a second ago at most. */
-    CompletableFuture<Optional<SavedDefinitions>> readDefinitions() {
+    public CompletableFuture<Optional<SavedDefinitions>> readDefinitions() {
         Optional<Membership> membership = node.membership();
         if (membership.isEmpty()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         CompletableFuture<Optional<SavedDefinitions>> read = reading;
         if (read == null || (read.isDone() && loop.now() - readAt > READ_AGAIN.toNanos())) {
-            read = newest.read(membership.get());
+            read = host.readDefinitions(membership.get());
             reading = read;
             readAt = loop.now();
+            readIndex = parts.consensus().applied().index();
             loop.whenDone(read, (saved, failure) -> lastRead = failure == null ? saved : lastRead);
         }
         return read;
@@ -157,7 +117,12 @@ final class NodeRecovery implements RecoveryProtocol.Host {
 
     @Override
     public Optional<SavedDefinitions> definitions() {
-        var unused = readDefinitions();
+        // Members ask all the time while there is no quorum, and then the log hardly changes.
+        if (reading == null
+                || parts.consensus().applied().index() != readIndex
+                || loop.now() - readAt > STALE.toNanos()) {
+            var unused = readDefinitions();
+        }
         return lastRead;
     }
 
@@ -176,8 +141,19 @@ final class NodeRecovery implements RecoveryProtocol.Host {
         return lease().filter(lease -> lease.validAt(loop.now())).isPresent();
     }
 
+    @Override
+    public boolean lacksLeader() {
+        return voters().filter(known -> known.contains(parts.self())).isPresent()
+                && parts.consensus().leadership().leader() == null;
+    }
+
+    @Override
+    public boolean raftPortsAreOpen() {
+        return host.raftPortsAreOpen();
+    }
+
     /** Whether no majority has answered for that long, nor does now. */
-    boolean lacksQuorumFor(Duration span) {
+    public boolean lacksQuorumFor(Duration span) {
         long now = loop.now();
         long since = lease().map(lease -> lease.sinceConfirmedSend(now)).orElse(Long.MAX_VALUE);
         return !hasQuorum() && Math.min(since, now - startedAt) >= span.toNanos();
@@ -201,7 +177,7 @@ final class NodeRecovery implements RecoveryProtocol.Host {
 
     @Override
     public Duration longestLease() {
-        long given = data.voterPromises().value().orElse(VoterPromises.NONE).maxPromiseNanos();
+        long given = host.longestPromiseNanos();
         return Duration.ofNanos(
                 ClockRate.stretch(Math.max(given, parts.fence().plan().promise().toNanos())));
     }
@@ -215,27 +191,12 @@ final class NodeRecovery implements RecoveryProtocol.Host {
     }
 
     /** The agent starts again as a new node. */
-    void restartOnceWritten() {
-        var unused = protocol.onDisk().thenRun(node::restart);
+    public void restartOnceWritten() {
+        var unused = protocol.onDisk().thenRun(host::restart);
     }
 
     @Override
     public void write(RecoveryRecord record, Runnable then) {
-        writer.execute(() -> {
-            try {
-                WaitingWrite.run(
-                        data.path(), loop::running, () -> data.recovery().write(record));
-                loop.deliver(then);
-            } catch (StorageException e) {
-                if (loop.running()) {
-                    node.fault("the data directory cannot be written", e);
-                }
-            }
-        });
-    }
-
-    /** Runs {@code then} on another thread, once all records that were passed to {@link #write} are on disk. */
-    void afterWrites(Runnable then) {
-        writer.execute(then);
+        host.write(record, then);
     }
 }

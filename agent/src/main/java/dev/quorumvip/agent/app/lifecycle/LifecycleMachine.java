@@ -1,0 +1,585 @@
+package dev.quorumvip.agent.app.lifecycle;
+
+import dev.quorumvip.agent.app.member.AgentParts;
+import dev.quorumvip.agent.app.member.ClusterMember;
+import dev.quorumvip.agent.app.recovery.Outage;
+import dev.quorumvip.agent.app.recovery.RetirementNotices;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.quorum.founding.ClusterBootstrap;
+import dev.quorumvip.agent.quorum.founding.FirstEntries;
+import dev.quorumvip.agent.quorum.founding.FoundingMachine;
+import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.quorum.founding.InstructionHandler;
+import dev.quorumvip.agent.quorum.founding.InstructionHandler.Standing;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.storage.Membership;
+import dev.quorumvip.agent.storage.RecoveryRecord;
+import dev.quorumvip.agent.storage.RecoveryRecord.NextNode;
+import dev.quorumvip.api.MembershipState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings this node into its cluster, and knows whether it is in none yet, in one, or removed from it.
+ *
+ * <ol>
+ *   <li>Without a record of a cluster, {@link ClusterBootstrap} looks for one or founds one.
+ *   <li>When the cluster is known, that is recorded on disk and the Raft peer starts.
+ *   <li>When the voters are known too, {@link ClusterMember} takes over.
+ *   <li>When the cluster removes this node, it gives up all VIPs and records that it was removed.
+ *   <li>When a recovery replaces the cluster, it does the same; {@link NodeRecovery} keeps the record.
+ * </ol>
+ *
+ * <p>All methods but {@link #resume} run on the agent's loop.
+ */
+public final class LifecycleMachine implements ClusterBootstrap.Owner, ClusterMember.Owner {
+    private static final Logger LOG = LoggerFactory.getLogger(LifecycleMachine.class);
+
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+
+    /** How often to try to change the name: another node may give it up, or the feature level may rise. */
+    private static final Duration NAME_AGAIN = Duration.ofSeconds(10);
+
+    /** How long the leader has to remove a peer that is no voter any more, before the peer starts anew by itself. */
+    private static final Duration LEAVE_WITHIN = Duration.ofSeconds(3);
+
+    private final AgentParts parts;
+    private final NodeSettings config;
+    private final NodeHost host;
+    private final RandomGenerator random;
+    private final ClusterAddress address;
+    private final AgentLoop loop;
+    private final ClusterBootstrap joining;
+    private final InstructionHandler instructions;
+    private final NodeRecovery recovery;
+
+    private @Nullable Membership membership;
+    private volatile @Nullable ClusterMember cluster;
+    private Optional<VoterSet> votersHeard = Optional.empty();
+    private boolean removed;
+    private boolean stopping;
+    private boolean raftRuns;
+    private boolean watchesOwnVote;
+    private boolean warnedOfOtherCluster;
+
+    public LifecycleMachine(AgentParts parts, NodeSettings config, RandomGenerator random, NodeHost host) {
+        this.parts = parts;
+        this.config = config;
+        this.host = host;
+        this.random = random;
+        this.address = parts.address();
+        this.loop = parts.loop();
+        this.recovery = new NodeRecovery(parts, config, host, this);
+        this.joining = new ClusterBootstrap(
+                parts.self(),
+                config.name(),
+                address,
+                host.former(),
+                config.awaitFounding(),
+                loop,
+                parts.outbox(),
+                parts.journal(),
+                this);
+        this.instructions = new InstructionHandler(
+                address, config.awaitFounding(), host.instruction(), parts.journal(), new InstructionHandler.Way() {
+                    @Override
+                    public void found(List<ClusterAddress> peers) {
+                        if (!stopping) {
+                            joining.foundWithPeers(founding(peers));
+                        }
+                    }
+
+                    @Override
+                    public void join(List<ClusterAddress> members) {
+                        if (!stopping) {
+                            joining.join(members);
+                        }
+                    }
+                });
+    }
+
+    /**
+     * Starts the Raft peer if this node is a member already. That takes longest, so it overlaps with the rest of the agent's
+     * start. Call it before the loop starts.
+     */
+    public void resume() {
+        host.membership().ifPresent(known -> {
+            membership = known;
+            removed = recovery.protocol().retires(known.clusterId());
+            if (!removed && foundingDelay().isEmpty()) {
+                startRaft(known);
+            }
+        });
+    }
+
+    /** The founder of a recovered cluster waits until no lease of the lost one can be valid. */
+    private Optional<Duration> foundingDelay() {
+        return recovery.pending().filter(NextNode::founds).map(next -> Duration.ofNanos(next.waitNanos()));
+    }
+
+    private void startRaft(Membership now) {
+        if (removed) {
+            return;
+        }
+        // Only the first peer of the founder begins a log. Its record names no other members until there are other
+        // voters.
+        boolean founds = now.raftIncarnation() == 1 && now.contacts().equals(List.of(address.toString()));
+        raftRuns = false;
+        host.startPeer(now, founds, () -> {
+            raftRuns = true;
+            if (founds) {
+                proposeFirstEntries(now);
+            }
+            recovery.protocol().watchOutages();
+            consensusMoved();
+        });
+    }
+
+    private void proposeFirstEntries(Membership now) {
+        Command.Found found =
+                new Command.Found(now.clusterId(), parts.self(), config.name(), address, recovery.numberFloor());
+        // A recovered cluster starts with the VIPs of the lost one, and not with those of the configuration.
+        new FirstEntries(
+                        loop,
+                        parts.consensus(),
+                        found,
+                        recovery.isRecovered(now.clusterId()) ? new TreeMap<>() : config.foundingVips())
+                .propose();
+    }
+
+    private void stopRaft() {
+        raftRuns = false;
+        host.stopPeer();
+    }
+
+    /** Looks for this node's cluster, or gets it into one as its configuration says. Call it first on the loop. */
+    public void begin() {
+        Membership known = membership;
+        recovery.protocol().start();
+        if (removed) {
+            recovery.advice().ifPresent(LOG::error);
+        } else if (known != null) {
+            foundingDelay().ifPresent(delay -> loop.after(delay, () -> startRaft(Objects.requireNonNull(membership))));
+            lookForVoters(contacts(known));
+        } else if (recovery.pending().isPresent()) {
+            joining.join(List.of(
+                    recovery.protocol().record().orElseThrow().successor().founder()));
+        } else if (config.awaitFounding()) {
+            instructions.resume();
+        } else if (!config.initialPeers().isEmpty()) {
+            joining.foundWithPeers(founding(config.initialPeers()));
+        } else if (!config.join().isEmpty()) {
+            joining.join(config.join());
+        } else {
+            joining.foundAlone(host.newClusterId());
+        }
+    }
+
+    /** What this node needs to found a cluster with these peers, including its earlier promises. */
+    private FoundingMachine founding(List<ClusterAddress> peers) {
+        return new FoundingMachine(parts.self(), address, peers, host.foundingPromise(), random);
+    }
+
+    /** See {@link InstructionHandler#instruct}. */
+    public CompletableFuture<Optional<InstructionHandler.Refusal>> instruct(Instruction instruction) {
+        return instructions.instruct(instruction, standing());
+    }
+
+    private Standing standing() {
+        Membership known = membership;
+        if (removed) {
+            return new Standing.Removed();
+        }
+        if (known != null) {
+            return new Standing.Member(known.clusterId());
+        }
+        return new Standing.InNoCluster();
+    }
+
+    public void received(NodeId sender, ClusterAddress from, Message message) {
+        if (sender.equals(parts.self()) || recovery.protocol().received(sender, from, message) || removed) {
+            return;
+        }
+        Membership known = membership;
+        if (message instanceof Message.AskLevel ask
+                && (known == null || known.clusterId().equals(ask.clusterId()))) {
+            host.levelSeen(ask.level());
+        }
+        if (known == null) {
+            joining.received(sender, from, message);
+            return;
+        }
+        ClusterMember member = cluster;
+        switch (message) {
+            case Message.InCluster other
+            when !other.clusterId().equals(known.clusterId()) -> strangeCluster(sender, from);
+            case Message.InCluster inside when member != null -> member.received(sender, from, inside);
+            case Message.InCluster inside -> beforeVotersAreKnown(sender, from, inside);
+            case Message.Join join when member != null -> member.knock(join);
+            case Message.JoinReply reply -> joining.received(sender, from, reply);
+            case Message.Founding founding
+            when member != null ->
+                parts.outbox()
+                        .send(
+                                from,
+                                new Message.Beacon(
+                                        known.clusterId(), member.session().voters()));
+            case Message.Join early -> {}
+            case Message.Founding early -> {}
+            case Message.Recovery handled -> {}
+        }
+    }
+
+    /** Removes all VIPs from this node and gives them back to the cluster. Completes when that is in the log. */
+    public CompletableFuture<Void> stop() {
+        stopping = true;
+        joining.stop();
+        if (cluster == null) {
+            parts.hooks().stop();
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> stopped = new CompletableFuture<>();
+        loop.whenDone(
+                cluster.stop(),
+                (done, failure) -> dropLogIfLeft(() -> {
+                    if (failure == null) {
+                        stopped.complete(null);
+                    } else {
+                        stopped.completeExceptionally(failure);
+                    }
+                }));
+        return stopped;
+    }
+
+    /** Otherwise the next process would start the peer that has left its group, and find that out only after seconds. */
+    private void dropLogIfLeft(Runnable then) {
+        Membership known = membership;
+        if (known == null || !parts.consensus().hasLeftGroup()) {
+            then.run();
+            return;
+        }
+        // A recovery on this node needs the definitions, and its status the names of the members.
+        host.saveDefinitions(known.clusterId(), parts.consensus().applied());
+        loop.whenDone(host.readDefinitions(known), (saved, failure) -> {
+            write(withNewRaftPeer(Objects.requireNonNull(membership)));
+            then.run();
+        });
+    }
+
+    private static Membership withNewRaftPeer(Membership known) {
+        return new Membership(known.clusterId(), known.contacts(), known.raftIncarnation() + 1, known.removed());
+    }
+
+    public NodeRecovery recovery() {
+        return recovery;
+    }
+
+    /** Why this member gets no change committed; empty if it does, or has not asked the others yet. */
+    public Optional<Outage> outage() {
+        return recovery.protocol().outage();
+    }
+
+    /** Why this node holds nothing and what to do, if a recovery has replaced its cluster. */
+    public Optional<String> recoveryAdvice() {
+        return recovery.advice();
+    }
+
+    /** A recovery has replaced this node's cluster: removes all VIPs, and stops voting. */
+    void retire() {
+        ClusterMember member = cluster;
+        Membership known = membership;
+        if (member != null && known != null) {
+            member.received(parts.self(), address, RetirementNotices.removal(known.clusterId(), parts.self(), address));
+        }
+        removed = true;
+        joining.stop();
+        stopRaft();
+        if (!config.awaitFounding()
+                && recovery.protocol().record().flatMap(RecoveryRecord::next).isEmpty()) {
+            recovery.advice().ifPresent(LOG::error);
+        }
+    }
+
+    boolean isRemoved() {
+        return removed;
+    }
+
+    Optional<Membership> membership() {
+        return Optional.ofNullable(membership);
+    }
+
+    public MembershipState state() {
+        if (removed) {
+            return MembershipState.REMOVED;
+        }
+        if (cluster != null) {
+            return MembershipState.MEMBER;
+        }
+        if (foundingDelay().isPresent()) {
+            return MembershipState.FORMING;
+        }
+        // A founder that is alone in its cluster has no other node to ask and reads its own log.
+        return membership != null && joining.state() == MembershipState.UNFORMED
+                ? MembershipState.JOINING
+                : joining.state();
+    }
+
+    /** Why this node is not in a cluster yet, as a text for users. */
+    public String waitingFor() {
+        return foundingDelay().isPresent()
+                ? "is completing 'quorumvip recover', and creates the new cluster when all leases of the old cluster "
+                        + "have expired"
+                : joining.waitingFor();
+    }
+
+    /** Whether this node only waits for time to pass before it creates a recovered cluster. */
+    public boolean awaitsOldLeases() {
+        return foundingDelay().isPresent();
+    }
+
+    public Optional<ClusterMember> cluster() {
+        return Optional.ofNullable(cluster);
+    }
+
+    /** Whether this node's Raft peer runs. */
+    public boolean raftRuns() {
+        return raftRuns;
+    }
+
+    public Optional<UUID> clusterId() {
+        return Optional.ofNullable(membership).map(Membership::clusterId);
+    }
+
+    @Override
+    public void found(UUID clusterId) {
+        belong(new Membership(clusterId, List.of(address.toString()), 1, false));
+    }
+
+    @Override
+    public boolean joined(UUID clusterId, VoterSet voters) {
+        if (recovery.protocol().retires(clusterId)
+                || (membership != null && !membership.clusterId().equals(clusterId))) {
+            return false;
+        }
+        votersHeard = Optional.of(voters);
+        if (membership == null) {
+            belong(new Membership(clusterId, contacts(voters), 1, false));
+        } else {
+            settleIn(voters);
+        }
+        return true;
+    }
+
+    private void belong(Membership now) {
+        membership = now;
+        parts.journal().membership(now, () -> {
+            LOG.atInfo().addKeyValue("cluster", now.clusterId()).log("this node belongs to a cluster");
+            startRaft(now);
+            votersHeard.ifPresentOrElse(this::settleIn, () -> lookForVoters(List.of()));
+        });
+    }
+
+    /** Looks for the cluster's voters, in this node's own log and by asking the given members. */
+    private void lookForVoters(List<ClusterAddress> members) {
+        if (members.stream().anyMatch(m -> !m.equals(address))) {
+            joining.join(members);
+        }
+        pollOwnLog();
+    }
+
+    private void pollOwnLog() {
+        if (cluster == null && !stopping && !removed) {
+            parts.consensus()
+                    .applied()
+                    .state()
+                    .voters()
+                    .ifPresentOrElse(this::settleIn, () -> loop.after(LOOK_AGAIN, this::pollOwnLog));
+        }
+    }
+
+    private void settleIn(VoterSet voters) {
+        Membership known = membership;
+        if (cluster != null || known == null || stopping || removed) {
+            return;
+        }
+        joining.stop();
+        ClusterMember inside = new ClusterMember(known.clusterId(), voters, parts, this);
+        cluster = inside;
+        voterSetLearned(voters);
+        recovery.joined(known.clusterId(), inside);
+
+        inside.start();
+        host.admitted(inside);
+        consensusMoved();
+        watchOwnName();
+    }
+
+    /**
+     * Changes this node's name in the cluster if its configuration has a new one. A node without a replica of the log
+     * sends its name after each start, when it asks for the voters.
+     */
+    private void watchOwnName() {
+        ClusterState state = parts.consensus().applied().state();
+        String name = config.name();
+        if (state.member(parts.self()).filter(me -> me.canBeCalled(name, state)).isPresent()) {
+            var unused = parts.consensus().propose(List.of(new Command.AddMember(parts.self(), name, address)));
+        }
+        loop.after(NAME_AGAIN, this::watchOwnName);
+    }
+
+    /**
+     * Answers lease messages before this node knows the cluster's voters: it may be one, has to keep its promises, and
+     * can give new ones.
+     */
+    private void beforeVotersAreKnown(NodeId sender, ClusterAddress from, Message.InCluster message) {
+        switch (message) {
+            case Message.AskLevel ask -> joining.received(sender, from, ask);
+            case Message.Beacon beacon -> settleIn(beacon.voters());
+            // Without an answer, the sender would blame a firewall.
+            case Message.Probe probe ->
+                parts.outbox().send(probe.replyTo(), new Message.ProbeReply(probe.clusterId(), raftRuns));
+            case Message.Close close ->
+                parts.leaseVoter()
+                        .close(
+                                close,
+                                (reply, due) ->
+                                        loop.at(due, () -> parts.outbox().send(from, reply)));
+            case Message.Settle settle ->
+                parts.leaseVoter().settle(settle, reply -> parts.outbox().send(from, reply));
+            default -> {}
+        }
+    }
+
+    private void strangeCluster(NodeId sender, ClusterAddress from) {
+        parts.metrics().datagramDropped("other_cluster");
+        if (!warnedOfOtherCluster) {
+            warnedOfOtherCluster = true;
+            LOG.atWarn()
+                    .addKeyValue("node", sender)
+                    .addKeyValue("address", from)
+                    .log("an agent of another cluster with the same secret sends datagrams to this node. They "
+                            + "are dropped. Give each cluster its own secret");
+        }
+    }
+
+    /** New log entries were applied, or the leader has changed. */
+    public void consensusMoved() {
+        parts.metrics()
+                .leadership(
+                        parts.consensus().leadership().leading(),
+                        parts.consensus().leadership().term());
+
+        if (cluster != null) {
+            cluster.consensusMoved();
+        }
+    }
+
+    @Override
+    public void voterSetLearned(VoterSet voters) {
+        host.useVoters(voters);
+        Membership known = membership;
+        if (known != null && !known.contacts().equals(contacts(voters))) {
+            write(new Membership(known.clusterId(), contacts(voters), known.raftIncarnation(), known.removed()));
+        }
+        watchOwnVote(voters);
+    }
+
+    /**
+     * Notices that this peer was removed while it was unreachable. No other peer sends it that change, so its own log
+     * goes on to list it as a voter. If the log still does so some seconds after the cluster has named other voters,
+     * the peer counts as removed.
+     */
+    private void watchOwnVote(VoterSet known) {
+        if (known.contains(parts.self()) || watchesOwnVote || !believesToVote(known)) {
+            return;
+        }
+        watchesOwnVote = true;
+        loop.after(LEAVE_WITHIN, () -> {
+            watchesOwnVote = false;
+            if (believesToVote(known)) {
+                leftRaftGroup();
+            }
+        });
+    }
+
+    private boolean believesToVote(VoterSet known) {
+        ClusterState state = parts.consensus().applied().state();
+        return state.isVoter(parts.self())
+                && state.voters()
+                        .filter(v -> v.version().compareTo(known.version()) < 0)
+                        .isPresent();
+    }
+
+    /** Starts a new Raft peer with an empty log. A peer that has left the Raft group can return to it only so. */
+    public void leftRaftGroup() {
+        Membership known = membership;
+        if (known == null || removed || stopping) {
+            return;
+        }
+        Membership next = withNewRaftPeer(known);
+        LOG.atInfo().addKeyValue("incarnation", next.raftIncarnation()).log("restarting this node's Raft peer");
+        host.saveDefinitions(known.clusterId(), parts.consensus().applied());
+        membership = next;
+        parts.journal().membership(next, () -> startRaft(next));
+    }
+
+    private void write(Membership next) {
+        membership = next;
+        parts.journal().membership(next, () -> {});
+    }
+
+    private static List<String> contacts(VoterSet voters) {
+        return voters.members().values().stream().map(ClusterAddress::toString).toList();
+    }
+
+    private static List<ClusterAddress> contacts(Membership known) {
+        return known.contacts().stream().map(ClusterAddress::parse).toList();
+    }
+
+    // What happens to this node in its cluster.
+
+    @Override
+    public long raftIncarnation() {
+        Membership known = membership;
+        return known == null ? 1 : known.raftIncarnation();
+    }
+
+    @Override
+    public void removed() {
+        Membership known = membership;
+        if (removed || known == null || recovery.protocol().retires(known.clusterId())) {
+            return;
+        }
+        removed = true;
+        LOG.error(
+                "this node was removed from the cluster: it holds no VIPs. To join again, stop the agent and run 'quorumvip reset'");
+        parts.journal()
+                .membership(
+                        new Membership(known.clusterId(), known.contacts(), known.raftIncarnation(), true),
+                        this::stopRaft);
+    }
+
+    @Override
+    public void notThisNode(String why) {
+        host.notThisNode(why);
+    }
+
+    @Override
+    public void fault(String what, Throwable cause) {
+        host.fault(what, cause);
+    }
+}
