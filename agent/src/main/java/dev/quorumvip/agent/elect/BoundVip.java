@@ -29,6 +29,7 @@ import dev.quorumvip.api.DurationText;
 import dev.quorumvip.api.IpText;
 import java.io.IOException;
 import java.net.Inet4Address;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +64,7 @@ final class BoundVip implements AutoCloseable {
             refuseOwnAddress();
             clearLeftover();
             routes.removeOurs();
-            Optional<KernelFence> fence = fence(clock);
+            Optional<KernelFence> fence = fence(config, clock);
             this.timing = timing(config, fence.isPresent());
             PcapFramePorts frames = new PcapFramePorts();
             frames.warmUp();
@@ -130,13 +131,17 @@ final class BoundVip implements AutoCloseable {
                 || address.ip().equals(bind.vip().ip());
     }
 
-    private Optional<KernelFence> fence(MonotonicClock clock) throws ElectStartException, NetlinkException {
+    private Optional<KernelFence> fence(ElectConfig config, MonotonicClock clock)
+            throws ElectStartException, NetlinkException {
         // Each VIP has a table of its own, which the next run finds by its name.
         String table =
                 AgentTables.ELECTOR_PREFIX + AgentTables.nameOf(bind.vip().ip());
         if (bind.kernelFence() != KernelFenceMode.OFF) {
             try {
-                KernelFence fence = resources.add(NftFence.watched(table, Optional.empty(), clock));
+                Duration lease = HoldTiming.byKernelFence(config.lockDelay(), config.ttl())
+                        .lease()
+                        .leaseDuration();
+                KernelFence fence = resources.add(NftFence.watched(table, Optional.empty(), lease, clock));
                 fence.cover(new KernelFence.Coverage(Set.of(bind.vip().ip()), Set.of()));
                 return Optional.of(fence);
             } catch (NetlinkException e) {
@@ -144,8 +149,7 @@ final class BoundVip implements AutoCloseable {
                     throw new ElectStartException(
                             "--kernel-fence requires " + VipHold.FENCE + ", but the fence cannot be armed: "
                                     + e.getMessage()
-                                    + ". The fence needs CAP_NET_ADMIN. The kernel needs nft_fib, and"
-                                    + " nf_tables for the arp, ip and ip6 families",
+                                    + ". The fence needs " + NftFence.NEEDS,
                             e);
                 }
                 LOG.atWarn()

@@ -59,7 +59,9 @@ final class SimulatedKernel implements AddressTable {
      * @param process how it reads the clock
      */
     NftFence fence(MonotonicClock process) {
-        return gates.fence(process);
+        Duration lease = machine.plan.timing().leaseDuration();
+        return gates.fence(
+                world.sabotage == Sabotage.LEASE_OUTLASTS_THE_PROMISE ? lease.plusMillis(200) : lease, process);
     }
 
     /** What an earlier life held goes, under every prefix. */

@@ -52,14 +52,16 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
         try {
             return byKernelFence(
                     NftFence.watched(
-                            tableOf(config), Optional.of(config.bindCluster().ip()), clock),
+                            tableOf(config),
+                            Optional.of(config.bindCluster().ip()),
+                            config.timing().leaseDuration(),
+                            clock),
                     config.timing());
         } catch (NetlinkException e) {
             if (config.kernelFence() == KernelFenceMode.REQUIRED) {
                 throw new AgentStartException(
                         "the kernel fence is required (--kernel-fence), but cannot be armed: " + e.getMessage()
-                                + ". The fence needs CAP_NET_ADMIN, and a kernel with nft_fib and with nf_tables "
-                                + "for arp, ip and ip6",
+                                + ". The fence needs " + NftFence.NEEDS,
                         e);
             }
             removeLeftover(config);
@@ -79,7 +81,8 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
             return Optional.empty();
         }
         try {
-            return Optional.of(NftFence.open(tableOf(config) + "_warm_up", clock));
+            return Optional.of(
+                    NftFence.open(tableOf(config) + "_warm_up", config.timing().leaseDuration(), clock));
         } catch (NetlinkException e) {
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())

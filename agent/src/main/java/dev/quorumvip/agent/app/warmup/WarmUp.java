@@ -47,7 +47,6 @@ public final class WarmUp {
     /** An interface index that does not exist: the kernel counts interfaces from 1 on. */
     private static final int NO_INTERFACE = Integer.MAX_VALUE;
 
-    /** Each round makes six transactions in the kernel. */
     private static final int GATE_ROUNDS = 40;
 
     private static final Duration GATE_OPEN = Duration.ofMillis(200);

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.cli.doctor;
 
 import dev.quorumvip.agent.linux.nftables.NftFence;
+import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.SymbolLookup;
@@ -59,7 +60,9 @@ final class ProcessChecks {
 
     /** Whether the kernel fence can be armed, by arming one that guards nothing. */
     static Finding kernelFence() {
-        return kernelFence(() -> NftFence.open(FENCE_TABLE, System::nanoTime).close());
+        return kernelFence(() -> NftFence.open(
+                        FENCE_TABLE, FailoverProfile.DEFAULT.timing().leaseDuration(), System::nanoTime)
+                .close());
     }
 
     static Finding kernelFence(Trial trial) {
@@ -70,8 +73,7 @@ final class ProcessChecks {
             return Finding.warn(
                     "kernel fence",
                     "is not available, so a failover takes seconds: " + e.getMessage(),
-                    "give the agent CAP_NET_ADMIN. The kernel needs nf_tables (with the arp, ip and ip6 families) "
-                            + "and nft_fib");
+                    "the fence needs " + NftFence.NEEDS);
         }
     }
 

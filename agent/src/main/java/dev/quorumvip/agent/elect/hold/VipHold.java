@@ -72,6 +72,7 @@ public final class VipHold {
 
     private final AddressTable addresses;
     private final AddressKeeper keeper;
+    private final KernelFence fence;
     private final Announcer announcer;
     private final MonotonicClock clock;
     private final HoldTiming timing;
@@ -113,6 +114,7 @@ public final class VipHold {
             String interfaceName,
             Listener listener) {
         this.addresses = addresses;
+        this.fence = fence;
         this.announcer = announcer;
         this.clock = clock;
         this.timing = timing;
@@ -236,7 +238,7 @@ public final class VipHold {
         }
         keep();
         OptionalLong next = announcer.tick();
-        long longest = CHECK_INTERVAL.toNanos();
+        long longest = (lease == null || fence.isArmed() ? CHECK_INTERVAL : KernelFence.REARM_POLL).toNanos();
         return next.isEmpty() ? longest : Math.clamp(next.getAsLong() - clock.nanos(), 0, longest);
     }
 

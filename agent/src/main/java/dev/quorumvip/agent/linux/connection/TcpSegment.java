@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.linux.connection;
 
+import dev.quorumvip.agent.linux.InternetChecksum;
 import dev.quorumvip.agent.linux.Libc;
 import dev.quorumvip.agent.model.protocol.Clients.Connection;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
@@ -67,22 +68,11 @@ record TcpSegment(Connection connection, int flags, int sequence, int acknowledg
         out.putInt(sequence).putInt(acknowledged);
         out.put((byte) ((TCP_HEADER / Integer.BYTES) << 4)).put((byte) flags).putShort((short) WINDOW);
         out.putShort(
-                header + TCP_CHECKSUM_AT, checksum(out, addressesAt, out.capacity(), Libc.IPPROTO_TCP + TCP_HEADER));
+                header + TCP_CHECKSUM_AT,
+                InternetChecksum.of(out, addressesAt, out.capacity(), Libc.IPPROTO_TCP + TCP_HEADER));
         if (four) {
-            out.putShort(IPV4_CHECKSUM_AT, checksum(out, 0, header, 0));
+            out.putShort(IPV4_CHECKSUM_AT, InternetChecksum.of(out, 0, header, 0));
         }
         return out.array();
-    }
-
-    /** RFC 1071. */
-    private static short checksum(ByteBuffer packet, int from, int to, int pseudoHeader) {
-        int sum = pseudoHeader;
-        for (int at = from; at < to; at += Short.BYTES) {
-            sum += Short.toUnsignedInt(packet.getShort(at));
-        }
-        while (sum >>> Short.SIZE != 0) {
-            sum = (sum & 0xffff) + (sum >>> Short.SIZE);
-        }
-        return (short) ~sum;
     }
 }

@@ -126,16 +126,40 @@ final class Expressions {
         expression(rule, "nat", nat -> numbers(nat, Nft.NFT_NAT_SNAT, family, Nft.NFT_REG_1));
     }
 
+    /**
+     * Adds, updates or deletes the element whose key was loaded.
+     *
+     * @param operation {@code NFT_DYNSET_OP_}
+     * @param timeoutMillis 0 for none
+     */
+    static void changeSet(NetlinkWriter rule, int operation, String set, long timeoutMillis) {
+        expression(rule, "dynset", dynset -> {
+            dynset.attributeText(Nft.NFTA_DYNSET_SET_NAME, set)
+                    .attributeBe32(Nft.NFTA_DYNSET_OP, operation)
+                    .attributeBe32(Nft.NFTA_DYNSET_SREG_KEY, Nft.NFT_REG_1);
+            if (timeoutMillis > 0) {
+                dynset.attributeBe64(Nft.NFTA_DYNSET_TIMEOUT, timeoutMillis);
+            }
+        });
+    }
+
     static void verdict(NetlinkWriter rule, int code) {
+        verdict(rule, verdict -> verdict.attributeBe32(Nft.NFTA_VERDICT_CODE, code));
+    }
+
+    static void goTo(NetlinkWriter rule, String chain) {
+        verdict(
+                rule,
+                verdict -> verdict.attributeBe32(Nft.NFTA_VERDICT_CODE, Nft.NFT_GOTO)
+                        .attributeText(Nft.NFTA_VERDICT_CHAIN, chain));
+    }
+
+    private static void verdict(NetlinkWriter rule, NetlinkWriter.Content verdict) {
         expression(
                 rule,
                 "immediate",
                 immediate -> numbers(immediate, Nft.NFT_REG_VERDICT)
-                        .nested(
-                                Nft.NFTA_IMMEDIATE_DATA,
-                                data -> data.nested(
-                                        Nft.NFTA_DATA_VERDICT,
-                                        verdict -> verdict.attributeBe32(Nft.NFTA_VERDICT_CODE, code))));
+                        .nested(Nft.NFTA_IMMEDIATE_DATA, data -> data.nested(Nft.NFTA_DATA_VERDICT, verdict)));
     }
 
     static void countAndDrop(NetlinkWriter rule) {

@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -34,7 +33,6 @@ final class FenceTable {
     static final Duration FENCING_WITHOUT_AGENT = Duration.ofDays(7);
 
     static final String PERMITS = "permits";
-    static final String SERIAL = "serial";
     static final String GUARDED = "guarded";
     static final String GRANTED = "granted";
     static final String LEASE = "lease";
@@ -42,15 +40,6 @@ final class FenceTable {
     static final String FENCED = "fenced";
     static final String FENCING = "fencing";
     static final String OWNER = "owner";
-
-    /** The family of the table that has what exists only once. */
-    static final int COMMON = PacketFamily.IPV4.number();
-
-    private static final List<Key> PERMIT_KEY = List.of(Key.of(1));
-    static final NftChange USE_PERMIT = new NftChange.DeleteElements(COMMON, PERMITS, PERMIT_KEY);
-
-    /** The type as which nft(8) shows numbers: TYPE_MARK of its {@code datatype.h}. */
-    private static final int MARK_TYPE = 19;
 
     /** The type as which nft(8) shows the keys of {@code lease} and {@code agent}: TYPE_ETHERTYPE. */
     static final int ETHERTYPE_TYPE = 10;
@@ -67,88 +56,82 @@ final class FenceTable {
     static final List<NftChange> AGENT_HAS_LEFT =
             forEachFamily(family -> List.of(new NftChange.FlushSet(family.number(), AGENT)));
 
-    private static final List<NftChange> NO_LEASE = forEachFamily(family ->
-            List.of(new NftChange.FlushSet(family.number(), LEASE), new NftChange.FlushSet(family.number(), GRANTED)));
-
-    /** Fails if none runs. */
-    private static final List<NftChange> END_LEASE =
-            forEachFamily(family -> List.of(new NftChange.DeleteElements(family.number(), LEASE, protocol(family))));
-
     private FenceTable() {}
 
     /**
-     * What the tables contain, apart from the lease and its permits.
+     * What the tables contain, apart from the lease, its permits and its grants.
      *
      * @param owner the cluster address of the agent
      */
     record Content(
             String table,
             Optional<InetAddress> owner,
+            CommandChain commands,
             Collection<InetAddress> guarded,
-            Collection<InetAddress> granted,
             Collection<InetAddress> fenced) {}
 
-    /**
-     * Creates the tables, in place of any that exist.
-     *
-     * @param serial for the first {@link #permit}
-     */
-    static List<NftChange> anew(Content content, int serial) {
+    /** Creates the tables, in place of any that exist, with closed gates. */
+    static List<NftChange> anew(Content content) {
         List<NftChange> changes = new ArrayList<>(gone(PacketFamily.ALL));
-        changes.addAll(write(content));
-        changes.add(
-                new NftChange.NewSet(COMMON, PERMITS, changes.size(), MARK_TYPE, Integer.BYTES, Nft.NFT_SET_TIMEOUT));
-        changes.add(new NftChange.NewSet(COMMON, SERIAL, changes.size(), MARK_TYPE, Integer.BYTES, 0));
-        changes.add(new NftChange.AddElements(COMMON, SERIAL, List.of(Key.of(serial)), 0));
+        changes.addAll(repair(content));
+        changes.addAll(
+                forEachFamily(family -> NftChange.adding(family.number(), GUARDED, keysOf(family, content.guarded()))));
         return changes;
     }
 
-    /** Restores the content while the lease goes on. Fails if the tables were replaced, as a {@link #permit} does. */
-    static List<NftChange> repair(Content content, int serial) {
+    /** Creates what is missing and replaces all rules, while the lease goes on and the gates stay as they are. */
+    static List<NftChange> repair(Content content) {
         List<NftChange> changes = new ArrayList<>();
-        changes.add(new NftChange.DeleteElements(COMMON, SERIAL, List.of(Key.of(serial))));
-        changes.add(new NftChange.AddElements(COMMON, SERIAL, List.of(Key.of(serial)), 0));
-        changes.addAll(write(content));
-        return changes;
-    }
-
-    /** Creates what is missing, and replaces all rules and addresses. */
-    static List<NftChange> write(Content content) {
-        List<NftChange> changes = new ArrayList<>();
-        for (PacketFamily family : PacketFamily.values()) {
+        for (PacketFamily family : PacketFamily.ALL) {
             changes.add(new NftChange.NewTable(family.number()));
-            addressSet(changes, family, GUARDED, content.guarded());
-            addressSet(changes, family, GRANTED, content.granted());
-            timer(changes, family, LEASE);
-            timer(changes, family, AGENT);
+            addressSet(changes, family, GUARDED, Nft.NFT_SET_EVAL);
+            addressSet(changes, family, GRANTED, Nft.NFT_SET_EVAL);
+        }
+        return withoutGates(changes, content);
+    }
+
+    /** The part of {@link #repair} that commands do not empty, for a comparison with the kernel's tables. */
+    static List<NftChange> withoutGates(Content content) {
+        return withoutGates(new ArrayList<>(), content);
+    }
+
+    private static List<NftChange> withoutGates(List<NftChange> changes, Content content) {
+        for (PacketFamily family : PacketFamily.ALL) {
+            addressSet(changes, family, PERMITS, Nft.NFT_SET_EVAL | Nft.NFT_SET_TIMEOUT);
+            timer(changes, family, LEASE, Nft.NFT_SET_EVAL);
+            timer(changes, family, AGENT, Nft.NFT_SET_EVAL);
             for (PacketFamily.Gate gate : family.gates()) {
                 changes.addAll(chain(family, "filter", gate, rules(family, gate)));
             }
         }
         for (PacketFamily family : PacketFamily.IP) {
-            addressSet(changes, family, OWNER, content.owner().stream().toList());
-            addressSet(changes, family, FENCED, content.fenced());
-            timer(changes, family, FENCING);
+            addressSet(changes, family, OWNER, 0);
+            fill(changes, family, OWNER, content.owner().stream().toList());
+            addressSet(changes, family, FENCED, Nft.NFT_SET_EVAL);
+            fill(changes, family, FENCED, content.fenced());
+            timer(changes, family, FENCING, 0);
             changes.addAll(NatChains.stateless(family, content.table()));
         }
+        changes.addAll(forEachFamily(content.commands()::write));
         changes.addAll(STILL_FENCING);
         return changes;
     }
 
     /** The number of changes so far serves as the set's id, which has to be unique in a transaction. */
-    private static void addressSet(
-            List<NftChange> changes, PacketFamily family, String name, Collection<InetAddress> ips) {
-        int number = family.number();
-        changes.add(
-                new NftChange.NewSet(number, name, changes.size(), family.addressType(), family.addressLength(), 0));
-        changes.add(new NftChange.FlushSet(number, name));
-        changes.addAll(NftChange.adding(number, name, keysOf(family, ips)));
+    private static void addressSet(List<NftChange> changes, PacketFamily family, String name, int flags) {
+        changes.add(new NftChange.NewSet(
+                family.number(), name, changes.size(), family.addressType(), family.addressLength(), flags));
+    }
+
+    private static void fill(List<NftChange> changes, PacketFamily family, String set, Collection<InetAddress> ips) {
+        changes.add(new NftChange.FlushSet(family.number(), set));
+        changes.addAll(NftChange.adding(family.number(), set, keysOf(family, ips)));
     }
 
     /** A set whose only element has a time-out. */
-    private static void timer(List<NftChange> changes, PacketFamily family, String name) {
+    private static void timer(List<NftChange> changes, PacketFamily family, String name, int flags) {
         changes.add(new NftChange.NewSet(
-                family.number(), name, changes.size(), ETHERTYPE_TYPE, Short.BYTES, Nft.NFT_SET_TIMEOUT));
+                family.number(), name, changes.size(), ETHERTYPE_TYPE, Short.BYTES, Nft.NFT_SET_TIMEOUT | flags));
     }
 
     /** Creates a chain if it is missing, and replaces its rules. */
@@ -213,50 +196,6 @@ final class FenceTable {
                 .toList();
     }
 
-    /**
-     * Adds a permit. Fails if the tables are gone or were replaced: another program may have loaded a saved ruleset, in
-     * which the serial number is older.
-     *
-     * @param serial one more each time
-     * @param lasts at least a {@link #TICK}
-     */
-    static List<NftChange> permit(int serial, Duration lasts) {
-        return List.of(
-                new NftChange.DeleteElements(COMMON, SERIAL, List.of(Key.of(serial))),
-                new NftChange.AddElements(COMMON, SERIAL, List.of(Key.of(serial + 1)), 0),
-                addPermit(lasts));
-    }
-
-    static NftChange addPermit(Duration lasts) {
-        return new NftChange.AddElements(COMMON, PERMITS, PERMIT_KEY, lasts.toMillis());
-    }
-
-    /** With a permit: removes all grants, and begins a lease in place of any that runs. */
-    static List<NftChange> begin(long timeoutMillis) {
-        return leaseAfter(NO_LEASE, timeoutMillis, true);
-    }
-
-    /**
-     * With a permit: extends the running lease. If something other than the permit is missing, it is the lease.
-     *
-     * @param signOfLife whether {@link #WITHOUT_AGENT} begins anew
-     */
-    static List<NftChange> extend(long timeoutMillis, boolean signOfLife) {
-        return leaseAfter(END_LEASE, timeoutMillis, signOfLife);
-    }
-
-    private static List<NftChange> leaseAfter(List<NftChange> first, long timeoutMillis, boolean signOfLife) {
-        List<NftChange> changes = new ArrayList<>(List.of(USE_PERMIT));
-        changes.addAll(first);
-        if (signOfLife) {
-            changes.addAll(AGENT_IS_THERE);
-        }
-        for (PacketFamily family : PacketFamily.values()) {
-            changes.add(new NftChange.AddElements(family.number(), LEASE, protocol(family), timeoutMillis));
-        }
-        return changes;
-    }
-
     /** The key by which a packet of the family finds the lease, or that the agent is there. */
     static List<Key> protocol(PacketFamily family) {
         return List.of(Key.ofProtocol(family.etherType()));
@@ -265,12 +204,6 @@ final class FenceTable {
     /** Those of the addresses that the family's packets can have, as elements of a set. */
     static List<Key> keysOf(PacketFamily family, Collection<InetAddress> ips) {
         return ips.stream().filter(family::has).map(Key::of).toList();
-    }
-
-    static List<NftChange> guard(Collection<InetAddress> ips) {
-        List<NftChange> changes = new ArrayList<>(AGENT_IS_THERE);
-        changes.addAll(add(GUARDED, ips));
-        return changes;
     }
 
     static List<NftChange> fence(Collection<InetAddress> ips) {
@@ -291,41 +224,6 @@ final class FenceTable {
             }
         }
         return changes;
-    }
-
-    static List<NftChange> grant(Collection<InetAddress> ips) {
-        return add(GRANTED, ips);
-    }
-
-    /** Adds each element before it deletes it, so that only a missing table is an error. */
-    static List<NftChange> shut(Collection<InetAddress> ips) {
-        List<NftChange> changes = new ArrayList<>(grant(ips));
-        changes.addAll(delete(GRANTED, ips));
-        return changes;
-    }
-
-    static List<NftChange> remove(Collection<InetAddress> ips) {
-        List<NftChange> changes = new ArrayList<>(shut(ips));
-        changes.addAll(add(GUARDED, ips));
-        changes.addAll(delete(GUARDED, ips));
-        return changes;
-    }
-
-    private static List<NftChange> add(String set, Collection<InetAddress> ips) {
-        return changes(ips, (family, keys) -> new NftChange.AddElements(family, set, keys, 0));
-    }
-
-    private static List<NftChange> delete(String set, Collection<InetAddress> ips) {
-        return changes(ips, (family, keys) -> new NftChange.DeleteElements(family, set, keys));
-    }
-
-    /** Makes the same change in each family that has any of the addresses. */
-    private static List<NftChange> changes(
-            Collection<InetAddress> ips, BiFunction<Integer, List<Key>, NftChange> change) {
-        return forEachFamily(family -> {
-            List<Key> keys = keysOf(family, ips);
-            return keys.isEmpty() ? List.of() : List.of(change.apply(family.number(), keys));
-        });
     }
 
     private static List<NftChange> forEachFamily(Function<PacketFamily, List<NftChange>> changes) {

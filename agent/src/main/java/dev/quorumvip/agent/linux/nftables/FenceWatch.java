@@ -17,12 +17,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The work on a fence that no lease waits for, on a thread of its own.
+ * The work on a fence that needs transactions, and so may wait for other programs, on a thread of its own.
  *
  * <ul>
  *   <li>When VIPs are defined, it fences their addresses, except those of Kubernetes Services.
@@ -55,13 +54,13 @@ final class FenceWatch implements AutoCloseable {
 
     private final NftFence fence;
     private final String table;
-    private final IntSupplier fenceCommits;
     private final NftChannel kernel;
     private final Ruleset ruleset;
     private final MachineNat nat;
     private final ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor(
             task -> Thread.ofPlatform().name("fence").daemon().unstarted(task));
     private final AtomicBoolean woken = new AtomicBoolean();
+    private final AtomicBoolean doubted = new AtomicBoolean();
     private final AtomicLong round = new AtomicLong();
 
     /** Addresses whose conntrack entries may be outdated, with the round in which they came or left. */
@@ -83,11 +82,9 @@ final class FenceWatch implements AutoCloseable {
     private String problem = "";
     private boolean warnedOfFlowtable;
 
-    /** @param fenceCommits how many transactions the fence has made by itself */
-    FenceWatch(NftFence fence, String table, IntSupplier fenceCommits, Ruleset ruleset) throws NetlinkException {
+    FenceWatch(NftFence fence, String table, Ruleset ruleset) throws NetlinkException {
         this.fence = fence;
         this.table = table;
-        this.fenceCommits = fenceCommits;
         this.ruleset = ruleset;
         this.nat = new MachineNat(ruleset);
         this.kernel = NftChannel.open(table);
@@ -147,6 +144,20 @@ final class FenceWatch implements AutoCloseable {
         }
     }
 
+    /** Checks the tables at once, because they did not do as told. */
+    void check() {
+        if (doubted.compareAndSet(false, true)) {
+            try {
+                worker.execute(() -> {
+                    doubted.set(false);
+                    attempt(this::rearm);
+                });
+            } catch (RejectedExecutionException e) {
+                // The process is ending.
+            }
+        }
+    }
+
     private interface Work {
         void run() throws NetlinkException;
     }
@@ -171,10 +182,12 @@ final class FenceWatch implements AutoCloseable {
         if (current && covered && ++roundsCurrent > ROUNDS_TO_LEARN) {
             inherited = Set.of();
         }
-        int commits = ruleset.generation() - fenceCommits.getAsInt() - kernel.commits();
-        if (commits != othersCommits || number % ROUNDS_PER_COMPARISON == 0) {
+        int commits = ruleset.generation() - kernel.commits();
+        if (!fence.isArmed()) {
+            rearm();
+        } else if (commits != othersCommits || number % ROUNDS_PER_COMPARISON == 0) {
             trackingChainsChecked = false;
-            repair();
+            fence.repair(kernel, ruleset);
             othersCommits = commits;
         }
         try {
@@ -184,10 +197,13 @@ final class FenceWatch implements AutoCloseable {
         }
     }
 
-    private void repair() throws NetlinkException {
-        if (!fence.isIntact(ruleset)
-                || kernel.commitUnlessMissing(FenceTable.STILL_FENCING).isPresent()) {
-            fence.repair(ruleset);
+    /** Probes first, so that the node refuses VIPs while the repair waits for another program's transaction. */
+    private void rearm() throws NetlinkException {
+        var unused = fence.probe();
+        trackingChainsChecked = false;
+        fence.repair(kernel, ruleset);
+        if (!fence.probe()) {
+            throw fence.ignored();
         }
     }
 
@@ -203,7 +219,7 @@ final class FenceWatch implements AutoCloseable {
             fence.fenced().addAll(added);
             added.forEach(ip -> moved.put(ip, round.get()));
             if (kernel.commitUnlessMissing(FenceTable.fence(added)).isPresent()) {
-                fence.repair(ruleset);
+                fence.repair(kernel, ruleset);
             }
         }
         keepTrackingChains();
@@ -301,7 +317,7 @@ final class FenceWatch implements AutoCloseable {
             }
         } finally {
             if (!services.isEmpty() || !deleted.isEmpty()) {
-                fence.unfence(services, deleted);
+                fence.unfence(kernel, services, deleted);
             }
         }
     }

@@ -26,6 +26,10 @@ record Key(ByteBuffer octets, boolean endsInterval) {
         return new Key(octets.put(0, address).putShort(address.length, (short) port), false);
     }
 
+    static Key ofOctets(byte... octets) {
+        return new Key(ByteBuffer.wrap(octets.clone()), false);
+    }
+
     static Key of(int number) {
         return new Key(ByteBuffer.allocate(Integer.BYTES).putInt(0, number), false);
     }

@@ -44,6 +44,7 @@ final class Nft {
     // tables
     static final int NFTA_TABLE_NAME = 1;
     static final int NFTA_TABLE_FLAGS = 2;
+    static final int NFTA_TABLE_HANDLE = 4;
     static final int NFT_TABLE_F_DORMANT = 1;
 
     // chains
@@ -107,6 +108,14 @@ final class Nft {
     static final int NFT_NAT_SNAT = 0;
     static final int NFT_NAT_DNAT = 1;
     static final int NFTA_TARGET_NAME = 1;
+    static final int NFTA_DYNSET_SET_NAME = 1;
+    static final int NFTA_DYNSET_OP = 3;
+    static final int NFTA_DYNSET_SREG_KEY = 4;
+    static final int NFTA_DYNSET_TIMEOUT = 6;
+    static final int NFT_DYNSET_OP_ADD = 0;
+    static final int NFT_DYNSET_OP_UPDATE = 1;
+    static final int NFT_DYNSET_OP_DELETE = 2;
+    static final int NFT_GOTO = -4;
     static final int NFT_REG_VERDICT = 0;
     static final int NFT_REG_1 = 1;
     static final int NFT_REG32_00 = 8;
@@ -119,11 +128,13 @@ final class Nft {
     static final int NFTA_SET_ID = 10;
     static final int NFT_SET_INTERVAL = 4;
     static final int NFT_SET_TIMEOUT = 0x10;
+    static final int NFT_SET_EVAL = 0x20;
     static final int NFTA_SET_ELEM_LIST_SET = 2;
     static final int NFTA_SET_ELEM_LIST_ELEMENTS = 3;
     static final int NFTA_SET_ELEM_KEY = 1;
     static final int NFTA_SET_ELEM_FLAGS = 3;
     static final int NFTA_SET_ELEM_TIMEOUT = 4;
+    static final int NFTA_SET_ELEM_EXPIRATION = 5;
     static final int NFT_SET_ELEM_INTERVAL_END = 1;
 
     // linux/netfilter/nf_conntrack_common.h: 1 << (enum ip_conntrack_info + 1)

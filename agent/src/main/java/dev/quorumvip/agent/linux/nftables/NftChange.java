@@ -21,7 +21,7 @@ sealed interface NftChange {
      * @param id names the set within the batch
      * @param keyType what nft(8) shows the keys as: its TYPE_ number
      * @param keyLength in octets
-     * @param flags {@code NFT_SET_} bits: whether elements may have a time-out, and whether they are intervals
+     * @param flags {@code NFT_SET_} bits: whether elements may have a time-out, are intervals, or are changed by rules
      */
     record NewSet(int family, String name, int id, int keyType, int keyLength, int flags) implements NftChange {}
 
@@ -31,6 +31,9 @@ sealed interface NftChange {
      * @param type {@code filter}, or {@code nat} for one that sees a connection's first packet alone
      */
     record NewChain(int family, String name, String type, int hook, int priority) implements NftChange {}
+
+    /** Adds a chain that only rules lead to. */
+    record NewRegularChain(int family, String name) implements NftChange {}
 
     /** Deletes a chain with its rules. Fails with ENOENT if there is none. */
     record DeleteChain(int family, String name) implements NftChange {}
@@ -87,24 +90,20 @@ sealed interface NftChange {
             case DeleteTable t -> "delete the nftables table";
             case NewSet(int f, String name, int i, int k, int l, int s) -> "create nftables set '" + name + "'";
             case NewChain(int f, String name, String t, int h, int p) -> "create nftables chain '" + name + "'";
+            case NewRegularChain(int f, String name) -> "create nftables chain '" + name + "'";
             case DeleteChain(int f, String name) -> "delete nftables chain '" + name + "'";
             case FlushChain(int f, String name) -> "flush nftables chain '" + name + "'";
             case NewRule(int f, String chain, var e) -> "add a rule to nftables chain '" + chain + "'";
             case AddElements(int f, String set, List<Key> keys, long t) ->
-                "add " + words(set, keys) + " to nftables set '" + set + "'";
+                "add " + words(keys) + " to nftables set '" + set + "'";
             case DeleteElements(int f, String set, List<Key> keys) ->
-                "delete " + words(set, keys) + " from nftables set '" + set + "'";
+                "delete " + words(keys) + " from nftables set '" + set + "'";
             case FlushSet(int f, String set) -> "flush nftables set '" + set + "'";
         };
     }
 
-    private static String words(String set, List<Key> keys) {
-        if (keys.size() != 1) {
-            return keys.size() + " elements";
-        }
-        // These sets hold numbers, which are as long as IPv4 addresses.
-        boolean number = set.equals(FenceTable.SERIAL) || set.equals(FenceTable.PERMITS);
-        return number ? "an element" : keys.getFirst().asAddress().orElse("an element");
+    private static String words(List<Key> keys) {
+        return keys.size() == 1 ? keys.getFirst().asAddress().orElse("an element") : keys.size() + " elements";
     }
 
     private static List<Key> atMost(List<Key> keys) {

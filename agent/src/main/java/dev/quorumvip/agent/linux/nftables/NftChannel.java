@@ -119,6 +119,9 @@ final class NftChannel implements NftTransactions {
                                 Nft.NFTA_CHAIN_HOOK,
                                 hook -> hook.attributeBe32(Nft.NFTA_HOOK_HOOKNUM, chain.hook())
                                         .attributeBe32(Nft.NFTA_HOOK_PRIORITY, chain.priority()));
+            case NftChange.NewRegularChain chain ->
+                start(chain, Nft.NFT_MSG_NEWCHAIN, flags | Netlink.NLM_F_CREATE)
+                        .attributeText(Nft.NFTA_CHAIN_NAME, chain.name());
             case NftChange.DeleteChain chain ->
                 start(chain, Nft.NFT_MSG_DELCHAIN, flags).attributeText(Nft.NFTA_CHAIN_NAME, chain.name());
             case NftChange.FlushChain chain ->
@@ -141,7 +144,7 @@ final class NftChannel implements NftTransactions {
         return start(change, type, flags).attributeText(Nft.NFTA_SET_ELEM_LIST_SET, set);
     }
 
-    private static NetlinkWriter elements(NetlinkWriter message, List<Key> keys, long timeoutMillis) {
+    static NetlinkWriter elements(NetlinkWriter message, List<Key> keys, long timeoutMillis) {
         return message.nested(Nft.NFTA_SET_ELEM_LIST_ELEMENTS, list -> {
             for (Key key : keys) {
                 list.nested(Nft.NFTA_LIST_ELEM, element -> {

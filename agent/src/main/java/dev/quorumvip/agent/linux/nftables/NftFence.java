@@ -2,18 +2,21 @@ package dev.quorumvip.agent.linux.nftables;
 
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
+import dev.quorumvip.agent.linux.nftables.GateCommand.Verb;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.serving.fence.KernelFence;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,97 +24,84 @@ import org.slf4j.LoggerFactory;
 /**
  * The kernel fence, made of nf_tables. Tables of this agent's own, for ARP, IPv4 and IPv6, drop packets to and from an
  * address in the set {@code guarded}, unless it is also in {@code granted} and the lease runs. The set {@code lease} is
- * the lease: its only element has a time-out, which the kernel keeps to the millisecond, and never late. So extending
- * the lease costs the same for one address and for a thousand.
+ * the lease: its only element has a time-out, which the kernel keeps to the tick, and never late. So extending the lease
+ * costs the same for one address and for a thousand.
  *
  * <p>The rules are for the whole machine and not for an interface. A chain of the netdev family silently loses its hook
  * when its interface is renamed, moved or joined to another, and programs of tc(8) can pass packets on before that
  * hook.
  *
- * <p>A time-out is relative, and the process may be paused for seconds between computing it and the kernel's receiving
- * it. So every change that begins or extends the lease uses up a <em>permit</em>: an element with a time-out of p that
- * the transaction before has added. The change deletes the permit. If that has expired, deleting it fails, and with it
- * the whole transaction. With a permit added at c, known to exist at a ≥ c, and a lease time-out of (deadline − a − p)
- * that the kernel receives at e &lt; c + p, the lease ends at e + deadline − a − p &lt; deadline. Where NTP may slow
- * down the clock that both run on, their sum is shortened by as much ({@link MonotonicClock#timeoutWithin}). When a
- * holder dies, its clients lose the last p of the lease, so p is short until a permit expires unused ({@link #PERMIT},
- * {@link #LONG_PERMIT}).
- *
- * <p>To extend the lease, one transaction deletes its element and adds it again. Deleting fails if the lease has
- * expired, so an extension never begins a lease. The transaction that begins one also empties {@code granted}. So a
- * grant needs neither time-out nor permit. However late the kernel receives it, the lease that it was meant for runs,
- * or none does, and the next lease begins without it.
+ * <p>All transactions of a machine share one lock, which other programs may hold for minutes. So the methods of {@link
+ * KernelFence} make none, apart from {@link #close}: they use {@link GateControl}. Transactions only create and repair the
+ * tables. {@link FenceWatch} makes them on its own thread, and never while it holds this object's monitor.
  *
  * <p>Gates stay closed while their agent was active in the last minutes ({@link FenceTable#WITHOUT_AGENT}), which the
  * set {@code agent} records. So tables that were saved, and loaded at the next boot, do no harm.
  *
- * <p>Other programs may delete the tables, as {@code nft flush ruleset} does, or load older ones. The next call that
- * needs a permit notices that, and creates them again with closed gates and no lease.
+ * <p>Other programs may delete the tables, as {@code nft flush ruleset} does, or load older ones. The next call notices that
+ * by the tables' handles. No gate opens then, until they have been created again with closed gates and no lease.
  *
  * <p>A gate guards an address while it is bound here. {@link NatChains} cover the rest of the time, for the addresses in the
- * set {@code fenced}, which {@link FenceWatch} maintains. That takes this object's lock only to repair or remove something.
+ * set {@code fenced}.
  */
 public final class NftFence implements KernelFence {
     private static final Logger LOG = LoggerFactory.getLogger(NftFence.class);
 
-    /** Far above what two transactions take (0.2 ms), and at least one tick of any kernel. */
-    static final Duration PERMIT = Duration.ofMillis(12);
+    /** What {@link #open} needs, for messages. */
+    public static final String NEEDS =
+            "CAP_NET_ADMIN and CAP_NET_RAW, the interface lo up, and Linux 5.4 or newer with "
+                    + "nft_fib and with nf_tables for arp, ip and ip6";
 
-    /** For a machine on which processes wait for a processor: a transaction that is refused stops the agent for 20 ms. */
-    static final Duration LONG_PERMIT = Duration.ofMillis(20);
-
-    /**
-     * After a permit has expired unused, this many long ones must be used in time before short ones are tried again:
-     * half a minute of renewals.
-     */
-    static final int CALM_AGAIN = 300;
-
-    /** Not each extension renews the set {@code agent}: that would double its changes. */
-    private static final Duration SIGN_OF_LIFE_EACH = Duration.ofSeconds(2);
-
-    private static final int ATTEMPTS = 3;
-
-    /** Removing this many IPv6 addresses takes a datagram of 112 KiB; a socket usually takes 208. */
-    private static final int TOGETHER = 1_000;
-
-    private static final long NANOS_PER_MILLI = 1_000_000;
-
-    private final NftTransactions kernel;
+    private final NftTransactions transactions;
+    private final PacketPath packets;
+    private final GateControl control;
     private final String table;
-    private final MonotonicClock clock;
     private final Set<InetAddress> guarded = ConcurrentHashMap.newKeySet();
+
+    /** All that may be granted in the kernel. */
     private final Set<InetAddress> granted = ConcurrentHashMap.newKeySet();
+
     private final Set<InetAddress> fenced = ConcurrentHashMap.newKeySet();
     private final FenceTable.Content content;
+
+    /** The families in which the lease has been set. That happens with their first grant. */
+    private final Set<PacketFamily> leased = EnumSet.noneOf(PacketFamily.class);
+
     private @Nullable FenceWatch watch;
-    private int serial;
     private boolean begun;
+    private long deadline;
 
-    /** The deadline of the lease with which the set {@code agent} was last renewed. */
-    private long signOfLifeWith;
+    /** Of the tables that this process has created. Empty from when they are known to be lost until they are restored. */
+    private volatile Map<PacketFamily, Integer> handles = Map.of();
 
-    /** How many of the next permits are long ones. */
-    private int longPermits;
+    /** Whether the tables ignored the last {@link #probe}. */
+    private volatile boolean deaf;
 
-    private NftFence(NftTransactions kernel, String table, Optional<InetAddress> owner, MonotonicClock clock) {
-        this.content = new FenceTable.Content(table, owner, guarded, granted, fenced);
-        this.kernel = kernel;
+    private NftFence(
+            NftTransactions transactions,
+            PacketPath packets,
+            String table,
+            Optional<InetAddress> owner,
+            Duration lease,
+            MonotonicClock clock) {
+        CommandChain chain = CommandChain.forLease(lease);
+        this.content = new FenceTable.Content(table, owner, chain, guarded, fenced);
+        this.transactions = transactions;
+        this.packets = packets;
+        this.control = new GateControl(packets, chain, clock);
         this.table = table;
-        this.clock = clock;
-        // Another one in each life.
-        this.serial = (int) clock.nanos();
     }
 
     /**
-     * Creates tables for gates alone, which nothing watches. Tables of that name that a former run has left are replaced, so remove its
-     * addresses first.
+     * Creates tables for gates alone, which nothing watches or restores. Tables of that name that a former run has left are
+     * replaced, so remove its addresses first.
      *
      * @param table a name that is this agent's alone on this machine, of letters, digits and underscores
-     * @throws NetlinkException with EPERM without CAP_NET_ADMIN, EOPNOTSUPP where the kernel has no nf_tables, ENOENT where
-     *     that lacks something
+     * @param lease how far ahead a deadline is at most
+     * @throws NetlinkException with EPERM without the capabilities, EOPNOTSUPP or ENOENT where the kernel lacks something
      */
-    public static NftFence open(String table, MonotonicClock clock) throws NetlinkException {
-        return open(NftChannel.open(table), table, clock);
+    public static NftFence open(String table, Duration lease, MonotonicClock clock) throws NetlinkException {
+        return connect(table, Optional.empty(), lease, clock).create();
     }
 
     /**
@@ -119,42 +109,51 @@ public final class NftFence implements KernelFence {
      *
      * @param owner the agent's cluster address; empty for an elector
      */
-    public static NftFence watched(String table, Optional<InetAddress> owner, MonotonicClock clock)
+    public static NftFence watched(String table, Optional<InetAddress> owner, Duration lease, MonotonicClock clock)
             throws NetlinkException {
-        NftChannel kernel = NftChannel.open(table);
-        NftFence fence = new NftFence(kernel, table, owner, clock);
-        Ruleset ruleset = null;
+        Ruleset ruleset = new Ruleset();
         try {
-            ruleset = new Ruleset();
-            fence.fenced.addAll(ruleset.addresses(table, FenceTable.FENCED));
-            fence.create();
-            FenceWatch watch = new FenceWatch(fence, table, kernel::commits, ruleset);
+            Set<InetAddress> inherited = ruleset.addresses(table, FenceTable.FENCED);
+            NftFence fence = connect(table, owner, lease, clock);
+            fence.fenced.addAll(inherited);
+            FenceWatch watch = new FenceWatch(fence.create(), table, ruleset);
             fence.watch = watch;
             watch.start();
             return fence;
         } catch (NetlinkException e) {
-            if (ruleset != null) {
-                ruleset.close();
-            }
-            kernel.close();
+            ruleset.close();
             throw e;
         }
     }
 
-    static NftFence open(NftTransactions kernel, String table, MonotonicClock clock) throws NetlinkException {
-        NftFence fence = new NftFence(kernel, table, Optional.empty(), clock);
+    static NftFence open(NftTransactions transactions, PacketPath packets, Duration lease, MonotonicClock clock)
+            throws NetlinkException {
+        return new NftFence(transactions, packets, "simulated", Optional.empty(), lease, clock).create();
+    }
+
+    private static NftFence connect(String table, Optional<InetAddress> owner, Duration lease, MonotonicClock clock)
+            throws NetlinkException {
+        NftChannel transactions = NftChannel.open(table);
         try {
-            fence.create();
-            return fence;
+            return new NftFence(transactions, LoopbackPath.open(table), table, owner, lease, clock);
         } catch (NetlinkException e) {
-            fence.close();
+            transactions.close();
             throw e;
         }
     }
 
-    private void create() throws NetlinkException {
-        removeNetdevTable(kernel);
-        kernel.commit(FenceTable.anew(content, serial));
+    private NftFence create() throws NetlinkException {
+        try {
+            removeNetdevTable(transactions);
+            replaceTables(transactions);
+            if (!probe()) {
+                throw ignored();
+            }
+            return this;
+        } catch (NetlinkException e) {
+            close();
+            throw e;
+        }
     }
 
     /**
@@ -178,88 +177,58 @@ public final class NftFence implements KernelFence {
     }
 
     @Override
+    public boolean isArmed() {
+        return !handles.isEmpty() && !deaf;
+    }
+
+    @Override
     public synchronized boolean begin(long deadlineNanos) throws NetlinkException {
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-            long timeoutMillis = permitted(deadlineNanos);
-            if (timeoutMillis < FenceTable.TICK.toMillis()) {
-                return false;
-            }
-            OptionalInt missing = kernel.commitUnlessMissing(FenceTable.begin(timeoutMillis));
-            if (missing.isEmpty()) {
-                granted.clear();
-                begun = true;
-                signOfLifeWith = deadlineNanos;
-                return true;
-            }
-            if (missing.getAsInt() > 0) {
-                restore();
-            } else {
-                longPermits = CALM_AGAIN;
-            }
-        }
-        return false;
+        leased.clear();
+        deadline = deadlineNanos;
+        begun = revoke(List.copyOf(granted)) && isArmed() && control.isInTime(deadlineNanos);
+        return begun;
     }
 
     @Override
     public synchronized boolean extend(long deadlineNanos) throws NetlinkException {
-        for (int attempt = 0; begun && attempt < ATTEMPTS; attempt++) {
-            long timeoutMillis = permitted(deadlineNanos);
-            if (!begun || timeoutMillis < FenceTable.TICK.toMillis()) {
-                return false;
-            }
-            boolean signOfLife = deadlineNanos - signOfLifeWith >= SIGN_OF_LIFE_EACH.toNanos();
-            OptionalInt missing = kernel.commitUnlessMissing(FenceTable.extend(timeoutMillis, signOfLife));
-            if (missing.isEmpty()) {
-                if (signOfLife) {
-                    signOfLifeWith = deadlineNanos;
-                }
-                return true;
-            }
-            if (missing.getAsInt() == 0) {
-                longPermits = CALM_AGAIN;
-            } else {
-                begun = false;
-            }
-        }
-        return false;
+        deadline = deadlineNanos;
+        begun = begun && areOurs(leased) && setLease(Verb.EXTEND, leased);
+        return begun;
     }
 
     @Override
-    public synchronized void guard(Collection<InetAddress> ips) throws NetlinkException {
-        if (isMissing(this::guarding, ips)) {
-            restore();
-            if (isMissing(this::guarding, ips)) {
-                throw new NetlinkException(Errno.ENOENT, "update nftables table " + table);
-            }
+    public synchronized boolean guard(Collection<InetAddress> ips) throws NetlinkException {
+        if (!isArmed()) {
+            return false;
         }
         guarded.addAll(ips);
-        fenced.addAll(toBeFenced(ips));
-    }
-
-    /** An assignment may arrive before its definition, so this fences the addresses as well. */
-    private List<NftChange> guarding(List<InetAddress> ips) {
-        List<NftChange> changes = new ArrayList<>(FenceTable.guard(ips));
-        changes.addAll(FenceTable.fence(toBeFenced(ips)));
-        return changes;
-    }
-
-    private List<InetAddress> toBeFenced(Collection<InetAddress> ips) {
-        List<InetAddress> missing = new ArrayList<>();
-        for (InetAddress ip : ips) {
-            if (watch != null && !fenced.contains(ip) && watch.isToBeFenced(ip)) {
-                missing.add(ip);
-            }
+        // An assignment may arrive before its definition, so this fences the addresses as well.
+        List<InetAddress> covered = ips.stream()
+                .filter(ip -> watch != null && watch.isToBeFenced(ip))
+                .toList();
+        boolean done = change(Verb.GUARD, ips) && change(Verb.FENCE, covered);
+        if (!areOurs(familiesOf(ips))) {
+            return false;
         }
-        return missing;
+        if (done) {
+            fenced.addAll(covered);
+        } else if (control.obeys(PacketFamily.IPV4)
+                && familiesOf(ips).contains(PacketFamily.IPV6)
+                && !control.obeys(PacketFamily.IPV6)) {
+            throw ignored("the sysctl net.ipv6.conf.lo.disable_ipv6 is 0");
+        }
+        return done;
     }
 
     @Override
     public synchronized boolean grant(Collection<InetAddress> ips) throws NetlinkException {
-        if (begun && isMissing(FenceTable::grant, ips)) {
-            begun = false;
-        }
+        Set<PacketFamily> first = familiesOf(ips);
+        first.removeAll(leased);
+        begun = begun && areOurs(first) && setLease(Verb.BEGIN, first);
         if (begun) {
+            leased.addAll(first);
             granted.addAll(ips);
+            begun = change(Verb.GRANT, ips) && areOurs(familiesOf(ips));
             moved(ips);
         }
         return begun;
@@ -267,19 +236,96 @@ public final class NftFence implements KernelFence {
 
     @Override
     public synchronized void shut(Collection<InetAddress> ips) throws NetlinkException {
-        ips.forEach(granted::remove);
-        // If only a part of the tables is missing, the rest still has the grants.
-        if (isMissing(FenceTable::shut, ips) && watch != null) {
-            restore();
+        if (!revoke(ips)) {
+            throw ignored();
         }
     }
 
     @Override
     public synchronized void remove(Collection<InetAddress> ips) throws NetlinkException {
-        ips.forEach(granted::remove);
-        var unused = isMissing(FenceTable::remove, ips);
+        shut(ips);
         ips.forEach(guarded::remove);
         moved(ips);
+        if (!change(Verb.UNGUARD, ips)) {
+            throw ignored();
+        }
+    }
+
+    /** If that fails, the lease is not extended any more, so that the gates close with it. */
+    private boolean revoke(Collection<InetAddress> ips) throws NetlinkException {
+        boolean running = begun;
+        begun = false;
+        if (!change(Verb.REVOKE, ips.stream().filter(granted::contains).toList())) {
+            return false;
+        }
+        ips.forEach(granted::remove);
+        begun = running;
+        return true;
+    }
+
+    private boolean setLease(Verb verb, Set<PacketFamily> families) throws NetlinkException {
+        for (PacketFamily family : families) {
+            GateControl.Result result = control.setLease(family, verb, deadline);
+            if (result == GateControl.Result.IGNORED) {
+                doubt();
+            }
+            if (result != GateControl.Result.DONE) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Goes on after a family has failed: if only a part of the tables is damaged, the rest still has the grants. */
+    private boolean change(Verb verb, Collection<InetAddress> ips) throws NetlinkException {
+        boolean done = true;
+        for (PacketFamily family : verb == Verb.FENCE ? PacketFamily.IP : PacketFamily.ALL) {
+            done &= control.change(family, verb, FenceTable.keysOf(family, ips));
+        }
+        if (!done) {
+            doubt();
+        }
+        return done;
+    }
+
+    private static Set<PacketFamily> familiesOf(Collection<InetAddress> ips) {
+        Set<PacketFamily> families = EnumSet.allOf(PacketFamily.class);
+        families.removeIf(family -> ips.stream().noneMatch(family::has));
+        return families;
+    }
+
+    /** Whether the tables are still those that this process created. A saved copy would obey it too, with the gates of then. */
+    private boolean areOurs(Set<PacketFamily> families) throws NetlinkException {
+        for (PacketFamily family : families) {
+            Integer handle = handles.get(family);
+            if (handle != null && handle != packets.handle(family)) {
+                disown();
+                doubt();
+            }
+        }
+        return !handles.isEmpty();
+    }
+
+    private synchronized void disown() {
+        handles = Map.of();
+        begun = false;
+    }
+
+    private void doubt() {
+        if (watch != null) {
+            watch.check();
+        }
+    }
+
+    NetlinkException ignored() {
+        return ignored("the interface lo is up, and that no filter drops packets on it");
+    }
+
+    private NetlinkException ignored(String advice) {
+        return new NetlinkException(
+                Errno.ETIMEDOUT,
+                "control the nftables table " + table,
+                "the agent's commands have no effect. Check that " + advice);
     }
 
     private void moved(Collection<InetAddress> ips) {
@@ -308,24 +354,25 @@ public final class NftFence implements KernelFence {
         if (watch != null) {
             watch.close();
         }
-        leave();
-    }
-
-    private synchronized void leave() {
         try {
             if (guarded.isEmpty()) {
-                kernel.commit(fenced.isEmpty() ? FenceTable.gone(PacketFamily.ALL) : FenceTable.AGENT_HAS_LEFT);
+                transactions.commit(fenced.isEmpty() ? FenceTable.gone(PacketFamily.ALL) : FenceTable.AGENT_HAS_LEFT);
             }
         } catch (NetlinkException e) {
             LOG.atDebug()
                     .addKeyValue("reason", e.getMessage())
                     .log("cannot remove the nftables tables: the agent will replace them at its next start");
         } finally {
-            kernel.close();
+            transactions.close();
+            synchronized (this) {
+                packets.close();
+            }
         }
     }
 
-    /** The addresses in the set {@code fenced}. Add an address here before adding it in the kernel. */
+    // The rest is for the thread that may wait for transactions.
+
+    /** The addresses in the set {@code fenced}. */
     Set<InetAddress> fenced() {
         return fenced;
     }
@@ -334,83 +381,124 @@ public final class NftFence implements KernelFence {
         return guarded.contains(ip);
     }
 
-    /** Whether the tables contain what they should. Without the lock, a change in progress may make it false. */
-    boolean isIntact(Ruleset ruleset) throws NetlinkException {
-        return hasPermitSets(ruleset) && ruleset.has(table, FenceTable.write(content));
-    }
-
-    private boolean hasPermitSets(Ruleset ruleset) throws NetlinkException {
-        Ruleset.Table common = new Ruleset.Table(FenceTable.COMMON, table);
-        return ruleset.hasSet(common, FenceTable.PERMITS)
-                && !ruleset.keys(common, FenceTable.SERIAL).isEmpty();
+    /** Tests whether commands arrive. IPv6 is left out, because a machine may do without it. */
+    synchronized boolean probe() throws NetlinkException {
+        deaf = !areOurs(EnumSet.allOf(PacketFamily.class))
+                || !control.obeys(PacketFamily.ARP)
+                || !control.obeys(PacketFamily.IPV4);
+        return !deaf;
     }
 
     /** @param deleted these stay fenced if they have been guarded meanwhile */
-    synchronized void unfence(Set<InetAddress> services, Set<InetAddress> deleted) throws NetlinkException {
+    void unfence(NftTransactions kernel, Set<InetAddress> services, Set<InetAddress> deleted) throws NetlinkException {
         List<InetAddress> ips = new ArrayList<>(services);
-        deleted.stream().filter(ip -> !guarded.contains(ip)).forEach(ips::add);
+        ips.addAll(deleted);
         ips.forEach(fenced::remove);
-        var unused = isMissing(FenceTable::unfence, ips);
+        var unused = kernel.commitUnlessMissing(FenceTable.unfence(ips));
+        fenceAgain(deleted);
+    }
+
+    /** A transaction may have waited for long, and have undone what {@link #guard} did meanwhile. */
+    private synchronized void fenceAgain(Collection<InetAddress> ips) throws NetlinkException {
+        List<InetAddress> held = ips.stream().filter(guarded::contains).toList();
+        fenced.addAll(held);
+        var unused = change(Verb.FENCE, held);
     }
 
     /** Restores what another program has changed. The gates stay open if the tables are still this process's. */
-    synchronized void repair(Ruleset ruleset) throws NetlinkException {
-        if (isIntact(ruleset) && !isMissing(FenceTable.STILL_FENCING)) {
-            return;
+    void repair(NftTransactions kernel, Ruleset ruleset) throws NetlinkException {
+        boolean ours = areOurs(ruleset);
+        boolean intact = ours
+                && hasRules(ruleset)
+                && kernel.commitUnlessMissing(FenceTable.STILL_FENCING).isEmpty();
+        if (!intact && !(ours && rewrite(kernel, ruleset))) {
+            restore(kernel);
+            var unused = correctGates(ruleset);
+        } else if (correctGates(ruleset) || !intact) {
+            LOG.atWarn()
+                    .addKeyValue("table", table)
+                    .log("another program changed the nftables table that fences this node's VIPs: the agent "
+                            + "restored the table");
         }
-        try {
-            if (hasPermitSets(ruleset)
-                    && !isMissing(FenceTable.repair(content, serial))
-                    && ruleset.isActive(table, PacketFamily.ALL)) {
-                LOG.atWarn()
-                        .addKeyValue("table", table)
-                        .log("another program changed the nftables table that fences this node's VIPs: the agent "
-                                + "restored the table");
-                return;
-            }
-        } catch (NetlinkException e) {
-            LOG.atDebug().addKeyValue("reason", e.getMessage()).log("cannot repair the nftables table in place");
-        }
-        restore();
     }
 
-    private void restore() throws NetlinkException {
+    private boolean areOurs(Ruleset ruleset) throws NetlinkException {
+        return !handles.isEmpty() && handles.equals(ruleset.handles(table));
+    }
+
+    private boolean hasRules(Ruleset ruleset) throws NetlinkException {
+        if (ruleset.has(table, FenceTable.withoutGates(content))) {
+            return true;
+        }
+        // An address may just have been fenced.
+        synchronized (this) {
+            return ruleset.has(table, FenceTable.withoutGates(content));
+        }
+    }
+
+    private boolean rewrite(NftTransactions kernel, Ruleset ruleset) {
+        try {
+            kernel.commit(FenceTable.repair(content));
+            fenceAgain(List.copyOf(fenced));
+            return areOurs(ruleset) && ruleset.isActive(table, PacketFamily.ALL);
+        } catch (NetlinkException e) {
+            LOG.atDebug().addKeyValue("reason", e.getMessage()).log("cannot repair the nftables table in place");
+            return false;
+        }
+    }
+
+    /** Returns whether the sets {@code guarded} and {@code granted} were not as they should be. */
+    private boolean correctGates(Ruleset ruleset) throws NetlinkException {
+        boolean corrected = false;
+        for (PacketFamily family : PacketFamily.ALL) {
+            corrected |= correct(ruleset, family, Verb.GUARD, Verb.UNGUARD, guarded);
+            corrected |= correct(ruleset, family, Verb.GRANT, Verb.REVOKE, granted);
+        }
+        return corrected;
+    }
+
+    /** Lists the set without the monitor, which it takes only to look again at what differs. */
+    private boolean correct(Ruleset ruleset, PacketFamily family, Verb add, Verb delete, Set<InetAddress> wanted)
+            throws NetlinkException {
+        Set<InetAddress> listed = ruleset.addresses(new Ruleset.Table(family.number(), table), add.set(), family);
+        Set<InetAddress> all = new HashSet<>(listed);
+        wanted.stream().filter(family::has).forEach(all::add);
+        all.removeIf(ip -> listed.contains(ip) && wanted.contains(ip));
+        boolean corrected = false;
+        for (InetAddress ip : all) {
+            synchronized (this) {
+                boolean needed = wanted.contains(ip) && (add != Verb.GRANT || begun);
+                List<Key> key = List.of(Key.of(ip));
+                if (packets.find(family, add.set(), key).isEmpty() == needed) {
+                    corrected |= control.change(family, needed ? add : delete, key);
+                }
+            }
+        }
+        return corrected;
+    }
+
+    /** Creates the tables again, with closed gates and no lease. */
+    void restore(NftTransactions kernel) throws NetlinkException {
         LOG.atError()
                 .addKeyValue("table", table)
                 .log("another program removed the nftables table that fences this node's VIPs: recreating the table");
-        begun = false;
-        granted.clear();
-        kernel.commit(FenceTable.anew(content, serial));
+        disown();
+        replaceTables(kernel);
         if (watch != null) {
             watch.wake();
         }
     }
 
-    /** Adds a permit, and gives back for how many ms the lease that uses it may run. */
-    private long permitted(long deadlineNanos) throws NetlinkException {
-        Duration permit = longPermits > 0 ? LONG_PERMIT : PERMIT;
-        longPermits = Math.max(0, longPermits - 1);
-        if (isMissing(FenceTable.permit(serial, permit))) {
-            restore();
-            kernel.commit(FenceTable.permit(serial, permit));
+    /** Nothing can be guarded meanwhile, so the new tables lack no gate. */
+    private void replaceTables(NftTransactions kernel) throws NetlinkException {
+        kernel.commit(FenceTable.anew(content));
+        synchronized (this) {
+            Map<PacketFamily, Integer> created = new EnumMap<>(PacketFamily.class);
+            for (PacketFamily family : PacketFamily.ALL) {
+                created.put(family, packets.handle(family));
+            }
+            granted.clear();
+            handles = created.containsValue(0) ? Map.of() : created;
         }
-        serial++;
-        return Math.floorDiv(clock.timeoutWithin(deadlineNanos - clock.nanos()) - permit.toNanos(), NANOS_PER_MILLI);
-    }
-
-    /** Makes a change for many addresses, in several transactions; true if there is no table. */
-    private boolean isMissing(Function<List<InetAddress>, List<NftChange>> change, Collection<InetAddress> ips)
-            throws NetlinkException {
-        List<InetAddress> all = List.copyOf(ips);
-        boolean missing = false;
-        for (int from = 0; from < all.size() && !missing; from += TOGETHER) {
-            missing = isMissing(change.apply(all.subList(from, Math.min(all.size(), from + TOGETHER))));
-        }
-        return missing;
-    }
-
-    /** Whether something that the changes name does not exist, so that none of them was made. */
-    private boolean isMissing(List<NftChange> changes) throws NetlinkException {
-        return kernel.commitUnlessMissing(changes).isPresent();
     }
 }

@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -83,9 +84,16 @@ final class Ruleset implements AutoCloseable {
         return kernel.ask(request, ListedRule::parse, wanted);
     }
 
-    boolean hasSet(Table table, String set) throws NetlinkException {
-        return kernel.ask(dump(Nft.NFT_MSG_GETSET, table), (family, each) -> each.text(Nft.NFTA_SET_NAME))
-                .contains(set);
+    /** The handles of the tables of this name, as {@link PacketPath#handle} gives them. */
+    Map<PacketFamily, Integer> handles(String table) throws NetlinkException {
+        Map<PacketFamily, Integer> handles = new EnumMap<>(PacketFamily.class);
+        for (PacketFamily family : PacketFamily.ALL) {
+            kernel.forEach(
+                    NetfilterRequests.single(Nft.NFNL_SUBSYS_NFTABLES, Nft.NFT_MSG_GETTABLE, family.number())
+                            .attributeText(Nft.NFTA_TABLE_NAME, table),
+                    (number, answer) -> handles.put(family, answer.number(Nft.NFTA_TABLE_HANDLE)));
+        }
+        return handles;
     }
 
     /** None if there is no such set. */

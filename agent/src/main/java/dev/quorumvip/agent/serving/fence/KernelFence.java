@@ -2,6 +2,7 @@ package dev.quorumvip.agent.serving.fence;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Set;
 
@@ -26,8 +27,8 @@ import java.util.Set;
  * later ones: a new lease starts without any grants.
  *
  * <p>A deadline is a reading of the agent's clock. Even if the process is suspended during a call, the lease never runs
- * past its deadline. All methods throw {@link IOException} when the kernel refuses or does not answer. Not safe for use
- * by several threads.
+ * past its deadline. All methods throw {@link IOException} when the kernel refuses or does not answer. Only {@link #close}
+ * waits for a lock that another program can hold. Not safe for use by several threads.
  */
 public interface KernelFence extends AutoCloseable {
     /**
@@ -46,14 +47,25 @@ public interface KernelFence extends AutoCloseable {
      */
     boolean extend(long deadlineNanos) throws IOException;
 
-    /** Creates a closed gate for each address. Addresses that are already granted stay so. */
-    void guard(Collection<InetAddress> ips) throws IOException;
+    /** How often to ask {@link #isArmed} while it is not. Restoring takes milliseconds, unless it has to wait. */
+    Duration REARM_POLL = Duration.ofMillis(10);
+
+    /** Whether gates can be opened now. Not so while the fence is being restored after another program has damaged it. */
+    default boolean isArmed() {
+        return true;
+    }
+
+    /**
+     * Creates a closed gate for each address. Addresses that are already granted stay so.
+     *
+     * @return false if gates may be missing, because the fence is damaged. Do not bind the addresses then
+     */
+    boolean guard(Collection<InetAddress> ips) throws IOException;
 
     /**
      * Opens the gates of guarded addresses together, for as long as the lease runs.
      *
-     * @return false if there was no lease since the gates were created, which may happen after another program has
-     *     removed them. Nothing is granted then
+     * @return false if no lease runs, or another program has removed the gates. Call {@link #begin} then
      */
     boolean grant(Collection<InetAddress> ips) throws IOException;
 

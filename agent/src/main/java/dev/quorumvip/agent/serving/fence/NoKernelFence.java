@@ -19,7 +19,9 @@ public final class NoKernelFence implements KernelFence {
     }
 
     @Override
-    public void guard(Collection<InetAddress> ips) {}
+    public boolean guard(Collection<InetAddress> ips) {
+        return true;
+    }
 
     @Override
     public boolean grant(Collection<InetAddress> ips) {

@@ -171,8 +171,8 @@ public final class AddressKeeper {
      * @param wanted assignments to the lease's session that are neither revoked nor released. Pass the same list object
      *     while they do not change, which saves time, and never modify it
      * @param lease null while no session is open
-     * @return true if something wanted could not be bound yet because the newest confirmed round is too old: renew at
-     *     once
+     * @return true if something wanted could not be bound yet because the newest confirmed round is too old, or the
+     *     fence is not armed: renew at once
      */
     public boolean keep(List<AssignedVip> wanted, @Nullable SessionLease lease) {
         boolean tooOld = keepAddresses(wanted, lease);

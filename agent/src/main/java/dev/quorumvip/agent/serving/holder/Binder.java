@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Binds and removes many VIPs at a time, with one transaction for all gates and few netlink messages for all addresses.
+ * Binds and removes many VIPs at a time, with few netlink messages for all addresses.
  * Either all addresses of a VIP are bound, or none; only those that are added to a held VIP are bound one by one.
  *
  * <p>The clock is read before and directly after each call that adds or extends addresses. If the deadline has passed
@@ -51,9 +51,9 @@ record Binder(
     private static final String NO_GATES =
             "either another program removed the kernel fence, or this process was paused while it updated the fence";
 
-    /** Whether the newest confirmed renewal round is recent enough to bind new addresses. */
+    /** Whether the fence is armed, and the newest confirmed renewal round is recent enough to bind new addresses. */
     boolean mayBind(SessionLease lease) {
-        return isNewerThan(plan.bindWindow(), lease);
+        return gates.armed() && isNewerThan(plan.bindWindow(), lease);
     }
 
     /** Whether the newest confirmed renewal round is recent enough to set the kernel's timers. */

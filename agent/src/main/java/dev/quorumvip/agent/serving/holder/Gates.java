@@ -36,6 +36,11 @@ final class Gates {
         return lease.session().equals(session);
     }
 
+    /** Whether gates can be opened now. */
+    boolean armed() {
+        return fence.isArmed();
+    }
+
     /**
      * Opens gates. Call it before the addresses are bound, so that none is ever on an interface without a gate.
      *
@@ -43,7 +48,10 @@ final class Gates {
      *     removed the gates
      */
     boolean open(Collection<InetAddress> ips, SessionLease lease) throws IOException {
-        fence.guard(ips);
+        if (!fence.guard(ips)) {
+            session = null;
+            return false;
+        }
         if (!haveBegun(lease)) {
             if (!fence.begin(lease.deadline())) {
                 return false;

@@ -494,7 +494,9 @@ final class TranscribedCluster {
         }
 
         @Override
-        public void guard(Collection<InetAddress> ips) {}
+        public boolean guard(Collection<InetAddress> ips) {
+            return true;
+        }
 
         @Override
         public boolean grant(Collection<InetAddress> ips) {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -92,26 +93,45 @@ class FenceWatchTest {
     }
 
     @Test
-    void noticesAMissingSerialNumberOnANodeThatHoldsNothing() throws Exception {
+    void restoresTheCommandChainWithoutClosingAGate() throws Exception {
+        assertThat(fence.guard(List.of(WEB)) && fence.begin(inALease()) && fence.grant(List.of(WEB)))
+                .isTrue();
         try (Ruleset ruleset = net.inNear(Ruleset::new);
                 NftChannel other = net.inNear(() -> NftChannel.open(TABLE))) {
-            assertThat(fence.isIntact(ruleset)).isTrue();
-            other.commit(List.of(new NftChange.FlushSet(FenceTable.COMMON, FenceTable.SERIAL)));
-            fence.repair(ruleset);
-            assertThat(ruleset.keys(new Ruleset.Table(FenceTable.COMMON, TABLE), FenceTable.SERIAL))
-                    .hasSize(1);
+            other.commit(List.of(new NftChange.FlushChain(PacketFamily.ARP.number(), "commands")));
+            fence.repair(other, ruleset);
+            assertThat(fence.extend(inALease())).isTrue();
+            assertThat(ruleset.addresses(TABLE, FenceTable.GRANTED)).containsExactly(WEB);
         }
+    }
+
+    @Test
+    void isNotArmedWhileCommandsDoNotArrive() throws Exception {
+        net.ipNear("link set lo down");
+        assertThat(fence.guard(List.of(WEB))).isFalse();
+        await(() -> !fence.isArmed());
+        net.ipNear("link set lo up");
+        await(fence::isArmed);
+        assertThat(fence.guard(List.of(WEB))).isTrue();
+    }
+
+    private static long inALease() {
+        return System.nanoTime() + PATIENCE.toNanos();
     }
 
     private NftFence start() throws Exception {
-        return net.inNear(() -> NftFence.watched(TABLE, Optional.empty(), System::nanoTime));
+        return net.inNear(() -> NftFence.watched(TABLE, Optional.empty(), PATIENCE, System::nanoTime));
     }
 
     private void awaitFenced(Set<InetAddress> expected) throws Exception {
+        await(() -> tables.fencedVips().equals(expected));
+    }
+
+    private static void await(Callable<Boolean> condition) throws Exception {
         long deadline = System.nanoTime() + PATIENCE.toNanos();
-        while (!tables.fencedVips().equals(expected) && System.nanoTime() - deadline < 0) {
+        while (!condition.call()) {
+            assertThat(System.nanoTime() - deadline).as("still waiting").isNegative();
             Thread.sleep(50);
         }
-        assertThat(tables.fencedVips()).isEqualTo(expected);
     }
 }

@@ -20,7 +20,6 @@ class NftChangeTest {
 
     @Test
     void doesNotShowOtherKeysAsAddresses() {
-        assertThat(adding(FenceTable.SERIAL, Key.of(7))).startsWith("add an element to ");
         assertThat(adding("a", Key.ofProtocol(0x800))).isEqualTo("add an element to nftables set 'a'");
         assertThat(adding("a", Key.of(FOUR), Key.of(SIX))).isEqualTo("add 2 elements to nftables set 'a'");
     }

@@ -3,9 +3,13 @@ package dev.quorumvip.agent.linux.nftables;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.quorumvip.agent.linux.frames.PcapFramePorts;
 import dev.quorumvip.agent.linux.netlink.RtnlLinkTable;
+import dev.quorumvip.agent.linux.nftables.GateCommand.Verb;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.serving.address.Link;
+import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
+import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
 import dev.quorumvip.agent.testkit.VethPair;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -14,14 +18,20 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What really comes through: the near machine has the addresses and the fence, and the far one tries to reach them. */
@@ -29,6 +39,9 @@ class NftFenceKernelTest {
     private static final String TABLE = "quorumvip_8800";
     private static final int PORT = 5353;
     private static final Duration LONG = Duration.ofSeconds(60);
+
+    /** Long enough for a datagram to pass, also in an emulator. */
+    private static final Duration SHORT = Duration.ofSeconds(2);
 
     /** Far longer than a datagram takes from one end of the cable to the other, with neighbour discovery. */
     private static final int PATIENCE_MILLIS = 300;
@@ -52,7 +65,7 @@ class NftFenceKernelTest {
         try (RtnlLinkTable links = net.inNear(RtnlLinkTable::open)) {
             link = links.byName(VethPair.INTERFACE).orElseThrow();
         }
-        fence = net.inNear(() -> NftFence.open(TABLE, System::nanoTime));
+        fence = net.inNear(() -> NftFence.open(TABLE, LONG, System::nanoTime));
     }
 
     @AfterEach
@@ -90,15 +103,16 @@ class NftFenceKernelTest {
     @ValueSource(strings = {"192.0.2.10", "2001:db8::10"})
     void whatWasGrantedUnderAFormerLeaseStaysClosedUnderTheNext(String address) throws Exception {
         InetAddress ip = InetAddress.ofLiteral(address);
-        open(Duration.ofMillis(200), ip);
-        Thread.sleep(200);
-        assertThat(fence.extend(in(LONG))).as("it has run out").isFalse();
+        useLease(SHORT);
+        open(SHORT, ip);
+        Thread.sleep(SHORT);
+        assertThat(fence.extend(in(SHORT))).as("it has run out").isFalse();
         assertThat(reaches(ip)).isFalse();
-        assertThat(fence.begin(in(LONG))).isTrue();
+        assertThat(fence.begin(in(SHORT))).isTrue();
         assertThat(reaches(ip)).isFalse();
         assertThat(fence.grant(List.of(ip))).isTrue();
         assertThat(reaches(ip)).isTrue();
-        assertThat(fence.begin(in(LONG))).as("while one runs").isTrue();
+        assertThat(fence.begin(in(SHORT))).as("while one runs").isTrue();
         assertThat(reaches(ip)).isFalse();
     }
 
@@ -139,9 +153,10 @@ class NftFenceKernelTest {
 
     /** With nobody doing anything about it: that is what the fence is for. */
     @ParameterizedTest
-    @ValueSource(ints = {200, 500})
-    void nothingThatIsSentAfterTheDeadlineArrives(int millis) throws Exception {
-        InetAddress ip = InetAddress.ofLiteral("192.0.2.10");
+    @CsvSource({"192.0.2.10, 200", "192.0.2.10, 500", "2001:db8::10, 500"})
+    void nothingThatIsSentAfterTheDeadlineArrives(String address, int millis) throws Exception {
+        InetAddress ip = InetAddress.ofLiteral(address);
+        useLease(Duration.ofMillis(millis));
         fence.guard(List.of(ip));
         try (DatagramSocket receiver = net.inNear(() -> new DatagramSocket(new InetSocketAddress(ip, PORT)));
                 DatagramSocket sender = net.inFar(() -> new DatagramSocket())) {
@@ -189,12 +204,14 @@ class NftFenceKernelTest {
         open(LONG, ip);
         takeTheTableAway();
         assertThat(fence.extend(in(LONG))).isFalse();
+        restore();
         assertThat(reaches(ip)).isFalse();
         assertThat(fence.begin(in(LONG))).isTrue();
         assertThat(fence.grant(List.of(ip))).isTrue();
         assertThat(reaches(ip)).isTrue();
         takeTheTableAway();
-        fence.guard(List.of(other));
+        assertThat(fence.guard(List.of(other))).isFalse();
+        restore();
         assertThat(fence.grant(List.of(other))).as("no lease runs").isFalse();
         assertThat(reaches(ip)).isFalse();
         assertThat(reaches(other)).isFalse();
@@ -202,6 +219,7 @@ class NftFenceKernelTest {
         assertThat(fence.grant(List.of(other))).isFalse();
         fence.shut(List.of(ip, other));
         fence.remove(List.of(ip, other));
+        restore();
         assertThat(fence.begin(in(LONG))).isTrue();
     }
 
@@ -226,8 +244,11 @@ class NftFenceKernelTest {
     void replacesTheTableOfAnEarlierLife() throws Exception {
         InetAddress ip = InetAddress.ofLiteral("192.0.2.10");
         fence.guard(List.of(ip));
-        try (NftFence next = net.inNear(() -> NftFence.open(TABLE, System::nanoTime))) {
+        try (NftFence next = net.inNear(() -> NftFence.open(TABLE, LONG, System::nanoTime))) {
             assertThat(reaches(ip)).isTrue();
+            assertThat(fence.guard(List.of(ip)))
+                    .as("the earlier life's commands")
+                    .isFalse();
             next.guard(List.of(ip));
             assertThat(reaches(ip)).isFalse();
             next.remove(List.of(ip));
@@ -240,7 +261,7 @@ class NftFenceKernelTest {
     void removesTheTableOfAnEarlierRelease() throws Exception {
         try (NftChannel earlier = net.inNear(() -> NftChannel.open(TABLE))) {
             earlier.commit(List.of(new NftChange.NewTable(Nft.NFPROTO_NETDEV)));
-            net.inNear(() -> NftFence.open(TABLE, System::nanoTime)).close();
+            net.inNear(() -> NftFence.open(TABLE, LONG, System::nanoTime)).close();
             assertThat(earlier.commitUnlessMissing(List.of(new NftChange.DeleteTable(Nft.NFPROTO_NETDEV))))
                     .isPresent();
         }
@@ -288,6 +309,152 @@ class NftFenceKernelTest {
         fence.remove(all);
         assertThat(reaches(four)).isTrue();
         assertThat(reaches(six)).isTrue();
+    }
+
+    /** The kernel's part of the argument: wherever the process stops, what it sends afterwards has no effect. */
+    @ParameterizedTest
+    @EnumSource(PacketFamily.class)
+    void aCommandNeedsItsPermitAndAnExtensionNeedsALease(PacketFamily family) throws Exception {
+        try (Commands own = new Commands(family)) {
+            Key expired = own.permit(1);
+            await(() ->
+                    own.path.find(family, FenceTable.PERMITS, List.of(expired)).isEmpty());
+            own.path.send(own.lease(Verb.BEGIN, expired));
+            own.path.send(own.lease(Verb.BEGIN, GateCommand.permit(family, 2)));
+            own.path.send(own.lease(Verb.EXTEND, own.lastingPermit()));
+            assertThat(own.leaseRuns()).isFalse();
+            own.path.send(own.lease(Verb.BEGIN, own.lastingPermit()));
+            await(own::leaseRuns);
+        }
+    }
+
+    /** Even with a permit, and whatever marks other rules set: no rule of the fence looks at them. */
+    @ParameterizedTest
+    @EnumSource(PacketFamily.class)
+    void aCommandNeedsTheSecretAndTheLoopbackInterface(PacketFamily family) throws Exception {
+        try (Commands own = new Commands(family);
+                FramePort far =
+                        net.inFar(() -> new PcapFramePorts().open(VethPair.INTERFACE, new FrameListener() {}))) {
+            GateCommand valid = own.lease(Verb.BEGIN, own.lastingPermit());
+            own.path.send(new GateCommand(
+                    family, UUID.randomUUID(), valid.verb(), valid.permit(), valid.millis(), valid.subject()));
+            far.send(ByteBuffer.allocate(14 + valid.toBytes().length)
+                    .put(link.mac().toBytes())
+                    .put(farMac().toBytes())
+                    .putShort((short) family.etherType())
+                    .put(valid.toBytes())
+                    .array());
+            assertThat(reaches(InetAddress.ofLiteral("192.0.2.1")))
+                    .as("a later packet")
+                    .isTrue();
+            assertThat(own.leaseRuns()).isFalse();
+            own.path.send(valid);
+            await(own::leaseRuns);
+        }
+    }
+
+    /** Any user may read a saved ruleset with the secret, and send datagrams through the loopback interface. */
+    @Test
+    void aDatagramIsNoCommand() throws Exception {
+        PacketFamily family = PacketFamily.IPV4; // with IPv6, the UDP header would be in the place of the secret
+        int headers = 28;
+        InetAddress here = InetAddress.ofLiteral("127.0.0.1");
+        try (Commands own = new Commands(family);
+                DatagramSocket socket = net.inNear(() -> new DatagramSocket(new InetSocketAddress(here, PORT)))) {
+            own.kernel.commit(
+                    List.of(new NftChange.AddElements(family.number(), FenceTable.PERMITS, List.of(Key.of(here)), 0)));
+            byte[] command = own.lease(Verb.BEGIN, Key.of(here)).toBytes();
+            socket.send(new DatagramPacket(command, headers, command.length - headers, here, PORT));
+            socket.setSoTimeout(PATIENCE_MILLIS);
+            receive(socket);
+            assertThat(own.leaseRuns()).isFalse();
+        }
+    }
+
+    @Test
+    void nothingButCreatingTheTablesTakesATransaction() throws Exception {
+        List<InetAddress> ips = List.of(InetAddress.ofLiteral("192.0.2.10"), InetAddress.ofLiteral("2001:db8::10"));
+        try (Ruleset ruleset = net.inNear(Ruleset::new)) {
+            int generation = ruleset.generation();
+            assertThat(fence.guard(ips) && fence.begin(in(LONG)) && fence.grant(ips) && fence.extend(in(LONG)))
+                    .isTrue();
+            fence.shut(ips);
+            fence.remove(ips);
+            assertThat(ruleset.generation()).isEqualTo(generation);
+        }
+    }
+
+    @Test
+    void saysWhyItCannotGuardIpv6AndGoesOnWithIpv4() throws Exception {
+        net.inNear(() -> Files.writeString(Path.of("/proc/sys/net/ipv6/conf/lo/disable_ipv6"), "1"));
+        assertThatIOException()
+                .isThrownBy(() -> fence.guard(List.of(InetAddress.ofLiteral("2001:db8::10"))))
+                .withMessageContaining("net.ipv6.conf.lo.disable_ipv6");
+        open(LONG, InetAddress.ofLiteral("192.0.2.10"));
+        assertThat(fence.extend(in(LONG))).isTrue();
+    }
+
+    /** Tables beside the fence's, whose commands the test writes itself. */
+    private final class Commands implements AutoCloseable {
+        private static final String OWN = "quorumvip_8801";
+
+        final NftChannel kernel = net.inNear(() -> NftChannel.open(OWN));
+        final PacketPath path = net.inNear(() -> LoopbackPath.open(OWN));
+        private final CommandChain chain = CommandChain.forLease(LONG);
+        private final PacketFamily family;
+
+        Commands(PacketFamily family) throws Exception {
+            this.family = family;
+            kernel.commit(FenceTable.anew(new FenceTable.Content(OWN, Optional.empty(), chain, List.of(), List.of())));
+        }
+
+        Key permit(int number) {
+            Key permit = GateCommand.permit(family, number);
+            int millis = CommandChain.PERMITS.getLast();
+            path.send(new GateCommand(family, chain.secret(), Verb.PERMIT, permit, millis, GateCommand.nobody(family)));
+            return permit;
+        }
+
+        Key lastingPermit() throws IOException {
+            Key permit = GateCommand.permit(family, 99);
+            kernel.commit(List.of(new NftChange.AddElements(family.number(), FenceTable.PERMITS, List.of(permit), 0)));
+            return permit;
+        }
+
+        GateCommand lease(Verb verb, Key permit) {
+            return new GateCommand(
+                    family, chain.secret(), verb, permit, chain.steps().last(), GateCommand.nobody(family));
+        }
+
+        boolean leaseRuns() throws IOException {
+            return !path.find(family, FenceTable.LEASE, FenceTable.protocol(family))
+                    .isEmpty();
+        }
+
+        @Override
+        public void close() {
+            path.close();
+            kernel.close();
+        }
+    }
+
+    private static void await(Callable<Boolean> condition) throws Exception {
+        long deadline = in(LONG);
+        while (!condition.call()) {
+            assertThat(System.nanoTime() - deadline).as("still waiting").isNegative();
+            Thread.sleep(10);
+        }
+    }
+
+    private void useLease(Duration lease) throws Exception {
+        fence.close();
+        fence = net.inNear(() -> NftFence.open(TABLE, lease, System::nanoTime));
+    }
+
+    private void restore() throws Exception {
+        try (NftChannel kernel = net.inNear(() -> NftChannel.open(TABLE))) {
+            fence.restore(kernel);
+        }
     }
 
     private void open(Duration lease, InetAddress ip) throws Exception {

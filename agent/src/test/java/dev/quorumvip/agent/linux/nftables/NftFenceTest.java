@@ -1,12 +1,16 @@
 package dev.quorumvip.agent.linux.nftables;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchIOException;
 
 import dev.quorumvip.agent.model.SettableClock;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Random;
+import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,12 +24,13 @@ class NftFenceTest {
     private static final InetAddress DB = ip("192.0.2.11");
     private static final InetAddress WEB6 = ip("2001:db8::10");
     private static final Duration LEASE = Duration.ofMillis(500);
+    private static final Duration PERMIT = Duration.ofMillis(CommandChain.PERMITS.getFirst());
 
     private final SettableClock clock = new SettableClock();
     private Runnable pauseBefore = () -> {};
     private Runnable pauseAfter = () -> {};
     private final SimulatedNft kernel = new SimulatedNft(clock, () -> pauseBefore.run(), () -> pauseAfter.run());
-    private final NftFence fence = kernel.fence();
+    private final NftFence fence = kernel.fence(LEASE, clock);
 
     @Test
     void aGuardedAddressIsClosedUntilItIsGrantedUnderALease() throws Exception {
@@ -44,16 +49,16 @@ class NftFenceTest {
     void theKernelClosesItBeforeTheDeadline(String address) throws Exception {
         InetAddress ip = ip(address);
         open(LEASE, ip);
-        clock.advance(LEASE.minus(NftFence.PERMIT).minusMillis(10));
+        clock.advance(LEASE.minus(PERMIT).minusMillis(10));
         assertThat(kernel.passes(ip)).isTrue();
-        clock.advance(NftFence.PERMIT.plusMillis(10));
+        clock.advance(PERMIT.plusMillis(10));
         assertThat(kernel.passes(ip)).isFalse();
     }
 
     @Test
     void theKernelClosesItInTimeThoughNtpSlowsItsClockDown() throws Exception {
         SimulatedNft slow = new SimulatedNft(() -> clock.nanos() / 10 * 9, () -> {}, () -> {});
-        NftFence its = slow.fence(() -> clock.nanos());
+        NftFence its = slow.fence(LEASE, () -> clock.nanos());
         its.guard(List.of(WEB));
         assertThat(its.begin(in(LEASE))).isTrue();
         its.grant(List.of(WEB));
@@ -107,15 +112,14 @@ class NftFenceTest {
     /** The process decides under a lease, is stopped until that is over, and goes on. */
     @Test
     void aGrantThatComesTooLateOpensNothingNowAndNothingLater() throws Exception {
+        open(LEASE, DB);
         fence.guard(List.of(WEB));
-        fence.begin(in(LEASE));
-        pauseBefore = () -> clock.advance(LEASE);
+        clock.advance(LEASE);
         fence.grant(List.of(WEB));
-        pauseBefore = () -> {};
         assertThat(kernel.isGranted(WEB)).isTrue();
         assertThat(kernel.passes(WEB)).isFalse();
         assertThat(fence.extend(in(LEASE))).isFalse();
-        assertThat(fence.begin(in(LEASE))).isTrue();
+        open(LEASE, DB);
         assertThat(kernel.passes(WEB)).isFalse();
     }
 
@@ -123,24 +127,26 @@ class NftFenceTest {
     void doesNotBeginWhenItIsTooLate() throws Exception {
         fence.guard(List.of(WEB));
         assertThat(fence.begin(clock.nanos())).isFalse();
-        assertThat(fence.begin(in(NftFence.PERMIT))).isFalse();
+        assertThat(fence.begin(in(PERMIT))).isFalse();
         assertThat(kernel.leaseRuns()).isFalse();
     }
 
     /** Some kernels take a time-out that is less than a tick for none at all: such a gate would never close. */
-    @Test
-    void asksNoKernelForLessThanATick() throws Exception {
-        Duration almostATick = NftFence.PERMIT.plus(FenceTable.TICK).minusMillis(1);
-        assertThat(fence.begin(in(almostATick))).isFalse();
-        assertThat(fence.begin(in(LEASE))).isTrue();
-        assertThat(fence.extend(in(almostATick))).isFalse();
-        assertThat(fence.begin(in(almostATick.plusMillis(1)))).isTrue();
+    @ParameterizedTest
+    @ValueSource(ints = {100, 200, 500, 2_000, 30_000})
+    void hasAStepNearEachTimeoutButNoneOfLessThanATick(int lease) {
+        NavigableSet<Integer> steps =
+                CommandChain.forLease(Duration.ofMillis(lease)).steps();
+        assertThat(steps).hasSizeLessThan(25).allMatch(step -> step >= FenceTable.TICK.toMillis());
+        for (int wanted = steps.first(); wanted < lease - PERMIT.toMillis(); wanted++) {
+            assertThat(steps.floor(wanted)).isGreaterThanOrEqualTo(wanted - lease / 16 - 1);
+        }
     }
 
     @Test
     void givesItselfMoreTimeOnABusyMachine() throws Exception {
         open(LEASE, WEB);
-        pauseBefore = () -> clock.advance(NftFence.PERMIT);
+        pauseBefore = () -> clock.advance(PERMIT);
         assertThat(fence.extend(in(LEASE))).isTrue();
         assertThat(fence.extend(in(LEASE))).isTrue();
         assertThat(kernel.passes(WEB)).isTrue();
@@ -184,6 +190,10 @@ class NftFenceTest {
         fence.guard(List.of(DB));
         kernel.flushRuleset();
         assertThat(fence.extend(in(LEASE))).isFalse();
+        assertThat(fence.isArmed()).isFalse();
+        assertThat(fence.guard(List.of(WEB6))).isFalse();
+        assertThat(fence.begin(in(LEASE))).isFalse();
+        restore();
         assertThat(kernel.passes(WEB))
                 .as("closed, as nobody knows how long it was open")
                 .isFalse();
@@ -192,7 +202,8 @@ class NftFenceTest {
         assertThat(fence.grant(List.of(WEB))).isTrue();
         assertThat(kernel.passes(WEB)).isTrue();
         kernel.flushRuleset();
-        fence.guard(List.of(WEB6));
+        assertThat(fence.guard(List.of(WEB6))).isFalse();
+        restore();
         assertThat(kernel.isGuarded(WEB)).isTrue();
         assertThat(kernel.isGuarded(WEB6)).isTrue();
         assertThat(fence.grant(List.of(WEB6))).as("no lease runs there").isFalse();
@@ -209,6 +220,7 @@ class NftFenceTest {
         load.run();
         assertThat(kernel.isGuarded(DB)).isFalse();
         assertThat(fence.extend(in(LEASE))).isFalse();
+        restore();
         assertThat(kernel.isGuarded(DB)).isTrue();
         assertThat(kernel.passes(WEB)).isFalse();
         assertThat(fence.begin(in(LEASE))).isTrue();
@@ -224,6 +236,7 @@ class NftFenceTest {
         fence.shut(List.of(WEB));
         fence.remove(List.of(WEB));
         assertThat(kernel.hasTable()).isFalse();
+        restore();
         assertThat(fence.begin(in(LEASE))).isTrue();
         assertThat(kernel.isGuarded(WEB)).as("it was let go meanwhile").isFalse();
     }
@@ -234,7 +247,7 @@ class NftFenceTest {
         fence.close();
         assertThat(kernel.hasTable()).isTrue();
         fence.remove(List.of(WEB));
-        fence.close();
+        kernel.unlocked(Executors.callable(fence::close));
         assertThat(kernel.hasTable()).isFalse();
     }
 
@@ -244,13 +257,10 @@ class NftFenceTest {
         open(LEASE, WEB);
         clock.advance(FenceTable.WITHOUT_AGENT.minusSeconds(1));
         assertThat(kernel.passes(WEB)).isFalse();
-        fence.extend(in(LEASE));
         clock.advance(Duration.ofSeconds(1));
-        assertThat(kernel.passes(WEB))
-                .as("an extension that fails is no sign of life")
-                .isTrue();
-        fence.guard(List.of(WEB));
-        assertThat(kernel.passes(WEB)).isFalse();
+        assertThat(kernel.passes(WEB)).isTrue();
+        fence.guard(List.of(DB));
+        assertThat(kernel.passes(WEB)).as("each command is a sign of life").isFalse();
     }
 
     @Test
@@ -268,7 +278,7 @@ class NftFenceTest {
     @Test
     void replacesTheTableOfAnEarlierLife() throws Exception {
         open(LEASE, WEB);
-        NftFence next = kernel.fence();
+        NftFence next = kernel.fence(LEASE, clock);
         assertThat(kernel.isGuarded(WEB)).isFalse();
         next.guard(List.of(WEB));
         assertThat(next.grant(List.of(WEB))).isFalse();
@@ -296,14 +306,17 @@ class NftFenceTest {
                 .toArray(InetAddress[]::new);
         open(LEASE, ips);
         assertThat(kernel.passes(ips[many - 1])).isTrue();
-        int before = kernel.transactions();
+        int before = kernel.commands();
         assertThat(fence.extend(in(LEASE))).isTrue();
-        assertThat(kernel.transactions() - before).isEqualTo(2);
+        assertThat(kernel.commands() - before)
+                .as("a permit and its use, for ARP and IPv4")
+                .isEqualTo(4);
     }
 
     /**
-     * The process may be stopped for any time before and after each transaction, and never go on after any. It may give
-     * one of its addresses up while it goes on with the others.
+     * The process may be stopped for any time before and after each command, and never go on after any. With an even
+     * seed, the kernel delays commands and changes their order. The process may give one of its addresses up while it goes on
+     * with the others.
      */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
@@ -312,10 +325,9 @@ class NftFenceTest {
         final class Ended extends RuntimeException {
             private static final long serialVersionUID = 1L;
         }
-        pauseBefore = () -> clock.advance(pause(random));
-        pauseAfter = () -> {
+        Runnable stoppedOrKilled = () -> {
             clock.advance(pause(random));
-            if (random.nextInt(40) == 0) {
+            if (random.nextInt(200) == 0) {
                 throw new Ended();
             }
         };
@@ -325,8 +337,14 @@ class NftFenceTest {
             long latestForDb = clock.nanos();
             boolean holdsDb = random.nextBoolean();
             try {
-                NftFence fence = kernel.fence();
+                pauseBefore = () -> {};
+                pauseAfter = pauseBefore;
+                kernel.delayCommands(() -> false, pauseBefore);
+                NftFence fence = kernel.fence(LEASE, clock);
                 fence.guard(List.of(WEB, DB));
+                pauseBefore = stoppedOrKilled;
+                pauseAfter = stoppedOrKilled;
+                kernel.delayCommands(() -> seed % 2 == 0 && random.nextBoolean(), stoppedOrKilled);
                 for (int round = 0; round < 10; round++) {
                     long deadline = in(LEASE);
                     latest = deadline;
@@ -352,12 +370,51 @@ class NftFenceTest {
             }
             if (latest != Long.MIN_VALUE && kernel.isGuarded(WEB)) {
                 clock.advance(Duration.ofNanos(Math.max(0, latest - clock.nanos())));
+                kernel.delayCommands(() -> false, () -> {});
+                kernel.work();
                 assertThat(kernel.passes(WEB))
                         .as("seed %d, life %d", seed, life)
                         .isFalse();
             }
         }
         assertThat(everOpen).as("else this proves nothing").isGreaterThan(1_000);
+    }
+
+    @Test
+    void noDelayedCommandUndoesALaterOne() throws Exception {
+        open(LEASE, DB);
+        Random random = new Random(1);
+        kernel.delayCommands(() -> random.nextInt(8) > 0, () -> clock.advance(Duration.ofMillis(5)));
+        int opened = 0;
+        for (int round = 0; round < 2_000; round++) {
+            boolean guarded = fence.guard(List.of(WEB));
+            opened += guarded && fence.begin(in(LEASE)) && fence.grant(List.of(WEB)) ? 1 : 0;
+            boolean shut = catchIOException(() -> fence.shut(List.of(WEB))) == null;
+            IntStream.range(0, 20).forEach(turn -> kernel.work());
+            assertThat(guarded && !kernel.isGuarded(WEB)).isFalse();
+            assertThat(shut && kernel.isGranted(WEB)).isFalse();
+            var unused = catchIOException(() -> fence.remove(List.of(WEB)));
+        }
+        assertThat(opened).as("else this proves nothing").isGreaterThan(500);
+    }
+
+    @Test
+    void letsTheLeaseExpireIfAGateCannotBeShut() throws Exception {
+        open(LEASE, WEB, DB);
+        kernel.delayCommands(() -> true, () -> {});
+        assertThatIOException().isThrownBy(() -> fence.shut(List.of(WEB)));
+        kernel.delayCommands(() -> false, () -> {});
+        assertThat(fence.extend(in(LEASE))).isFalse();
+        open(LEASE, DB);
+        assertThat(kernel.passes(WEB)).isFalse();
+    }
+
+    /** As the fence's own thread does, once it gets the lock. */
+    private void restore() {
+        kernel.unlocked(() -> {
+            fence.restore(kernel);
+            return true;
+        });
     }
 
     private void open(Duration lease, InetAddress... ips) throws Exception {
@@ -367,7 +424,7 @@ class NftFenceTest {
     }
 
     private static Duration pause(Random random) {
-        return switch (random.nextInt(10)) {
+        return switch (random.nextInt(30)) {
             case 0 -> Duration.ofMillis(random.nextInt(700));
             case 1 -> Duration.ofMillis(random.nextInt(40));
             default -> Duration.ofNanos(random.nextInt(200_000));

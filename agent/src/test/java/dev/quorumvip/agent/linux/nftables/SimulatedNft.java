@@ -1,9 +1,10 @@
 package dev.quorumvip.agent.linux.nftables;
 
-import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import dev.quorumvip.agent.model.MonotonicClock;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
@@ -12,13 +13,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the kernel makes of transactions: sets whose elements end by its clock, which ticks each 4 ms, and outlive the
- * process that made them.
+ * What the kernel makes of transactions and commands: sets whose elements end by its clock, which ticks each 4 ms, and outlive
+ * the process that made them. Another program holds the lock of transactions at all times, except while a fence is created or
+ * restored.
  */
-public final class SimulatedNft implements NftTransactions {
+public final class SimulatedNft implements NftTransactions, PacketPath {
     private static final long TICK_NANOS = 4_000_000;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -26,7 +30,13 @@ public final class SimulatedNft implements NftTransactions {
     private final Runnable beforeEach;
     private final Runnable afterEach;
     private final boolean strict;
-    private int transactions;
+    private final List<GateCommand> backlog = new ArrayList<>();
+    private final Map<Integer, Integer> handles = new HashMap<>();
+    private int tablesCreated;
+    private int commands;
+    private boolean locked = true;
+    private BooleanSupplier delays = () -> false;
+    private Runnable pause = () -> {};
     private final Map<Element, Long> elements = new HashMap<>();
     private final Deque<Runnable> undo = new ArrayDeque<>();
     /** By family. */
@@ -35,14 +45,14 @@ public final class SimulatedNft implements NftTransactions {
     private record Element(int family, String set, Key key) {}
 
     /**
-     * @param beforeEach what happens between a transaction's leaving the process and the kernel's taking it
+     * @param beforeEach what happens between a command's leaving the process and the kernel's taking it
      * @param afterEach what happens before the process goes on
      */
     public SimulatedNft(MonotonicClock clock, Runnable beforeEach, Runnable afterEach) {
         this(clock, beforeEach, afterEach, true);
     }
 
-    /** @param strict false for a kernel that deletes elements whose time is over as if it were not */
+    /** @param strict false for a kernel that asks for neither a permit nor a running lease */
     public SimulatedNft(MonotonicClock clock, Runnable beforeEach, Runnable afterEach, boolean strict) {
         this.strict = strict;
         this.clock = clock;
@@ -50,18 +60,39 @@ public final class SimulatedNft implements NftTransactions {
         this.afterEach = afterEach;
     }
 
-    /** The fence of a process on this kernel. */
-    public NftFence fence() {
-        return fence(clock);
+    /**
+     * The fence of a process on this kernel.
+     *
+     * @param process how the process reads the kernel's clock: it may be held up before it goes on
+     */
+    public NftFence fence(Duration lease, MonotonicClock process) {
+        backlog.clear(); // they have the former secret
+        return unlocked(() -> NftFence.open(this, this, lease, process));
     }
 
-    /** @param process how the process reads the kernel's clock: it may be held up before it goes on */
-    public NftFence fence(MonotonicClock process) {
+    /** Lets transactions through meanwhile. */
+    <T> T unlocked(Callable<T> work) {
+        locked = false;
         try {
-            return NftFence.open(this, "simulated", process);
-        } catch (NetlinkException e) {
+            return work.call();
+        } catch (RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
             throw new AssertionError(e);
+        } finally {
+            locked = true;
         }
+    }
+
+    /**
+     * From now on commands may wait in a queue, and overtake each other.
+     *
+     * @param delays whether a command waits until the kernel's next turn
+     * @param pause what happens while the process sleeps
+     */
+    void delayCommands(BooleanSupplier delays, Runnable pause) {
+        this.delays = delays;
+        this.pause = pause;
     }
 
     /** Whether any packet passes now that comes for this address, or from it: one kind alone would be too many. */
@@ -100,15 +131,16 @@ public final class SimulatedNft implements NftTransactions {
         return Key.ofProtocol(family.etherType());
     }
 
-    /** How many transactions there were. */
-    int transactions() {
-        return transactions;
+    /** How many commands were sent. */
+    int commands() {
+        return commands;
     }
 
     /** As by {@code nft flush ruleset}. */
     public void flushRuleset() {
         tables = Map.of();
         elements.clear();
+        handles.clear();
     }
 
     /** What there is, as {@code nft list ruleset} writes it to a file: running it loads that in the place of all. */
@@ -119,6 +151,7 @@ public final class SimulatedNft implements NftTransactions {
         return () -> {
             flushRuleset();
             tables = savedTables;
+            tables.keySet().forEach(family -> handles.put(family, ++tablesCreated));
             savedElements.forEach((element, until) ->
                     elements.put(element, until == Long.MAX_VALUE ? until : until - savedAt + tick()));
         };
@@ -131,8 +164,9 @@ public final class SimulatedNft implements NftTransactions {
 
     @Override
     public OptionalInt commitUnlessMissing(List<NftChange> changes) {
-        beforeEach.run();
-        transactions++;
+        if (locked) {
+            throw new AssertionError("a transaction would wait for another program");
+        }
         Map<Integer, Set<String>> tablesBefore = tables;
         undo.clear();
         OptionalInt missing = OptionalInt.empty();
@@ -143,8 +177,84 @@ public final class SimulatedNft implements NftTransactions {
             tables = tablesBefore;
             undo.forEach(Runnable::run);
         }
-        afterEach.run();
         return missing;
+    }
+
+    @Override
+    public void send(GateCommand command) {
+        beforeEach.run();
+        commands++;
+        backlog.add(command);
+        work();
+        afterEach.run();
+    }
+
+    @Override
+    public Map<Key, Integer> find(PacketFamily family, String set, List<Key> keys) {
+        Map<Key, Integer> found = new HashMap<>();
+        for (Key key : keys) {
+            Element element = new Element(family.number(), set, key);
+            if (has(element)) {
+                long until = elements.getOrDefault(element, 0L);
+                found.put(key, until == Long.MAX_VALUE ? 0 : (int) ((until - tick()) / NANOS_PER_MILLI));
+            }
+        }
+        return found;
+    }
+
+    @Override
+    public int handle(PacketFamily family) {
+        return handles.getOrDefault(family.number(), 0);
+    }
+
+    @Override
+    public void pause() {
+        pause.run();
+        work();
+    }
+
+    /** Carries out the commands that are not delayed any longer. */
+    void work() {
+        for (int i = backlog.size() - 1; i >= 0; i--) {
+            if (!delays.getAsBoolean()) {
+                carryOut(backlog.remove(i));
+            }
+        }
+        undo.clear();
+    }
+
+    /** As {@link CommandChain} does. */
+    private void carryOut(GateCommand command) {
+        PacketFamily family = command.family();
+        if (!tables.containsKey(family.number())) {
+            return;
+        }
+        restart(new Element(family.number(), FenceTable.AGENT, protocol(family)), FenceTable.WITHOUT_AGENT.toMillis());
+        Element permit = new Element(family.number(), FenceTable.PERMITS, command.permit());
+        Element lease = new Element(family.number(), FenceTable.LEASE, protocol(family));
+        Element subject = new Element(family.number(), command.verb().set(), command.subject());
+        if (command.verb() != GateCommand.Verb.PERMIT && strict && !has(permit)) {
+            return;
+        }
+        switch (command.verb()) {
+            case PERMIT -> {
+                elements.keySet().removeIf(old -> old.set().equals(FenceTable.PERMITS) && !has(old));
+                add(permit, command.millis());
+            }
+            case BEGIN -> restart(lease, command.millis());
+            case EXTEND -> {
+                if (has(lease) || !strict) {
+                    restart(lease, command.millis());
+                }
+            }
+            case GUARD, GRANT, FENCE -> add(subject, 0);
+            case UNGUARD, REVOKE -> put(subject, null);
+        }
+    }
+
+    private void restart(Element element, long timeoutMillis) {
+        put(element, null);
+        add(element, timeoutMillis);
     }
 
     @Override
@@ -154,6 +264,7 @@ public final class SimulatedNft implements NftTransactions {
         return switch (change) {
             case NftChange.NewTable(int family) -> {
                 with(family, setsOf(family));
+                handles.computeIfAbsent(family, missing -> ++tablesCreated);
                 yield true;
             }
             case NftChange.DeleteTable(int family) -> {
@@ -161,6 +272,7 @@ public final class SimulatedNft implements NftTransactions {
                 setsOf(family).forEach(set -> flush(family, set));
                 Map<Integer, Set<String>> others = new HashMap<>(tables);
                 others.remove(family);
+                handles.remove(family);
                 tables = others;
                 yield was;
             }
@@ -172,6 +284,7 @@ public final class SimulatedNft implements NftTransactions {
                 yield added;
             }
             case NftChange.NewChain chain -> tables.containsKey(chain.family());
+            case NftChange.NewRegularChain chain -> tables.containsKey(chain.family());
             case NftChange.DeleteChain chain -> tables.containsKey(chain.family());
             case NftChange.FlushChain chain -> tables.containsKey(chain.family());
             case NftChange.NewRule rule -> tables.containsKey(rule.family());
@@ -199,12 +312,16 @@ public final class SimulatedNft implements NftTransactions {
 
     private void add(Element element, long timeoutMillis) {
         if (!has(element)) {
-            put(element, timeoutMillis == 0 ? Long.MAX_VALUE : tick() + timeoutMillis * NANOS_PER_MILLI);
+            put(
+                    element,
+                    timeoutMillis == 0
+                            ? Long.MAX_VALUE
+                            : tick() + timeoutMillis * NANOS_PER_MILLI / TICK_NANOS * TICK_NANOS);
         }
     }
 
     private boolean delete(Element element) {
-        return (has(element) || !strict) && put(element, null) != null;
+        return has(element) && put(element, null) != null;
     }
 
     private void flush(int family, String set) {

@@ -84,9 +84,10 @@ public final class SimulatedKernelFence implements KernelFence {
     }
 
     @Override
-    public void guard(Collection<InetAddress> ips) throws IOException {
+    public boolean guard(Collection<InetAddress> ips) throws IOException {
         does("guard", ips);
         guarded.addAll(ips);
+        return true;
     }
 
     @Override

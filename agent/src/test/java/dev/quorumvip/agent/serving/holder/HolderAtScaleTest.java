@@ -8,7 +8,6 @@ import dev.quorumvip.agent.linux.frames.PcapFramePorts;
 import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
 import dev.quorumvip.agent.linux.netlink.RtnlLinkTable;
 import dev.quorumvip.agent.linux.netlink.RtnlRouteTable;
-import dev.quorumvip.agent.linux.nftables.GatePerAddress;
 import dev.quorumvip.agent.linux.nftables.NftFence;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
@@ -78,7 +77,7 @@ class HolderAtScaleTest {
         addresses = net.inNear(RtnlAddressTable::open);
         links = net.inNear(RtnlLinkTable::open);
         routes = net.inNear(RtnlRouteTable::open);
-        fence = net.inNear(() -> NftFence.open("quorumvip_8800", System::nanoTime));
+        fence = net.inNear(() -> NftFence.open("quorumvip_8800", TIMING.leaseDuration(), System::nanoTime));
         PcapFramePorts frames = new PcapFramePorts();
         near = net.inNear(() -> frames.open(VethPair.INTERFACE, new Ear(new ConcurrentHashMap<>())));
         far = net.inFar(() -> frames.open(VethPair.INTERFACE, new Ear(heard)));
@@ -110,8 +109,7 @@ class HolderAtScaleTest {
 
     /**
      * Medians in ns: until all are bound, until the far end has heard of all; a renewal that changes nothing, its
-     * processor time, one that extends the lifetimes that are due (measured once); a renewal with a time-out for each
-     * address; until all are off; putting the addresses on one after the other.
+     * processor time, one that extends the lifetimes that are due (measured once); until all are off; putting the addresses on one after the other.
      */
     private record Figures(
             int many,
@@ -121,14 +119,13 @@ class HolderAtScaleTest {
             long renewal,
             long renewalProcessor,
             long extending,
-            long formerRenewal,
             long off,
             long oneByOne) {
         @Override
         public String toString() {
             return String.format(
                     "%4d VIPs: bound %.2f ms (the first time %.2f), announced %.2f ms; renewal %.3f ms (processor %.3f),"
-                            + " extending half the lifetimes %.2f ms; with a gate for each %.3f ms; off %.2f ms;"
+                            + " extending half the lifetimes %.2f ms; off %.2f ms;"
                             + " addresses alone, one by one %.2f ms",
                     many,
                     bound / 1e6,
@@ -137,7 +134,6 @@ class HolderAtScaleTest {
                     renewal / 1e6,
                     renewalProcessor / 1e6,
                     extending / 1e6,
-                    formerRenewal / 1e6,
                     off / 1e6,
                     oneByOne / 1e6);
         }
@@ -208,7 +204,6 @@ class HolderAtScaleTest {
                 median(renewals),
                 median(processor),
                 extending,
-                formerRenewal(vips),
                 median(off),
                 oneByOne(vips));
     }
@@ -222,20 +217,6 @@ class HolderAtScaleTest {
             confirm();
         }
         return rounds;
-    }
-
-    private long formerRenewal(List<AssignedVip> vips) throws Exception {
-        List<InetAddress> ips =
-                vips.stream().map(vip -> vip.addresses().getFirst().ip()).toList();
-        List<Long> renewals = new ArrayList<>();
-        try (GatePerAddress former = net.inNear(() -> GatePerAddress.open(ips))) {
-            for (int i = 0; i < RENEWALS; i++) {
-                long begun = System.nanoTime();
-                former.extend();
-                renewals.add(System.nanoTime() - begun);
-            }
-        }
-        return median(renewals);
     }
 
     private long oneByOne(List<AssignedVip> vips) throws Exception {

@@ -1,0 +1,162 @@
+package dev.quorumvip.agent.linux.nftables;
+
+import dev.quorumvip.agent.linux.netlink.NetlinkException;
+import dev.quorumvip.agent.linux.nftables.GateCommand.Verb;
+import dev.quorumvip.agent.model.MonotonicClock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes the fence's sets by commands, and reads back what the kernel has done. Not safe for use by several threads.
+ *
+ * <p>The process may be paused before it sends a command, and the kernel may delay one. So each command needs a
+ * <em>permit</em>: an element with a time-out of p and a key of its own, which an earlier command has added.
+ *
+ * <ul>
+ *   <li>With a permit that was added at c and seen at a ≥ c, a lease time-out of at most (deadline − a − p) starts at e &lt; c + p,
+ *       and so ends before the deadline. Where NTP may slow down the kernel's clock, their sum is shortened by as much
+ *       ({@link MonotonicClock#timeoutWithin}).
+ *   <li>A call returns only when its commands have visibly taken effect, or their permit has expired. So no command
+ *       undoes a later one.
+ * </ul>
+ */
+final class GateControl {
+    /** About 15 ms. A kernel that is busy with packets leaves them to ksoftirqd, before Linux 6.5. */
+    private static final int PAUSES_FOR_A_PERMIT = 50;
+
+    /** The kernel rounds both a time-out and its clock down to a tick. */
+    private static final long ROUNDING_MILLIS = 2 * FenceTable.TICK.toMillis();
+
+    enum Result {
+        DONE,
+        /** The deadline is too near, or the lease has expired. */
+        TOO_LATE,
+        /** The rules are missing, packets do not reach them, or this process was paused in each attempt. */
+        IGNORED
+    }
+
+    private final PacketPath kernel;
+    private final CommandChain chain;
+    private final MonotonicClock clock;
+    private int permits;
+
+    GateControl(PacketPath kernel, CommandChain chain, MonotonicClock clock) {
+        this.kernel = kernel;
+        this.chain = chain;
+        this.clock = clock;
+    }
+
+    /** Whether the family's rules carry out commands. */
+    boolean obeys(PacketFamily family) throws NetlinkException {
+        for (int attempt = 0; attempt < CommandChain.PERMITS.size(); attempt++) {
+            if (permit(family, CommandChain.PERMITS.getLast()) != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a lease could still be set to end before the deadline. */
+    boolean isInTime(long deadlineNanos) {
+        return step(deadlineNanos, CommandChain.PERMITS.getFirst()) != null;
+    }
+
+    /** @param verb {@code BEGIN} or {@code EXTEND} */
+    Result setLease(PacketFamily family, Verb verb, long deadlineNanos) throws NetlinkException {
+        Key lease = FenceTable.protocol(family).getFirst();
+        for (int permitMillis : CommandChain.PERMITS) {
+            Key permit = permit(family, permitMillis);
+            if (permit == null) {
+                continue;
+            }
+            long start = clock.nanos();
+            Integer step = step(deadlineNanos, permitMillis);
+            if (step == null) {
+                return Result.TOO_LATE;
+            }
+            kernel.send(new GateCommand(family, chain.secret(), verb, permit, step, GateCommand.nobody(family)));
+            for (boolean permitted = true; ; permitted = stillExists(family, permit)) {
+                Integer left =
+                        kernel.find(family, FenceTable.LEASE, List.of(lease)).get(lease);
+                long passed = Duration.ofNanos(clock.nanos() - start).toMillis();
+                if (left == null && verb == Verb.EXTEND) {
+                    return Result.TOO_LATE;
+                }
+                if (left != null && left <= step && left + passed + ROUNDING_MILLIS >= step) {
+                    return Result.DONE;
+                }
+                if (!permitted) {
+                    break;
+                }
+            }
+        }
+        return Result.IGNORED;
+    }
+
+    /** Adds or deletes addresses, where that is not done yet. Returns false if the kernel ignored some. */
+    boolean change(PacketFamily family, Verb verb, List<Key> keys) throws NetlinkException {
+        for (int from = 0; from < keys.size(); from += PacketPath.MOST_KEYS) {
+            List<Key> left =
+                    undone(family, verb, keys.subList(from, Math.min(keys.size(), from + PacketPath.MOST_KEYS)));
+            for (int attempt = 0; !left.isEmpty(); attempt++) {
+                if (attempt == CommandChain.PERMITS.size()) {
+                    return false;
+                }
+                left = attempt(family, verb, left);
+            }
+        }
+        return true;
+    }
+
+    /** The longest permit costs nothing here, since no time-out depends on it. */
+    private List<Key> attempt(PacketFamily family, Verb verb, List<Key> keys) throws NetlinkException {
+        Key permit = permit(family, CommandChain.PERMITS.getLast());
+        if (permit == null) {
+            return keys;
+        }
+        keys.forEach(key -> kernel.send(new GateCommand(family, chain.secret(), verb, permit, 0, key)));
+        List<Key> left = undone(family, verb, keys);
+        for (boolean permitted = true; permitted && !left.isEmpty(); left = undone(family, verb, left)) {
+            permitted = stillExists(family, permit);
+        }
+        return left;
+    }
+
+    private List<Key> undone(PacketFamily family, Verb verb, List<Key> keys) throws NetlinkException {
+        Map<Key, Integer> found = kernel.find(family, verb.set(), keys);
+        return keys.stream()
+                .filter(key -> found.containsKey(key) == verb.deletes())
+                .toList();
+    }
+
+    /** Adds a permit. Null unless it was seen in the kernel. */
+    private @Nullable Key permit(PacketFamily family, int millis) throws NetlinkException {
+        Key permit = GateCommand.permit(family, ++permits);
+        long start = clock.nanos();
+        kernel.send(new GateCommand(family, chain.secret(), Verb.PERMIT, permit, millis, GateCommand.nobody(family)));
+        boolean seen = exists(family, permit);
+        for (int pauses = 0; !seen && pauses < PAUSES_FOR_A_PERMIT; pauses++) {
+            if (Duration.ofNanos(clock.nanos() - start).toMillis() >= millis) {
+                break; // it may have come and gone
+            }
+            seen = stillExists(family, permit);
+        }
+        return seen ? permit : null;
+    }
+
+    private boolean stillExists(PacketFamily family, Key permit) throws NetlinkException {
+        kernel.pause();
+        return exists(family, permit);
+    }
+
+    private boolean exists(PacketFamily family, Key permit) throws NetlinkException {
+        return !kernel.find(family, FenceTable.PERMITS, List.of(permit)).isEmpty();
+    }
+
+    private @Nullable Integer step(long deadlineNanos, int permitMillis) {
+        return chain.steps()
+                .floor(CommandChain.timeout(clock.timeoutWithin(deadlineNanos - clock.nanos()), permitMillis));
+    }
+}

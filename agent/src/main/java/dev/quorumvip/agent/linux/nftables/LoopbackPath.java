@@ -1,0 +1,148 @@
+package dev.quorumvip.agent.linux.nftables;
+
+import dev.quorumvip.agent.linux.Errno;
+import dev.quorumvip.agent.linux.Libc;
+import dev.quorumvip.agent.linux.netlink.Netlink;
+import dev.quorumvip.agent.linux.netlink.NetlinkException;
+import dev.quorumvip.agent.linux.netlink.NetlinkMessage;
+import dev.quorumvip.agent.linux.netlink.NetlinkSocket;
+import dev.quorumvip.agent.linux.netlink.NetlinkWriter;
+import dev.quorumvip.agent.model.protocol.PacketFormatException;
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Sends commands through a packet socket on the loopback interface, which is the only way from a process into a hook of the
+ * {@code arp} family. Reads the result with requests that the kernel answers under RCU ({@code NFNL_CB_RCU} in {@code
+ * net/netfilter/nf_tables_api.c}). Not safe for use by several threads.
+ */
+final class LoopbackPath implements PacketPath {
+    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration PAUSE = Duration.ofNanos(250_000);
+    private static final String WHAT = "read the nftables table";
+
+    private final NetlinkSocket netlink;
+    private final int packets;
+    private final String table;
+    private int sequence;
+    private boolean closed;
+
+    private LoopbackPath(NetlinkSocket netlink, int packets, String table) {
+        this.netlink = netlink;
+        this.packets = packets;
+        this.table = table;
+    }
+
+    /** In the network namespace of the calling thread. */
+    static LoopbackPath open(String table) throws NetlinkException {
+        NetlinkSocket netlink = NetlinkSocket.forRequests(NetlinkSocket.Family.NETFILTER, ANSWER_TIMEOUT);
+        // With protocol 0 it receives nothing.
+        int packets = Libc.socket(Libc.AF_PACKET, Libc.SOCK_DGRAM | Libc.SOCK_CLOEXEC, 0);
+        if (packets < 0) {
+            int errno = Libc.errno();
+            netlink.close();
+            throw new NetlinkException(errno, "open a packet socket");
+        }
+        return new LoopbackPath(netlink, packets, table);
+    }
+
+    /** As a link-layer broadcast: if the rules are missing, the kernel neither forwards such a packet nor quotes it in ICMP. */
+    @Override
+    public void send(GateCommand command) {
+        byte[] packet = command.toBytes();
+        byte[] to = ByteBuffer.allocate(20) // struct sockaddr_ll
+                .putShort(2, (short) command.family().etherType())
+                .order(ByteOrder.nativeOrder())
+                .putShort(0, (short) Libc.AF_PACKET)
+                .putInt(4, CommandChain.LOOPBACK)
+                .put(11, (byte) 6)
+                .putLong(12, -1)
+                .array();
+        if (!closed) {
+            Libc.sendto(packets, packet, packet.length, Libc.MSG_DONTWAIT, to, to.length);
+        }
+    }
+
+    @Override
+    public Map<Key, Integer> find(PacketFamily family, String set, List<Key> keys) throws NetlinkException {
+        // A request for several elements would end at the first that is missing.
+        List<NetlinkWriter> requests = keys.stream()
+                .map(key -> NftChannel.elements(
+                        request(Nft.NFT_MSG_GETSETELEM, family).attributeText(Nft.NFTA_SET_ELEM_LIST_SET, set),
+                        List.of(key),
+                        0))
+                .toList();
+        Map<Key, Integer> found = new HashMap<>();
+        ask(requests, (number, answer) -> {
+            for (Attributes element : answer.list(Nft.NFTA_SET_ELEM_LIST_ELEMENTS)) {
+                found.put(keys.get(number), element.number(Nft.NFTA_SET_ELEM_EXPIRATION));
+            }
+        });
+        return found;
+    }
+
+    @Override
+    public int handle(PacketFamily family) throws NetlinkException {
+        int[] handle = {0};
+        ask(
+                List.of(request(Nft.NFT_MSG_GETTABLE, family)),
+                (number, answer) -> handle[0] = answer.number(Nft.NFTA_TABLE_HANDLE));
+        return handle[0];
+    }
+
+    @Override
+    public void pause() {
+        LockSupport.parkNanos(PAUSE.toNanos());
+    }
+
+    @Override
+    public void close() {
+        if (!closed) {
+            closed = true;
+            Libc.close(packets);
+            netlink.close();
+        }
+    }
+
+    private NetlinkWriter request(int type, PacketFamily family) {
+        return NftChannel.generic(Nft.NFNL_SUBSYS_NFTABLES << 8 | type, Netlink.NLM_F_REQUEST, family.number(), 0)
+                .attributeText(Nft.NFTA_TABLE_NAME, table);
+    }
+
+    private interface Answers {
+        void read(int request, Attributes answer) throws PacketFormatException;
+    }
+
+    /** Sends the requests in one datagram. Each gets one answer, or an error, and ENOENT is passed over. */
+    private void ask(List<NetlinkWriter> requests, Answers answers) throws NetlinkException {
+        int first = sequence;
+        ByteArrayOutputStream datagram = new ByteArrayOutputStream();
+        requests.forEach(request -> request.appendTo(datagram, sequence++));
+        netlink.send(datagram.toByteArray(), WHAT);
+        try {
+            for (int missing = requests.size(); missing > 0; ) {
+                for (NetlinkMessage message : NetlinkMessage.parseAll(netlink.receive(WHAT))) {
+                    int number = message.sequence() - first;
+                    if (number < 0 || number >= requests.size()) {
+                        continue;
+                    }
+                    missing--;
+                    int error = message.payload().i32("error, or nfgenmsg");
+                    if (message.type() != Netlink.NLMSG_ERROR) {
+                        answers.read(number, new Attributes(message.payload()));
+                    } else if (error != -Errno.ENOENT) {
+                        throw new NetlinkException(-error, WHAT);
+                    }
+                }
+            }
+        } catch (PacketFormatException e) {
+            throw new NetlinkException(WHAT, e);
+        }
+    }
+}
