@@ -406,7 +406,7 @@ public final class LeaderController implements SessionExpiry.Listener {
             membership.leadershipChanged(loop.now());
             expiry.clear();
             givenBack.clear();
-            timings.clear();
+            timings.leadershipChanged();
             losses.clear();
             conflicts.begin(loop.now());
             LOG.atInfo()

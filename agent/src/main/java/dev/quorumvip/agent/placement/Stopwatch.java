@@ -209,10 +209,9 @@ public final class Stopwatch {
         return move != null && now - move.committedAt < patience.toNanos();
     }
 
-    /** Forgets what only a leader knows. Call it when this node loses leadership. */
-    public void clear() {
+    /** Call it when this node gains or loses leadership. The moves that it has measured so far stay valid. */
+    public void forgetLapses() {
         lapses.clear();
-        moves.clear();
     }
 
     private boolean isOver(GrantNumber grant, String name) {

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Writes into the log, on the leader, how long each move of a VIP took: many in one entry, and never during a failover.
- * If a report is lost, the holder repeats it.
+ * Writes into the log how long each move of a VIP took: many in one entry, and never during a failover. The node that led
+ * during a move records it, even if it no longer leads. If a report is lost, the holder repeats it.
  */
 public final class TimingRecorder {
     private static final Duration GATHER = Duration.ofMillis(250);
@@ -113,7 +113,7 @@ public final class TimingRecorder {
         watch.told(session, loop.now());
     }
 
-    /** A holder reports how long it took. Call it only on the leader. */
+    /** A holder reports how long it took. Moves that this node has not measured are ignored. */
     public void took(NodeId sender, Message.Timings timings) {
         if (!sender.equals(timings.session().node())) {
             return;
@@ -138,10 +138,8 @@ public final class TimingRecorder {
         return gathered.containsKey(grant);
     }
 
-    /** Forgets everything. Call it when this node gains or loses leadership. */
-    void clear() {
-        watch.clear();
-        gathered.clear();
+    void leadershipChanged() {
+        watch.forgetLapses();
     }
 
     private Command withDetection(Command.RecordTiming taken) {

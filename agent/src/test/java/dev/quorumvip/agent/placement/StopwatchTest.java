@@ -194,10 +194,8 @@ class StopwatchTest {
         apply(assign(ONE, TransitionReason.NODE_STOPPING));
         watch.observe(state, true, at(3_000));
         assertThat(took(ONE, 1, 2)).isPresent();
-        watch.clear();
-        assertThat(took(ONE, 1, 2))
-                .as("nor what it began before it led no more")
-                .isEmpty();
+        watch.forgetLapses();
+        assertThat(took(ONE, 1, 2)).as("also after it has lost leadership").isPresent();
     }
 
     @Test

@@ -134,11 +134,12 @@ class TimingRecorderTest {
     }
 
     @Test
-    void forgetsWhatIsGatheredWhenItLeadsNoMore() {
+    void recordsWhatItHasMeasuredAfterItHasLostLeadership() {
         tell(B, timing("v1"));
-        bench.run(recorder::clear);
-        bench.advance(GATHER.multipliedBy(2));
-        assertThat(log.takeProposed()).isEmpty();
+        bench.run(recorder::leadershipChanged);
+        tell(B, timing("v2"));
+        bench.advance(GATHER);
+        assertThat(log.takeOnlyProposal()).hasSize(2);
     }
 
     private void tellAll() {

@@ -291,9 +291,7 @@ public final class ClusterMember implements SessionClient.Events {
             case Message.CloseReply reply -> leader.closeAnswered(sender, reply);
             case Message.Released released -> leader.released(sender, released);
             case Message.Abilities said -> abilitiesHeard(sender, said);
-            case Message.Timings timings
-            when leader.leading() -> leader.timings().took(sender, timings);
-            case Message.Timings late -> {}
+            case Message.Timings timings -> leader.timings().took(sender, timings);
             case Message.Downtimes said -> leader.timings().wereDown(sender, said);
             case Message.Conflict conflict -> leader.conflictSeen(sender, conflict);
             case Message.Segments said -> {

@@ -124,7 +124,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
         this.heldGauges = new HeldGauges(parts.metrics());
         this.connections = new ClientConnections(parts);
         this.releases = new ReleaseProposer(parts.loop(), parts.consensus(), messenger::tellOfReleases);
-        this.takeovers = new TakeoverReport(parts.loop(), parts.consensus(), messenger::tellLeader);
+        this.takeovers = new TakeoverReport(parts.loop(), parts.consensus(), messenger::tellTimings);
         this.amendments = new AmendmentConfirmer(parts.loop(), parts.consensus(), keeper::held);
         this.lateRounds = new LateRounds(parts.fence().plan().bindWindow());
         this.deadline = new Alarm(parts.loop(), this::watchDeadline);

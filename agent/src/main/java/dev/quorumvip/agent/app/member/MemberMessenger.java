@@ -99,8 +99,9 @@ final class MemberMessenger {
         });
     }
 
-    void tellLeader(List<Timing> page) {
-        inSession(open -> toLeader(new Message.Timings(clusterId, open, page)));
+    /** To all voters, because only the one that led during the move can complete its timing. */
+    void tellTimings(List<Timing> page) {
+        inSession(open -> toVoters(new Message.Timings(clusterId, open, page), voter -> true));
     }
 
     void tellDowntimes(List<Message.Downtime> downtimes) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how long this node takes to bind and announce a VIP after it learned of the assignment, and reports that to
- * the leader. It repeats the report a few times, until the log contains it.
+ * the voters. It repeats the report a few times, until the log contains it.
  */
 public final class TakeoverReport {
     /** How long to wait for other VIPs that are bound at the same time, so that one report has them all. */
@@ -36,16 +36,16 @@ public final class TakeoverReport {
 
     private final AgentLoop loop;
     private final Consensus consensus;
-    private final Consumer<List<Timing>> tellLeader;
+    private final Consumer<List<Timing>> tellVoters;
     private final Map<GrantNumber, Takeover> takeovers = new TreeMap<>();
     private final Alarm next;
     private @Nullable Object lastLearned;
 
-    /** @param tellLeader sends timings to the leader; it gets at most as many as fit into one datagram */
-    public TakeoverReport(AgentLoop loop, Consensus consensus, Consumer<List<Timing>> tellLeader) {
+    /** @param tellVoters sends timings to the voters; it gets at most as many as fit into one datagram */
+    public TakeoverReport(AgentLoop loop, Consensus consensus, Consumer<List<Timing>> tellVoters) {
         this.loop = loop;
         this.consensus = consensus;
-        this.tellLeader = tellLeader;
+        this.tellVoters = tellVoters;
         this.next = new Alarm(loop, this::tell);
     }
 
@@ -90,7 +90,7 @@ public final class TakeoverReport {
                 unreported.add(new Timing(grant, bound, Optional.ofNullable(takeover.announced)));
             }
         });
-        MessagePages.timings(unreported).forEach(tellLeader);
+        MessagePages.timings(unreported).forEach(tellVoters);
         if (!unreported.isEmpty()) {
             next.within(REPEAT_AFTER);
         }

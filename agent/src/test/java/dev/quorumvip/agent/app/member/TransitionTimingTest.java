@@ -54,7 +54,7 @@ class TransitionTimingTest {
     }
 
     @Test
-    void aHolderTellsTheLeader() {
+    void aHolderTellsTheVoters() {
         isGivenToA();
         bench.confirmedFor(Duration.ofMillis(400));
         assertThat(bench.addresses.ours()).containsExactly("192.0.2.100/32");
@@ -91,11 +91,10 @@ class TransitionTimingTest {
         assertThat(holder()).contains(session(A, 1));
         bench.confirmedFor(SOON);
         assertThat(kept()).isPresent();
-        assertThat(bench.outbox.take(Message.Timings.class)).isEmpty();
     }
 
     @Test
-    void whatComesToANodeThatDoesNotLeadIsLost() {
+    void aNodeThatHasNotMeasuredTheMoveRecordsNothing() {
         isGivenToA();
         hears(timing(4, 5));
         bench.confirmedFor(SOON);
