@@ -38,9 +38,13 @@ import org.slf4j.LoggerFactory;
 final class Leftovers {
     private static final Logger LOG = LoggerFactory.getLogger(Leftovers.class);
 
-    /** Between attempts to reset. The fence may block a deleted address for another second. */
-    private static final List<Duration> RETRIES =
-            Stream.of(600, 600, 1_000, 2_000).map(Duration::ofMillis).toList();
+    /**
+     * Between attempts to reset. The fence blocks a deleted address until this node has applied the deletion, which may take
+     * seconds. After half a minute, neighbors begin to forget this machine's MAC address, and their answers no longer arrive.
+     */
+    private static final List<Duration> RETRIES = Stream.of(600, 600, 1_000, 2_000, 4_000, 8_000, 16_000)
+            .map(Duration::ofMillis)
+            .toList();
 
     /** Bounds the work for an address with more sockets than a list has room for. */
     private static final int MOST_SWEEPS = 100;
@@ -161,7 +165,7 @@ final class Leftovers {
                 sweep(ip);
             }
         } finally {
-            reset(toReset, 0);
+            reset(ip, toReset, 0);
         }
         if (!entries.isEmpty()) {
             LOG.atInfo()
@@ -211,17 +215,24 @@ final class Leftovers {
         }
     }
 
-    private void reset(List<Connection> connections, int attempt) {
+    private void reset(InetAddress ip, List<Connection> connections, int attempt) {
         if (connections.isEmpty()) {
             return;
         }
+        List<Connection> silent = attemptReset(ip, connections, attempt);
+        if (attempt < RETRIES.size()) {
+            loop.after(RETRIES.get(attempt), () -> reset(ip, silent, attempt + 1));
+        }
+    }
+
+    /** @return the connections that remain to be reset */
+    private List<Connection> attemptReset(InetAddress ip, List<Connection> connections, int attempt) {
         try {
-            List<Connection> silent = kernel.reset(connections, attempt);
-            if (attempt < RETRIES.size()) {
-                loop.after(RETRIES.get(attempt), () -> reset(silent, attempt + 1));
-            }
+            // Once the address is back, a client may have connected again from the same port.
+            return attempt > 0 && kernel.localAddresses().contains(ip) ? List.of() : kernel.reset(connections, attempt);
         } catch (IOException e) {
             failures.accept(e);
+            return connections;
         }
     }
 

@@ -210,6 +210,61 @@ class ConnectionKeeperTest {
     }
 
     @Test
+    void theClientsOfADeletedVipAreResetAlthoughTheyAnswerLate() {
+        node(3).kernel.reachable = false;
+        List<Connection> open = deleteWithClients();
+        pass(SECOND.multipliedBy(20));
+
+        node(3).kernel.reachable = true;
+        pass(SECOND.multipliedBy(15));
+
+        assertThat(node(3).kernel.reset).containsExactlyInAnyOrderElementsOf(open);
+    }
+
+    @Test
+    void aResetThatFailedIsRepeated() {
+        node(3).kernel.outOfSockets = true;
+        List<Connection> open = deleteWithClients();
+
+        node(3).kernel.outOfSockets = false;
+        pass(SECOND);
+
+        assertThat(node(3).kernel.reset).containsExactlyInAnyOrderElementsOf(open);
+    }
+
+    /** A client may have connected again from the same port. */
+    @Test
+    void resetsEndWhenTheAddressIsBack() {
+        node(3).kernel.reachable = false;
+        deleteWithClients();
+
+        node(3).kernel.local.add(VIP);
+        node(3).kernel.reachable = true;
+        pass(SECOND.multipliedBy(40));
+
+        assertThat(node(3).kernel.reset).isEmpty();
+    }
+
+    @Test
+    void clientsThatNeverAnswerAreGivenUp() {
+        node(3).kernel.reachable = false;
+        deleteWithClients();
+        pass(SECOND.multipliedBy(70));
+
+        assertThat(node(3).kernel.resetAttempts).isEqualTo(8);
+    }
+
+    private List<Connection> deleteWithClients() {
+        node(3).take();
+        List<Connection> open = node(3).accept(3);
+        node(3).release();
+        commit(new Command.DeleteVip("web"));
+        pass(SECOND);
+        assertThat(node(3).kernel.resetAttempts).isPositive();
+        return open;
+    }
+
+    @Test
     void keepLeavesConnectionsAloneButStillNotifiesNeighbors() {
         define(new AddressPolicy(false, true, false));
         node(3).take();

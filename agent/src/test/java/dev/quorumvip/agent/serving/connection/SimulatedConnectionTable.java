@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.serving.connection;
 
 import dev.quorumvip.agent.model.protocol.Clients.Connection;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +17,12 @@ final class SimulatedConnectionTable implements ConnectionTable {
     final Set<InetAddress> local = new HashSet<>();
     final Set<Connection> tickled = new HashSet<>();
     final Set<Connection> reset = new HashSet<>();
+
+    /** Whether the remote ends answer an attempt to reset them. */
+    boolean reachable = true;
+
+    boolean outOfSockets;
+    int resetAttempts;
 
     @Override
     public long activity() {
@@ -66,7 +73,14 @@ final class SimulatedConnectionTable implements ConnectionTable {
     }
 
     @Override
-    public List<Connection> reset(List<Connection> connections, int attempt) {
+    public List<Connection> reset(List<Connection> connections, int attempt) throws IOException {
+        resetAttempts++;
+        if (outOfSockets) {
+            throw new IOException("Too many open files");
+        }
+        if (!reachable) {
+            return connections;
+        }
         reset.addAll(connections);
         return List.of();
     }
