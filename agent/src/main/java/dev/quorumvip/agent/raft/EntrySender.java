@@ -256,6 +256,8 @@ final class EntrySender extends LogAppenderBase {
         }
         follower.setSnapshotIndex(snapshot.getTermIndex().getIndex());
         follower.setAttemptedToInstallSnapshot();
+        // If no entry follows, a new peer would otherwise wait for an election time-out before it is added.
+        getLeaderState().onFollowerSuccessAppendEntries(follower);
     }
 
     private void reportTerm(long term) throws InterruptedException {

@@ -112,23 +112,26 @@ final class GroupChanges implements AutoCloseable {
             return CompletableFuture.failedFuture(
                     new RaftChangeException(Reason.REFUSED, "node " + node + " is not in the Raft group", null));
         }
-        long begun = System.nanoTime();
-        CompletableFuture<Void> done = run(() -> local.server().transferLeadershipAsync(transfer(to.getId())));
+        CompletableFuture<Void> done =
+                run(() -> local.server().transferLeadershipAsync(transfer(to.getId())), transferTimeout);
         var unused = done.exceptionally(failure -> {
-            if (System.nanoTime() - begun < transferTimeout.toNanos()) {
-                unblock(failure);
-            }
+            giveUpTransfer(failure);
             return null;
         });
         return done;
     }
 
     /**
-     * Works around a bug of Ratis 3.3.0 ({@code TransferLeadership.start}). If a transfer fails before it has begun,
-     * for example because an entry was appended at that moment, it stays pending and the leader refuses all proposals
-     * from then on. Only an election ends that. A transfer that has timed out does not have this problem.
+     * A transfer that has failed ends with an election, because of two bugs of Ratis 3.3.0.
+     *
+     * <ul>
+     *   <li>If it fails before it has begun, it stays pending, and the leader refuses all proposals from then on.
+     *   <li>If it is only late, the leader must not take another entry, so Ratis gets a longer time-out than ours. The
+     *       successor would lack that entry and could not win. While a third peer is silent, it would ask for votes again
+     *       and again, and each request restarts the election time-out of the only peer that can win.
+     * </ul>
      */
-    private void unblock(Throwable failure) {
+    private void giveUpTransfer(Throwable failure) {
         if (local.info().isLeader()) {
             log.atWarn()
                     .addKeyValue("reason", failure.getMessage())
@@ -138,20 +141,16 @@ final class GroupChanges implements AutoCloseable {
     }
 
     CompletableFuture<Void> stepDown() {
-        return run(() -> local.server().transferLeadershipAsync(transfer(null)));
+        return run(() -> local.server().transferLeadershipAsync(transfer(null)), timeout);
     }
 
     private TransferLeadershipRequest transfer(@Nullable RaftPeerId to) {
         return new TransferLeadershipRequest(
-                clientId, local.id(), group, callIds.incrementAndGet(), to, transferTimeout.toMillis());
+                clientId, local.id(), group, callIds.incrementAndGet(), to, timeout.toMillis());
     }
 
     private interface Change {
         CompletableFuture<RaftClientReply> start() throws IOException;
-    }
-
-    private CompletableFuture<Void> run(Change change) {
-        return run(change, timeout);
     }
 
     private CompletableFuture<Void> run(Change change, Duration limit) {

@@ -66,7 +66,10 @@ final class RatisSettings {
         RaftServerConfigKeys.Rpc.setTimeoutMin(p, time(timing.electionMin()));
         RaftServerConfigKeys.Rpc.setTimeoutMax(p, time(timing.electionMax()));
         RaftServerConfigKeys.LeaderElection.setPreVote(p, true);
-        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, time(Duration.ofMillis(500)));
+        // Ratis also steps down after a pause of the process that is this long, even if it has no other peer. A pause
+        // that is too short for an election is no reason to.
+        long pauseMillis = Math.max(500, timing.electionMax().toMillis() / 2);
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(p, time(Duration.ofMillis(pauseMillis)));
     }
 
     private static void log(RaftProperties p) {

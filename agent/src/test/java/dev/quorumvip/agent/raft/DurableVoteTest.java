@@ -10,6 +10,7 @@ import dev.quorumvip.agent.raft.transport.PortSecurity;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -82,7 +83,10 @@ class DurableVoteTest {
 
             List<Path> synced = Fsyncs.during(directory, () -> {
                 answer(PeerMethod.APPEND_ENTRIES, new LeaderRequests(peer, other).founding());
-                TestPeer.eventually("it leads", peer.consensus.localPeer().info()::isLeader);
+                TestPeer.eventually("it leads", () -> {
+                    peer.consensus.succeed(Duration.ZERO);
+                    return peer.consensus.localPeer().info().isLeader();
+                });
                 return peer;
             });
 

@@ -20,9 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
-import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
@@ -42,25 +40,15 @@ class EntrySenderTest {
                 TestPeer two = TestPeer.joiner(2, directory.resolve("2"), one)) {
             one.foundCluster();
             TestPeer.grow(one, two);
-            while (true) {
-                TestPeer leading = TestPeer.leaderOf(one, two);
-                LocalPeer leader = leading.consensus.localPeer();
-                synchronized (leader.division()) {
-                    // On a busy machine it may have stepped down meanwhile.
-                    if (leader.info().isLeader()) {
-                        raiseTerm((leading.id.equals(one.id) ? two : one).consensus.localPeer(), leader);
-                        eventually(
-                                "the sender has heard of it", () -> reporting().isPresent());
-                        Thread sender = reporting().orElseThrow();
+            LocalPeer leader = one.consensus.localPeer();
+            synchronized (leader.division()) {
+                raiseTerm(two.consensus.localPeer(), leader);
+                eventually("the sender has heard of it", () -> reporting().isPresent());
+                Thread sender = reporting().orElseThrow();
 
-                        sender.interrupt();
+                sender.interrupt();
 
-                        assertThat(sender.join(Duration.ofSeconds(30)))
-                                .as("it has ended")
-                                .isTrue();
-                        return;
-                    }
-                }
+                assertThat(sender.join(TestPeer.LIMIT)).as("it has ended").isTrue();
             }
         }
     }
@@ -75,7 +63,6 @@ class EntrySenderTest {
                 TestPeer two = TestPeer.joiner(2, directory.resolve("2"), one)) {
             one.foundCluster();
             TestPeer.grow(one, two);
-            TestPeer.handOver(one, one, two);
             two.consensus.close();
             RaftLog log = one.consensus.localPeer().division().getRaftLog();
             long neverAcknowledged = log.getNextIndex();
@@ -90,17 +77,10 @@ class EntrySenderTest {
                         .build()
                         .toByteArray();
             };
-            // On a busy machine the leader may have to be elected again.
-            Answer grant = request -> RequestVoteReplyProto.newBuilder()
-                    .setServerReply(RaftRpcReplyProto.newBuilder()
-                            .setReplyId(RaftPeers.id(two.id, 1).toByteString())
-                            .setSuccess(true))
-                    .build()
-                    .toByteArray();
             try (PeerServer follower = new PeerServer(
                     two.member.address().toSocketAddress(),
                     PortSecurity.none(),
-                    Map.of(PeerMethod.APPEND_ENTRIES, refuse, PeerMethod.REQUEST_VOTE, grant))) {
+                    Map.of(PeerMethod.APPEND_ENTRIES, refuse))) {
                 follower.start();
 
                 var unused = one.consensus.propose(List.of(LeaderRequests.CHANGES_NOTHING));

@@ -242,7 +242,7 @@ class RatisBugsTest {
     /** In a cluster it takes a race to fail at once. Here the transfer skips the check that its target is a peer. */
     @Test
     void refusesWritesAfterATransferThatFailedAtOnce() throws Exception {
-        try (TestPeer peer = TestPeer.timed(TestPeer.IMPATIENT, 1, directory, RatisConfig.Start.FOUND)) {
+        try (TestPeer peer = TestPeer.founder(1, directory)) {
             peer.foundCluster();
             LocalPeer leader = peer.consensus.localPeer();
             Field field = leader.division().getClass().getDeclaredField("transferLeadership");
@@ -253,7 +253,24 @@ class RatisBugsTest {
             assertThatThrownBy(() -> invoke(field.get(leader.division()), "start", state, request))
                     .hasRootCauseInstanceOf(NullPointerException.class);
 
-            assertThatThrownBy(() -> peer.propose(CHANGES_NOTHING)).hasMessageContaining("stepping down");
+            assertThat(peer.submit(CHANGES_NOTHING).getLeaderSteppingDownException())
+                    .isNotNull();
+        }
+    }
+
+    /** Raft restarts the time-out only when it grants the vote. */
+    @Test
+    void restartsTheElectionTimeoutForACandidateThatItRefuses() throws Exception {
+        try (TestPeer peer = follower()) {
+            LeaderRequests leader = new LeaderRequests(peer);
+            server(peer).appendEntries(leader.founding());
+            Object role = invoke(peer.consensus.localPeer().division(), "getRole");
+            Object timer = invoke(role, "getFollowerState");
+
+            var reply = server(peer).requestVote(leader.vote(2, at(1, 0)));
+
+            assertThat(reply.getServerReply().getSuccess()).isFalse();
+            assertThat(invoke(role, "getFollowerState")).isNotEqualTo(timer);
         }
     }
 

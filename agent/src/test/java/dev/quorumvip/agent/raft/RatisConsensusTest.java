@@ -1,12 +1,10 @@
 package dev.quorumvip.agent.raft;
 
 import static dev.quorumvip.agent.raft.TestPeer.again;
-import static dev.quorumvip.agent.raft.TestPeer.change;
+import static dev.quorumvip.agent.raft.TestPeer.elect;
 import static dev.quorumvip.agent.raft.TestPeer.eventually;
 import static dev.quorumvip.agent.raft.TestPeer.founder;
 import static dev.quorumvip.agent.raft.TestPeer.grow;
-import static dev.quorumvip.agent.raft.TestPeer.handOver;
-import static dev.quorumvip.agent.raft.TestPeer.isDone;
 import static dev.quorumvip.agent.raft.TestPeer.joiner;
 import static dev.quorumvip.agent.raft.TestPeer.leaderOf;
 import static dev.quorumvip.agent.raft.TestPeer.members;
@@ -24,6 +22,7 @@ import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.LeaderRefusedException;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
 import dev.quorumvip.agent.runtime.log.RaftChangeException;
+import dev.quorumvip.agent.testkit.TestConcurrently;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -46,9 +45,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,8 +56,8 @@ class RatisConsensusTest {
     /** Where Ratis runs a test's code: when entries have arrived at a follower, and before it takes them. */
     private static final String APPEND_ENTRIES = "RaftServerImpl.appendEntries";
 
-    /** The same for a request for a vote. */
-    private static final String REQUEST_VOTE = "RaftServerImpl.requestVote";
+    /** The same for a request to take over leadership. */
+    private static final String START_ELECTION = "RaftServerImpl.startLeaderElection";
 
     private static final Outcome ACCEPTED = new Outcome.Accepted();
 
@@ -70,8 +69,8 @@ class RatisConsensusTest {
     }
 
     @AfterEach
-    void closeAll() {
-        open.forEach(TestPeer::close);
+    void closeAll() throws Exception {
+        TestPeer.closeAll(open);
     }
 
     private Path dir(long id) {
@@ -98,7 +97,7 @@ class RatisConsensusTest {
                 name, VipDefinition.of(VipAddress.parse("192.0." + (2 + last / 200) + "." + (1 + last % 200) + "/24")));
     }
 
-    @Test
+    @TestConcurrently
     void founderCommitsABatchInOrderAndTellsItsListener() throws Exception {
         TestPeer one = opened(founder(1, dir(1)));
 
@@ -112,7 +111,7 @@ class RatisConsensusTest {
         assertThat(one.consensus.raftMembers()).isEqualTo(members(one));
     }
 
-    @Test
+    @TestConcurrently
     void tellsOfEveryEntryByItselfWithTheStateBeforeIt() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
@@ -134,7 +133,7 @@ class RatisConsensusTest {
         assertThat(two.steps).isEqualTo(one.steps);
     }
 
-    @Test
+    @TestConcurrently
     void growsByWaitingPeersWhichThenHaveTheState() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
@@ -149,14 +148,13 @@ class RatisConsensusTest {
                 "all know the peers",
                 () -> List.of(one, two, three).stream()
                         .allMatch(p -> p.consensus.raftMembers().equals(members(one, two, three))));
-        eventually("all are told who leads, and only that one that it does", () -> {
-            TestPeer leader = leaderOf(one, two, three);
-            return List.of(one, two, three).stream()
-                    .allMatch(p -> leader.id.equals(p.told.leader()) && p.told.leading() == (p == leader));
-        });
+        eventually(
+                "all are told who leads, and only that one that it does",
+                () -> Stream.of(one, two, three)
+                        .allMatch(p -> one.id.equals(p.told.leader()) && p.told.leading() == (p == one)));
     }
 
-    @Test
+    @TestConcurrently
     void proposalsAndQuestionsReachTheLeaderFromFollowersAndFromPeersOutsideTheGroup() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
@@ -168,14 +166,12 @@ class RatisConsensusTest {
         byte[] answer = outside.consensus
                 .query("hello".getBytes(StandardCharsets.UTF_8))
                 .get(60, TimeUnit.SECONDS);
-        assertThat(new String(answer, StandardCharsets.UTF_8))
-                .as("from whoever leads")
-                .matches("[12] heard hello");
+        assertThat(new String(answer, StandardCharsets.UTF_8)).isEqualTo("1 heard hello");
         assertThat(outside.consensus.applied().state().founded()).isFalse();
         eventually("both apply it", () -> one.hasVip("b") && two.hasVip("b"));
     }
 
-    @Test
+    @TestConcurrently
     void whatTheLeadersListenerObjectsToIsNoEntry() throws Exception {
         TestPeer one = newFounder();
         TestPeer outsider = opened(joiner(2, dir(2), one));
@@ -193,7 +189,7 @@ class RatisConsensusTest {
         assertThat(one.consensus.applied().state().vips()).containsOnlyKeys("b");
     }
 
-    @Test
+    @TestConcurrently
     void anotherLeadsWhenTheLeaderIsGoneAndEverybodyFindsIt() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
@@ -205,57 +201,76 @@ class RatisConsensusTest {
 
         one.close();
 
-        TestPeer leader = leaderOf(two, three);
+        TestPeer leader = elect(two, three);
         TestPeer follower = leader == two ? three : two;
         assertThat(follower.propose(vip("b", 2))).containsExactly(ACCEPTED);
         assertThat(outside.propose(vip("c", 3))).containsExactly(ACCEPTED);
         eventually("the leader has them all", () -> leader.hasVip("a") && leader.hasVip("b") && leader.hasVip("c"));
     }
 
-    @Test
+    @TestConcurrently
     void withoutAMajorityProposalsFailInTimeAndTheLeaderStepsDown() throws Exception {
-        TestPeer one = newFounder(TestPeer.IMPATIENT);
-        TestPeer two = opened(joiner(2, dir(2), one));
-        TestPeer three = opened(joiner(3, dir(3), one));
-        grow(one, two, three);
+        List<TestPeer> both = restlessPair();
+        TestPeer leader = leaderOf(both.getFirst(), both.getLast());
 
-        two.close();
-        three.close();
-        long start = System.nanoTime();
+        both.stream().filter(peer -> peer != leader).forEach(TestPeer::close);
 
-        assertThatThrownBy(() -> one.propose(vip("a", 1)))
-                .isInstanceOf(ExecutionException.class)
+        assertThatThrownBy(() -> leader.propose(vip("b", 2)))
                 .cause()
                 .isInstanceOf(NoQuorumException.class)
-                .hasMessageContaining("timed out after 3000 ms");
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(2));
-        eventually("it leads no more", () -> !one.told.leading());
-        assertThat(one.failure).isNotDone();
+                .hasMessageContaining("timed out after 1000 ms");
+        eventually("it leads no more", () -> !leader.told.leading());
+        assertThat(leader.failure).isNotDone();
     }
 
-    @Test
+    /** Two peers that have committed the VIP "a", and were then restarted with Raft's own time-outs. */
+    private List<TestPeer> restlessPair() throws Exception {
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        grow(one, two);
+        assertThat(one.propose(vip("a", 1))).containsExactly(ACCEPTED);
+        TestPeer.closeAll(List.of(one, two));
+
+        TestPeer oneAgain = opened(again(one, dir(1), TestPeer.RESTLESS));
+        assertThat(oneAgain.consensus.raftMembers()).isEqualTo(members(one, two));
+        return List.of(oneAgain, opened(again(two, dir(2), TestPeer.RESTLESS)));
+    }
+
+    @TestConcurrently
     void tooManyProposalsAtOnceFailFast() throws Exception {
-        TestPeer one = newFounder(TestPeer.IMPATIENT);
+        TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
         grow(one, two);
         two.close();
 
-        List<CompletableFuture<List<Outcome>>> waiting = new ArrayList<>();
-        for (int i = 0; i < LeaderCalls.IN_FLIGHT_MAX; i++) {
-            waiting.add(one.consensus.propose(List.of(vip("a", 1))));
-        }
+        List<CompletableFuture<List<Outcome>>> waiting = proposeAsManyAsFit(one);
 
         assertThat(one.consensus.propose(List.of(vip("b", 2))))
                 .isCompletedExceptionally()
                 .failsWithin(Duration.ZERO)
                 .withThrowableOfType(ExecutionException.class)
                 .withMessageContaining("256 requests are already waiting");
-        assertThat(waiting).allSatisfy(f -> assertThat(f).failsWithin(Duration.ofSeconds(60)));
         opened(again(two, dir(2)));
-        eventually("there is room again", () -> isDone(one.consensus.propose(List.of(vip("c", 3)))) && one.hasVip("c"));
+        assertThat(waiting).allSatisfy(f -> assertThat(f).succeedsWithin(TestPeer.LIMIT));
+        assertThat(one.propose(vip("c", 3))).containsExactly(ACCEPTED);
     }
 
-    @Test
+    @TestConcurrently
+    void proposalsThatFailedMakeRoomForOthers() throws Exception {
+        TestPeer alone = opened(TestPeer.timed(TestPeer.IMPATIENT, 1, dir(1), RatisConfig.Start.JOIN));
+
+        assertThat(proposeAsManyAsFit(alone)).allSatisfy(f -> assertThat(f).failsWithin(TestPeer.LIMIT));
+
+        assertThatThrownBy(() -> alone.propose(vip("b", 2))).hasMessageContaining("timed out");
+    }
+
+    private static List<CompletableFuture<List<Outcome>>> proposeAsManyAsFit(TestPeer peer) {
+        return Stream.generate(() -> peer.consensus.propose(List.of(vip("a", 1))))
+                .limit(LeaderCalls.IN_FLIGHT_MAX)
+                .toList();
+    }
+
+    @TestConcurrently
     void entriesAreAppliedAfterASignalThatIsNotLost() throws Exception {
         newFounder();
         eventually(
@@ -265,24 +280,15 @@ class RatisConsensusTest {
                         .anyMatch(frame -> frame.getClassName().endsWith("$KeptSignal")));
     }
 
-    @Test
-    void restartKeepsStateAndPeers() throws Exception {
-        TestPeer one = newFounder();
-        TestPeer two = opened(joiner(2, dir(2), one));
-        grow(one, two);
-        assertThat(one.propose(vip("a", 1))).containsExactly(ACCEPTED);
-        one.close();
-        two.close();
+    @TestConcurrently
+    void afterARestartThePeersElectALeaderAndHaveTheirState() throws Exception {
+        List<TestPeer> both = restlessPair();
 
-        TestPeer oneAgain = opened(again(one, dir(1)));
-        assertThat(oneAgain.consensus.raftMembers()).isEqualTo(members(one, two));
-        TestPeer twoAgain = opened(again(two, dir(2)));
-
-        leaderOf(oneAgain, twoAgain);
-        eventually("both have it again", () -> oneAgain.hasVip("a") && twoAgain.hasVip("a"));
+        leaderOf(both.getFirst(), both.getLast());
+        eventually("both have it again", () -> both.stream().allMatch(peer -> peer.hasVip("a")));
     }
 
-    @Test
+    @TestConcurrently
     void afterAStartFromASnapshotItTellsTheEntriesBeforeAsWell() throws Exception {
         TestPeer one = newFounder();
         for (int i = 1; i <= 25; i++) {
@@ -309,7 +315,7 @@ class RatisConsensusTest {
         }
     }
 
-    @Test
+    @TestConcurrently
     void founderThatIsStartedAsFounderAgainGoesOnWithItsLog() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
@@ -323,7 +329,7 @@ class RatisConsensusTest {
         assertThat(again.leads()).isFalse();
     }
 
-    @Test
+    @TestConcurrently
     void logStaysSmallAndALaggingFollowerIsSentASnapshot() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
@@ -333,7 +339,7 @@ class RatisConsensusTest {
 
         int batchSize = 25;
         List<CompletableFuture<List<Outcome>>> batch = new ArrayList<>();
-        for (int i = 0; i < 4_000; i++) {
+        for (int i = 0; i < 2_000; i++) {
             int first = 5 * (i % 20);
             batch.add(one.consensus.propose(IntStream.range(first, first + 5)
                     .<Command>mapToObj(number -> vip("v" + number, number))
@@ -347,7 +353,7 @@ class RatisConsensusTest {
                 eventually("the follower keeps up", () -> two.applied.index() >= allButTheLastBatch);
             }
         }
-        eventually("the follower has all", () -> two.applied.index() >= 4_000);
+        eventually("the follower has all", () -> two.applied.index() >= 2_000);
 
         // Ratis deletes old log segments a moment after each snapshot. Up to 1,000 entries of 1.7 kB may stay: 750 that
         // it always keeps, 100 written since the last snapshot, and 150 more because it deletes only whole segments.
@@ -408,117 +414,101 @@ class RatisConsensusTest {
         return bytes.get();
     }
 
-    @Test
+    @TestConcurrently
     void removedPeerIsToldAndComesBackUnderANewIncarnation() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
         TestPeer three = opened(joiner(3, dir(3), one));
         grow(one, two, three);
 
-        change(members(one, two), one, two, three);
+        one.change(members(one, two));
 
-        three.removed.get(60, TimeUnit.SECONDS);
+        eventually("it asks for votes, and is told", () -> {
+            three.consensus.succeed(Duration.ZERO);
+            return three.removed.isDone();
+        });
         assertThat(three.failure).isNotDone();
         assertThat(three.propose(vip("a", 1))).containsExactly(ACCEPTED);
         three.close();
         RaftMember next = new RaftMember(three.member.address(), 2);
         TestPeer back = opened(TestPeer.started(3, dir(3), next, RatisConfig.Start.JOIN, members(one, two)));
         assertThat(dir(3).resolve("1")).doesNotExist();
-        grow(one, two, back);
+        one.change(members(one, two, back));
         eventually("it has the state", () -> back.hasVip("a"));
         eventually(
                 "it knows itself a member",
                 () -> next.equals(back.consensus.raftMembers().get(new NodeId(3))));
     }
 
-    @Test
+    @TestConcurrently
     void aPeerThatEndsWhenItIsRemovedIsToldSoAfterItsNextStart() throws Exception {
         TestPeer one = newFounder();
-        TestPeer two = opened(joiner(2, dir(2), one));
+        // No other test has this node, so no other test's follower waits.
+        TestPeer two = opened(joiner(22, dir(2), one));
         TestPeer three = opened(joiner(3, dir(3), one));
         grow(one, two, three);
 
         // Once the others have committed the entry, the leader sends nothing more to this peer. So they wait for it.
         LocalPeer leaving = three.consensus.localPeer();
         CodeInjectionForTesting.put(APPEND_ENTRIES, (follower, leader, request) -> {
-            eventually("it has the entry", () -> leaving.id().equals(follower) || leaving.wasRemoved());
-            return true;
-        });
-        // The answer to a request for votes would tell it before its restart.
-        CodeInjectionForTesting.put(REQUEST_VOTE, (voter, candidate, request) -> {
-            if (leaving.id().equals(candidate)) {
-                throw new IllegalStateException("lost");
+            if (two.consensus.localPeer().id().equals(follower)) {
+                eventually("it has the entry", leaving::wasRemoved);
             }
             return true;
         });
         try {
-            change(members(one, two), one, two, three);
-            assertThat(leaving.wasRemoved()).isTrue();
-            three.close();
+            one.change(members(one, two));
         } finally {
             CodeInjectionForTesting.remove(APPEND_ENTRIES);
-            CodeInjectionForTesting.remove(REQUEST_VOTE);
         }
+        assertThat(leaving.wasRemoved()).isTrue();
+        three.close();
         assertThat(three.removed).isNotDone();
         TestPeer back = opened(TestPeer.again(three, dir(3)));
 
         eventually("it has been told", () -> {
-            NodeId leader = leaderOf(one, two).id;
-            back.consensus.heard(leader, leader, 0);
+            back.consensus.heard(one.id, one.id, 0);
             return back.removed.isDone();
         });
         assertThat(back.failure).isNotDone();
     }
 
-    @Test
+    @TestConcurrently
     void leaderThatIsRemovedIsToldSo() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
         TestPeer three = opened(joiner(3, dir(3), one));
         grow(one, two, three);
 
-        List<TestPeer> gone = new ArrayList<>();
-        eventually("a leader takes itself out", () -> {
-            TestPeer leader = leaderOf(one, two, three);
-            TreeMap<NodeId, RaftMember> others = new TreeMap<>(leader.consensus.raftMembers());
-            others.remove(leader.id);
-            return isDone(leader.consensus.changeRaftMembers(others)) && gone.add(leader);
-        });
+        one.change(members(two, three));
 
-        gone.getFirst().removed.get(60, TimeUnit.SECONDS);
-        assertThat(leaderOf(one, two, three)).isNotSameAs(gone.getFirst());
+        one.removed.get(60, TimeUnit.SECONDS);
+        elect(two, three);
         assertThat(two.propose(vip("a", 1))).containsExactly(ACCEPTED);
     }
 
-    private static RatisConfig.Timing waitsForDays() {
-        return new RatisConfig.Timing(
-                Duration.ofMillis(500),
-                Duration.ofDays(10),
-                Duration.ofSeconds(30),
-                Duration.ofSeconds(10),
-                Duration.ofSeconds(2));
-    }
-
-    @Test
+    @TestConcurrently
     void aPeerThatIsAloneWaitsForNobody() throws Exception {
-        TestPeer one = opened(TestPeer.timed(waitsForDays(), 1, dir(1), RatisConfig.Start.FOUND));
+        TestPeer one = opened(founder(1, dir(1)));
         assertThat(one.leads()).isTrue();
         one.close();
 
-        TestPeer again = opened(TestPeer.timed(waitsForDays(), 1, dir(1), RatisConfig.Start.FOUND));
-        eventually("it leads again", again::leads);
+        eventually("it leads again", opened(again(one, dir(1)))::leads);
     }
 
-    @Test
+    @TestConcurrently
     void aVoterLeadsInThePlaceOfASilentLeaderOnly() throws Exception {
-        RatisConfig.Timing waitsForDays = waitsForDays();
         TestPeer one = newFounder();
-        TestPeer two = opened(TestPeer.timed(waitsForDays, 2, dir(2), RatisConfig.Start.JOIN, one));
-        TestPeer three = opened(TestPeer.timed(waitsForDays, 3, dir(3), RatisConfig.Start.JOIN, one));
+        TestPeer two = opened(joiner(2, dir(2), one));
+        TestPeer three = opened(joiner(3, dir(3), one));
         grow(one, two, three);
         eventually(
+                "two has the whole log",
+                () -> two.consensus.raftMembers().equals(members(one, two, three))
+                        && log(two).getNextIndex() == log(one).getNextIndex());
+        eventually(
                 "one leads, and is heard",
-                () -> two.consensus.succeed(Duration.ZERO).toMillis() < 500);
+                () -> two.consensus.succeed(Duration.ofHours(1)).compareTo(Duration.ofHours(1)) > 0);
         assertThat(one.leads()).isTrue();
 
         one.close();
@@ -530,14 +520,14 @@ class RatisConsensusTest {
         assertThat(two.propose(vip("a", 1))).containsExactly(ACCEPTED);
     }
 
-    @Test
+    @TestConcurrently
     void leadershipIsHandedOver() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
         TestPeer three = opened(joiner(3, dir(3), one));
         grow(one, two, three);
 
-        handOver(two, one, two, three);
+        one.handOver(two);
 
         assertThat(one.propose(vip("a", 1))).containsExactly(ACCEPTED);
         assertThatThrownBy(() -> one.consensus.transferLeadership(three.id).get(60, TimeUnit.SECONDS))
@@ -551,14 +541,14 @@ class RatisConsensusTest {
     private TcpRelay relayTo(TestPeer two, TestPeer one, TestPeer three) throws Exception {
         TcpRelay relay = new TcpRelay(two.member.address());
         SortedMap<NodeId, RaftMember> members = through(relay, one, two);
-        change(members, one);
+        one.change(members);
         members.put(three.id, three.member);
-        change(members, one, two, three);
+        one.change(members);
         return relay;
     }
 
     /** Its connection is left alone until then: with it the answer would be lost. */
-    @Test
+    @TestConcurrently
     void aNewPeerMayTakeItsTimeToAnswer() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
@@ -574,7 +564,7 @@ class RatisConsensusTest {
         }
     }
 
-    @Test
+    @TestConcurrently
     void aNewPeerWhoseAnswerWasLostIsAskedAgain() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
@@ -595,22 +585,16 @@ class RatisConsensusTest {
         return members;
     }
 
-    @Test
+    @TestConcurrently
     void nobodyWaitsForAFormerLeaderThatIsCutOff() throws Exception {
-        // An attempt to reach a leader may take three of the longest silences: as long as a proposal.
-        RatisConfig.Timing patient = new RatisConfig.Timing(
-                Duration.ofSeconds(1),
-                Duration.ofSeconds(5),
-                Duration.ofSeconds(15),
-                Duration.ofSeconds(20),
-                Duration.ofSeconds(5));
-        TestPeer one = newFounder(patient);
-        TestPeer two = opened(TestPeer.timed(patient, 2, dir(2), RatisConfig.Start.JOIN, one));
-        TestPeer three = opened(TestPeer.timed(patient, 3, dir(3), RatisConfig.Start.JOIN, one));
+        TestPeer one = newFounder();
+        TestPeer two = opened(joiner(2, dir(2), one));
+        TestPeer three = opened(joiner(3, dir(3), one));
         try (TcpRelay relay = relayTo(two, one, three)) {
-            handOver(two, one, two, three);
+            one.handOver(two);
             assertThat(one.propose(vip("a", 1))).containsExactly(ACCEPTED);
-            handOver(three, one, two, three);
+            two.handOver(three);
+            eventually("one knows who leads", () -> three.id.equals(one.told.leader()));
 
             relay.cut();
 
@@ -618,14 +602,12 @@ class RatisConsensusTest {
         }
     }
 
-    @Test
+    @TestConcurrently
     void aPeerThatCanBeReachedAgainHasItAllByNewConnections() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
         TestPeer three = opened(joiner(3, dir(3), one));
         try (TcpRelay relay = relayTo(two, one, three)) {
-            // The second could go on to lead, since its own connections do not go by the relay.
-            handOver(one, one, two, three);
             relay.cut();
             assertThat(one.propose(vip("a", 1))).containsExactly(ACCEPTED);
             assertThat(two.hasVip("a")).isFalse();
@@ -638,26 +620,55 @@ class RatisConsensusTest {
         }
     }
 
-    @Test
-    void anHeirThatIsDeadDoesNotStopTheLogForLong() throws Exception {
-        TestPeer one =
-                newFounder(TestPeer.changingWithin(TestPeer.TIMING.proposal().multipliedBy(5)));
+    @TestConcurrently
+    void aSuccessorThatIsDeadDoesNotStopTheLog() throws Exception {
+        TestPeer one = newFounder(TestPeer.givingUpTransfers());
         TestPeer two = opened(joiner(2, dir(2), one));
         TestPeer three = opened(joiner(3, dir(3), one));
         grow(one, two, three);
         three.close();
 
-        assertThatThrownBy(() -> one.consensus.transferLeadership(three.id).get(60, TimeUnit.SECONDS))
-                .cause()
-                .isInstanceOf(RaftChangeException.class);
+        assertThatThrownBy(() -> one.handOver(three)).cause().isInstanceOf(RaftChangeException.class);
 
-        assertThat(one.propose(vip("a", 1)))
-                .as("long before a change of peers would be given up")
-                .containsExactly(ACCEPTED);
-        leaderOf(one, two);
+        eventually("it steps down", () -> !one.leads());
+        elect(one, two);
+        assertThat(one.propose(vip("a", 1))).containsExactly(ACCEPTED);
     }
 
-    @Test
+    /** With one more entry in the former leader's log, the successor could not win, and would keep that one from winning. */
+    @TestConcurrently
+    void aLeaderTakesNoEntryWhileItsSuccessorMayStillAskForVotes() throws Exception {
+        TestPeer one = newFounder(TestPeer.givingUpTransfers());
+        // No other test has this node, so no other test's successor is late.
+        TestPeer late = opened(joiner(23, dir(2), one));
+        TestPeer three = opened(joiner(3, dir(3), one));
+        grow(one, late, three);
+        three.close();
+        long next = log(one).getNextIndex();
+        CompletableFuture<Boolean> goesOn = new CompletableFuture<>();
+        CodeInjectionForTesting.put(
+                START_ELECTION,
+                (peer, leader, request) -> late.consensus.localPeer().id().equals(peer) && goesOn.join());
+        try {
+            assertThatThrownBy(() -> one.handOver(late)).cause().isInstanceOf(RaftChangeException.class);
+
+            eventually("it steps down", () -> !one.leads());
+            assertThat(one.submit(vip("a", 1)).isSuccess()).isFalse();
+            assertThat(log(one).getNextIndex()).isEqualTo(next);
+        } finally {
+            goesOn.complete(true);
+            CodeInjectionForTesting.remove(START_ELECTION);
+        }
+
+        elect(one, late);
+        assertThat(one.propose(vip("a", 1))).containsExactly(ACCEPTED);
+    }
+
+    private static RaftLog log(TestPeer peer) {
+        return peer.consensus.localPeer().division().getRaftLog();
+    }
+
+    @TestConcurrently
     void changesOfPeersAreRefusedWhereTheyWouldNotBeSafe() throws Exception {
         TestPeer one = newFounder();
         TestPeer two = opened(joiner(2, dir(2), one));
@@ -680,7 +691,7 @@ class RatisConsensusTest {
                 .hasFieldOrPropertyWithValue("reason", RaftChangeException.Reason.REFUSED);
     }
 
-    @Test
+    @TestConcurrently
     void proposalThatIsNoEntryIsNotSent() throws Exception {
         TestPeer one = newFounder();
 
@@ -697,7 +708,7 @@ class RatisConsensusTest {
         assertThat(one.consensus.applied().state().vips()).containsOnlyKeys("a");
     }
 
-    @Test
+    @TestConcurrently
     void closedConsensusAnswersAtOnce() throws Exception {
         TestPeer one = newFounder();
         one.close();

@@ -18,6 +18,7 @@ import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import dev.quorumvip.agent.runtime.log.LeaderRefusedException;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
+import dev.quorumvip.agent.testkit.TestConcurrently;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.channels.SocketChannel;
@@ -42,20 +43,29 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.impl.RaftTimeouts;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.WholeFileStorage;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.ResourceLockTarget;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(300)
+@ResourceLock(value = RatisStorageTest.RATIS, mode = ResourceAccessMode.READ, target = ResourceLockTarget.CHILDREN)
 class RatisStorageTest {
+    /** Ratis keeps the failure of a thread, and injected code, for the whole process. Tests that cause either run alone. */
+    static final String RATIS = "Ratis";
+
     /** Where Ratis runs a test's code: when a snapshot has arrived, and before any of it is written. */
     private static final String INSTALL_SNAPSHOT = "RaftServerImpl.installSnapshot";
 
@@ -67,8 +77,8 @@ class RatisStorageTest {
     }
 
     @AfterEach
-    void closeAll() {
-        open.forEach(TestPeer::close);
+    void closeAll() throws Exception {
+        TestPeer.closeAll(open);
     }
 
     private TestPeer opened(TestPeer peer) {
@@ -88,7 +98,6 @@ class RatisStorageTest {
         return directory.resolve("1").resolve(TestPeer.CLUSTER.toString()).resolve("current");
     }
 
-    /** The files of the log: one for each time that the node came to lead, which may be again on a busy machine. */
     private List<Path> log() throws IOException {
         try (var files = Files.list(current())) {
             return files.filter(f -> f.getFileName().toString().startsWith("log_"))
@@ -105,7 +114,7 @@ class RatisStorageTest {
         throw new AssertionError("no " + text + " in " + log());
     }
 
-    @Test
+    @TestConcurrently
     void portInUse() throws Exception {
         TestPeer one = stopped();
         try (ServerSocket taken = new ServerSocket(
@@ -118,7 +127,7 @@ class RatisStorageTest {
         assertThat(opened(again(one, directory)).consensus.leadership()).isNotNull();
     }
 
-    @Test
+    @TestConcurrently
     void directoryInUse() throws Exception {
         TestPeer one = opened(founder(1, directory));
         RaftMember elsewhere = TestPeer.member(1);
@@ -129,7 +138,7 @@ class RatisStorageTest {
         assertThat(one.propose(one.found())).containsExactly(new Outcome.Accepted());
     }
 
-    @Test
+    @TestConcurrently
     void damagedLogEntry() throws Exception {
         TestPeer one = stopped();
         Path log = logWith("set-vip");
@@ -144,7 +153,7 @@ class RatisStorageTest {
                 .hasMessageContaining("wipe the whole data directory");
     }
 
-    @Test
+    @TestConcurrently
     void tornLastEntryIsCutOff() throws Exception {
         TestPeer one = stopped();
         Path log = logWith("set-vip");
@@ -157,7 +166,7 @@ class RatisStorageTest {
         assertThat(back.hasVip("a")).isFalse();
     }
 
-    @Test
+    @TestConcurrently
     void garbageInsteadOfTheVote() throws Exception {
         TestPeer one = stopped();
         Files.writeString(current().resolve("raft-meta"), "votedFor=\\u00zz\nterm=x\n");
@@ -168,7 +177,7 @@ class RatisStorageTest {
                 .hasMessageContaining("If the log is damaged");
     }
 
-    @Test
+    @TestConcurrently
     void damagedConfiguration() throws Exception {
         TestPeer one = stopped();
         Files.write(current().resolve("raft-meta.conf"), new byte[] {1, 2, 3});
@@ -180,7 +189,7 @@ class RatisStorageTest {
     }
 
     /** As when a leader's snapshot arrives while an entry is applied. */
-    @Test
+    @TestConcurrently
     void twoThreadsMayWriteTheConfiguration() throws Exception {
         TestPeer one = opened(TestPeer.joiner(1, directory));
         WholeFileStorage storage =
@@ -199,7 +208,7 @@ class RatisStorageTest {
         assertThat(one.failure).isNotDone();
     }
 
-    @Test
+    @TestConcurrently
     void missingLogIsNotMadeAnew() throws Exception {
         TestPeer one = stopped();
         removeBelow(directory.resolve("1"));
@@ -212,7 +221,7 @@ class RatisStorageTest {
                 .hasMessageContaining("the Raft log is gone");
     }
 
-    @Test
+    @TestConcurrently
     void missingEntriesAreNotTakenForAnEmptyLog() throws Exception {
         TestPeer one = stopped();
         for (Path file : log()) {
@@ -224,7 +233,7 @@ class RatisStorageTest {
                 .hasMessageContaining("the entries of the Raft log are gone");
     }
 
-    @Test
+    @TestConcurrently
     void olderIncarnationIsNotUsedAgain() throws Exception {
         TestPeer one = stopped();
         RaftMember next = new RaftMember(one.member.address(), 2);
@@ -237,7 +246,7 @@ class RatisStorageTest {
                 .hasMessageContaining("/2 has replaced it");
     }
 
-    @Test
+    @TestConcurrently
     void anOlderLogThatCannotBeDeletedYetDoesNotStopTheNextPeer() throws Exception {
         TestPeer one = stopped();
         // Deleting it fails as it does when the former peer has just written another file.
@@ -255,7 +264,7 @@ class RatisStorageTest {
         assertThat(marker).doesNotExist();
     }
 
-    @Test
+    @TestConcurrently
     void directoryThatIsAFile() throws Exception {
         Path file = Files.writeString(directory.resolve("file"), "");
 
@@ -264,9 +273,10 @@ class RatisStorageTest {
                 .hasMessageContaining("cannot use the Raft directory");
     }
 
-    @Test
+    @TestConcurrently
+    @ResourceLock(RATIS)
     void logThatCannotBeWrittenIsReported() throws Exception {
-        TestPeer one = opened(TestPeer.timed(TestPeer.IMPATIENT, 1, directory, RatisConfig.Start.FOUND));
+        TestPeer one = opened(founder(1, directory));
         one.foundCluster();
         // As with a full disk: the log's next file cannot be made, whichever entry it begins with.
         for (int index = 5; index < 2_000; index++) {
@@ -277,9 +287,10 @@ class RatisStorageTest {
         TestPeer.eventually("it leads no more", () -> !one.told.leading());
     }
 
-    @Test
+    @TestConcurrently
+    @ResourceLock(RATIS)
     void anAppliedEntryThatIsReplacedStopsThePeer() throws Exception {
-        TestPeer one = opened(TestPeer.timed(TestPeer.IMPATIENT, 1, directory, RatisConfig.Start.FOUND));
+        TestPeer one = opened(founder(1, directory));
         one.foundCluster();
         StateMachine machine = one.consensus.localPeer().division().getStateMachine();
         long applied = one.consensus.applied().index();
@@ -296,9 +307,10 @@ class RatisStorageTest {
         assertThatThrownBy(machine::takeSnapshot).isInstanceOf(IOException.class);
     }
 
-    @Test
+    @TestConcurrently
+    @ResourceLock(RATIS)
     void logThatIsTakenAwayIsReported() throws Exception {
-        TestPeer one = opened(TestPeer.timed(TestPeer.IMPATIENT, 1, directory, RatisConfig.Start.FOUND));
+        TestPeer one = opened(founder(1, directory));
         one.foundCluster();
         removeBelow(directory.resolve("1"));
 
@@ -307,18 +319,19 @@ class RatisStorageTest {
 
     private static ConsensusFailure failureWhileWriting(TestPeer peer) throws Exception {
         String filler = "x".repeat(20_000);
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (!peer.failure.isDone() && System.nanoTime() < end) {
-            try {
-                peer.propose(new Command.AddMember(new NodeId(99), filler, ClusterAddress.parse("192.0.2.99:1")));
-            } catch (java.util.concurrent.ExecutionException e) {
-                assertThat(e).hasCauseInstanceOf(NoQuorumException.class);
-            }
+        Command large = new Command.AddMember(new NodeId(99), filler, ClusterAddress.parse("192.0.2.99:1"));
+        while (!peer.failure.isDone()) {
+            // The failure may be reported after a proposal was refused.
+            CompletableFuture<?> proposed = peer.consensus.propose(List.of(large));
+            TestPeer.eventually(
+                    "it is written, or the failure is reported",
+                    () -> proposed.state() == Future.State.SUCCESS || peer.failure.isDone());
         }
-        return peer.failure.get(1, TimeUnit.SECONDS);
+        return peer.failure.join();
     }
 
-    @Test
+    @TestConcurrently
+    @ResourceLock(RATIS)
     void entryOfANewerVersionStopsThePeer() throws Exception {
         TestPeer one = stopped();
         append(one, "{\"v\":2,\"commands\":[{\"type\":\"from-the-future\"}]}");
@@ -362,13 +375,8 @@ class RatisStorageTest {
                 .setStateMachine(new BaseStateMachine())
                 .build()) {
             server.start();
-            TestPeer.eventually("leads", () -> {
-                try {
-                    return server.getDivision(group).getInfo().isLeaderReady();
-                } catch (IOException e) {
-                    throw new java.io.UncheckedIOException(e);
-                }
-            });
+            new RaftTimeouts(server.getDivision(group)).startElectionIfAlone();
+            TestPeer.eventually("it leads", server.getDivision(group).getInfo()::isLeaderReady);
             RaftClientRequest request = RaftClientRequest.newBuilder()
                     .setClientId(ClientId.randomId())
                     .setServerId(server.getId())
@@ -384,7 +392,7 @@ class RatisStorageTest {
         }
     }
 
-    @Test
+    @TestConcurrently
     void leaderRefusesToLogWhatItCannotRead() throws Exception {
         TestPeer one = opened(founder(1, directory));
         one.propose(one.found());
@@ -416,7 +424,7 @@ class RatisStorageTest {
                 .containsExactly(new Outcome.Accepted());
     }
 
-    @Test
+    @TestConcurrently
     void waitingPeerGoesOnWaitingAfterARestart() throws Exception {
         TestPeer one = opened(founder(1, directory.resolve("one")));
         one.propose(one.found());
@@ -431,7 +439,7 @@ class RatisStorageTest {
     }
 
     /** As after a crash between a leader's snapshot and the configuration that follows it. */
-    @Test
+    @TestConcurrently
     void snapshotWithoutItsConfigurationIsFetchedAgain() throws Exception {
         TestPeer one = withSnapshot(directory.resolve("one"));
         TestPeer two = joiner(2, directory.resolve("two"), one);
@@ -451,6 +459,7 @@ class RatisStorageTest {
     }
 
     @ParameterizedTest
+    @Execution(ExecutionMode.CONCURRENT)
     @ValueSource(strings = {"rack 1, left", "${user.name}"})
     void theLogIsInItsDirectoryWhateverThatIsCalled(String name) throws Exception {
         Path odd = directory.resolve(name);
@@ -466,7 +475,8 @@ class RatisStorageTest {
     }
 
     /** 0.1.0 does not start with a snapshot that has no configuration, and users may go back to it. */
-    @Test
+    @TestConcurrently
+    @ResourceLock(RATIS)
     void theProcessEndsOnlyWhenTheFirstSnapshotIsWhole() throws Exception {
         TestPeer one = withSnapshot(directory.resolve("one"));
         TestPeer two = opened(joiner(2, directory.resolve("two"), one));
@@ -487,10 +497,8 @@ class RatisStorageTest {
             return true;
         });
         try {
-            TestPeer.eventually("a snapshot is sent", () -> {
-                var unused = one.consensus.changeRaftMembers(TestPeer.members(one, two));
-                return wholeAtExit.isDone();
-            });
+            var unused = one.consensus.changeRaftMembers(TestPeer.members(one, two));
+            TestPeer.eventually("a snapshot is sent", wholeAtExit::isDone);
         } finally {
             CodeInjectionForTesting.remove(INSTALL_SNAPSHOT);
         }
@@ -498,7 +506,7 @@ class RatisStorageTest {
         assertThat(wholeAtExit).isCompletedWithValue(true);
     }
 
-    @Test
+    @TestConcurrently
     void missingConfiguration() throws Exception {
         TestPeer one = withSnapshot(directory);
         one.close();

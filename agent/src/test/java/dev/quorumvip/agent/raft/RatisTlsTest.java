@@ -9,6 +9,7 @@ import dev.quorumvip.agent.raft.transport.PortSecurity;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
 import dev.quorumvip.agent.runtime.log.RaftChangeException;
+import dev.quorumvip.agent.testkit.TestConcurrently;
 import dev.quorumvip.tls.TlsIdentity;
 import dev.quorumvip.tls.TlsRole;
 import dev.quorumvip.tls.testing.TestCa;
@@ -26,7 +27,6 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,7 +50,7 @@ class RatisTlsTest {
         }
     }
 
-    @Test
+    @TestConcurrently
     void agentsReplicateToEachOtherAndAskEachOther() throws Exception {
         TestPeer one = founder(TestIdentity.of(CA, TlsRole.AGENT));
         TestPeer two = joiner(2, TestIdentity.of(CA, TlsRole.AGENT), one);
@@ -61,11 +61,11 @@ class RatisTlsTest {
         assertThat(ask(three)).endsWith(" heard x");
 
         one.close();
-        TestPeer leader = TestPeer.leaderOf(two, three);
+        TestPeer leader = TestPeer.elect(two, three);
         assertThat(ask(leader == two ? three : two)).matches("[23] heard x");
     }
 
-    @Test
+    @TestConcurrently
     void certificatesAndCaAreExchangedWithoutARestart() throws Exception {
         TestIdentity first = TestIdentity.of(CA, TlsRole.AGENT);
         TestIdentity second = TestIdentity.of(CA, TlsRole.AGENT);
@@ -86,12 +86,13 @@ class RatisTlsTest {
         assertThat(ask(three)).endsWith(" heard x");
         // Ends the connections that were opened under the former CA, and asks for new ones.
         one.close();
+        TestPeer.elect(two, three);
         assertThat(ask(three)).endsWith(" heard x");
         TestPeer late = stranger(4, TestIdentity.of(CA.issue(TlsRole.AGENT), CA, OTHER), two);
         assertThatThrownBy(() -> ask(late)).hasCauseInstanceOf(NoQuorumException.class);
     }
 
-    @Test
+    @TestConcurrently
     void whoIsNoAgentOfThisCaIsNotAnswered() throws Exception {
         TestPeer one = founder(TestIdentity.of(CA, TlsRole.AGENT));
         one.propose(one.found());
@@ -106,10 +107,9 @@ class RatisTlsTest {
         assertThat(ask(one)).isEqualTo("1 heard x");
     }
 
-    @Test
+    @TestConcurrently
     void whoIsNoAgentOfThisCaIsNotSpokenTo() throws Exception {
-        TestPeer one = founder(TestIdentity.of(CA, TlsRole.AGENT));
-        one.propose(one.found());
+        TestPeer one = founder(TestPeer.RESTLESS, TestIdentity.of(CA, TlsRole.AGENT));
         TestPeer operator = joiner(2, TestIdentity.of(CA, TlsRole.OPERATOR), one);
         SortedMap<NodeId, RaftMember> both = new TreeMap<>(TestPeer.members(one, operator));
 
@@ -118,7 +118,7 @@ class RatisTlsTest {
         assertThat(operator.seen()).isEmpty();
     }
 
-    @Test
+    @TestConcurrently
     void thePortTakesNoHandshakeWithoutAnAgentsCertificate() throws Exception {
         TestPeer one = founder(TestIdentity.of(CA, TlsRole.AGENT));
 
@@ -128,7 +128,7 @@ class RatisTlsTest {
                 .isNotNull();
     }
 
-    @Test
+    @TestConcurrently
     void aSessionIsNotResumedOnceTheCertificateIsTrustedNoMore() throws Exception {
         TestIdentity self = TestIdentity.of(CA.issue(TlsRole.AGENT), CA);
         TestPeer one = founder(self);
@@ -144,8 +144,12 @@ class RatisTlsTest {
     }
 
     private TestPeer founder(TestIdentity identity) throws Exception {
+        return founder(TestPeer.TIMING, identity);
+    }
+
+    private TestPeer founder(RatisConfig.Timing timing, TestIdentity identity) throws Exception {
         return closing(TestPeer.secured(
-                TestPeer.TIMING,
+                timing,
                 1,
                 directory.resolve("1"),
                 PortSecurity.of(closing(identity).identity()),

@@ -15,6 +15,7 @@ import dev.quorumvip.agent.model.state.RefusalCause;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
+import dev.quorumvip.agent.testkit.TestConcurrently;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BooleanSupplier;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
@@ -45,13 +45,23 @@ public abstract class ReplicatedLogContract {
 
         /** Lets time pass until it holds, but not for ever. */
         void eventually(String what, BooleanSupplier holds);
+
+        /** How often a proposal may be needed. More than once only where failures are injected. */
+        default int attempts() {
+            return 1;
+        }
     }
 
     protected abstract Group group() throws Exception;
 
+    /** A group whose last node gives up its proposals soon. */
+    protected Group groupWithAnImpatientNode() throws Exception {
+        return group();
+    }
+
     private static final int NODES = 3;
 
-    @Test
+    @TestConcurrently
     void entriesAreAppliedInOneOrderByAll() throws Exception {
         Group group = group();
         List<CompletableFuture<List<Outcome>>> proposals = new ArrayList<>();
@@ -77,7 +87,7 @@ public abstract class ReplicatedLogContract {
         assertThat(states).hasSizeGreaterThan(3);
     }
 
-    @Test
+    @TestConcurrently
     void whatIsCommittedOutlivesEveryLeader() throws Exception {
         Group group = group();
         for (int i = 0; i < NODES; i++) {
@@ -90,13 +100,13 @@ public abstract class ReplicatedLogContract {
         assertThat(group.node(0).applied().state().vips()).containsOnlyKeys("v0", "v1", "v2", "w0", "w1", "w2");
     }
 
-    @Test
+    @TestConcurrently
     void anAnswerThatDoesNotComeSaysNothing() throws Exception {
-        Group group = group();
+        Group group = groupWithAnImpatientNode();
         commit(group, 0, vip("a", 1));
         group.stop(1);
-        group.stop(2);
-        CompletableFuture<List<Outcome>> proposal = group.node(0).propose(List.of(vip("b", 2)));
+        group.stop(0);
+        CompletableFuture<List<Outcome>> proposal = group.node(2).propose(List.of(vip("b", 2)));
         group.eventually("it fails in time", proposal::isDone);
         assertThat(proposal)
                 .isCompletedExceptionally()
@@ -104,14 +114,14 @@ public abstract class ReplicatedLogContract {
                 .withThrowableOfType(ExecutionException.class)
                 .withCauseInstanceOf(NoQuorumException.class);
 
+        group.start(0);
         group.start(1);
-        group.start(2);
         commit(group, 0, vip("c", 3));
         assertAllAgree(group);
         assertThat(group.node(0).applied().state().vips()).containsKeys("a", "c");
     }
 
-    @Test
+    @TestConcurrently
     void aRestartedReplicaBeginsWithAPrefixAndCatchesUp() throws Exception {
         Group group = group();
         for (int i = 0; i < 20; i++) {
@@ -138,7 +148,7 @@ public abstract class ReplicatedLogContract {
         return names.stream().sorted().toList();
     }
 
-    @Test
+    @TestConcurrently
     void proposalsOfAllNodesAreSerialised() throws Exception {
         Group group = group();
         for (int round = 0; round < 10; round++) {
@@ -163,7 +173,7 @@ public abstract class ReplicatedLogContract {
         assertAllAgree(group);
     }
 
-    @Test
+    @TestConcurrently
     void whatNotAllMembersCanReadDoesNotGetIntoTheLog() throws Exception {
         Group group = group();
         Command.SetVip later = new Command.SetVip(
@@ -208,7 +218,7 @@ public abstract class ReplicatedLogContract {
     private static List<Outcome> outcomes(
             Group group, int node, CompletableFuture<List<Outcome>> first, List<Command> commands) {
         CompletableFuture<List<Outcome>> answer = first;
-        for (int attempt = 0; attempt < 10; attempt++) {
+        for (int attempt = 0; attempt < group.attempts(); attempt++) {
             group.eventually("it is answered", answer::isDone);
             if (!answer.isCompletedExceptionally()) {
                 return answer.join();

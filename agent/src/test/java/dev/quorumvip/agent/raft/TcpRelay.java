@@ -11,7 +11,6 @@ import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Passes TCP connections on to a peer, and can have them stand still without an end, as a network that is cut does. */
 final class TcpRelay implements AutoCloseable {
@@ -21,7 +20,6 @@ final class TcpRelay implements AutoCloseable {
     private final ServerSocket server;
     private final ClusterAddress target;
     private final List<Connection> connections = new CopyOnWriteArrayList<>();
-    private final AtomicLong passed = new AtomicLong();
     private volatile boolean cut;
     private volatile CountDownLatch held = new CountDownLatch(0);
 
@@ -45,11 +43,6 @@ final class TcpRelay implements AutoCloseable {
 
     ClusterAddress address() {
         return new ClusterAddress(server.getInetAddress(), server.getLocalPort());
-    }
-
-    /** How many bytes have passed so far. */
-    long passed() {
-        return passed.get();
     }
 
     /** From now on nothing passes. */
@@ -101,7 +94,6 @@ final class TcpRelay implements AutoCloseable {
             int passed = 0;
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                 passed += read;
-                this.passed.addAndGet(read);
                 if (passed > free) {
                     held.await();
                 }

@@ -1,11 +1,15 @@
 package dev.quorumvip.agent.raft;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.LogCodec;
 import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.raft.transport.PortSecurity;
 import dev.quorumvip.agent.runtime.log.Consensus;
@@ -21,33 +25,61 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.impl.RaftTimeouts;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.util.Daemon;
+import org.apache.ratis.util.JmxRegister;
+import org.apache.ratis.util.LifeCycle;
+import org.slf4j.LoggerFactory;
 
 /** A node's consensus in a test, with what its listener was told. */
 final class TestPeer implements Consensus.Listener, AutoCloseable {
     static final UUID CLUSTER = new UUID(7, 7);
 
-    /**
-     * So long that a leader mostly stays one while other tests have the processors, and that a proposal is answered by
-     * the next leader if it does not.
-     */
-    static final RatisConfig.Timing TIMING = timing(Duration.ofSeconds(30), Duration.ofSeconds(10));
-
-    /** For a peer whose proposals are to fail. */
-    static final RatisConfig.Timing IMPATIENT = timing(Duration.ofSeconds(3), Duration.ofSeconds(10));
-
     /** Ends a test that waits for what never comes. */
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    static final Duration LIMIT = Duration.ofSeconds(60);
+
+    private static final Duration NEVER = Duration.ofDays(10);
+    private static final Duration SILENCE = Duration.ofMillis(200);
+
+    /**
+     * Heartbeats come ten times a second, but no time-out ends within a test. So the leader changes only when the test
+     * asks for it ({@link #elect}, {@link #handOver}), however long the process or its disk stalls.
+     */
+    static final RatisConfig.Timing TIMING =
+            new RatisConfig.Timing(SILENCE, NEVER, LIMIT, LIMIT.multipliedBy(5), LIMIT);
+
+    /** For a peer whose proposals must all fail. */
+    static final RatisConfig.Timing IMPATIENT =
+            new RatisConfig.Timing(SILENCE, NEVER, Duration.ofSeconds(1), TIMING.membership(), LIMIT);
+
+    /** For tests of Raft's own time-outs. The leader may change at any time, and any request may fail. */
+    static final RatisConfig.Timing RESTLESS = new RatisConfig.Timing(
+            Duration.ofMillis(500), Duration.ofSeconds(1), IMPATIENT.proposal(), Duration.ofSeconds(1), LIMIT);
+
+    static {
+        // Peers of tests that run side by side have the same names.
+        ((Logger) LoggerFactory.getLogger(JmxRegister.class)).setLevel(Level.OFF);
+    }
 
     /** An entry, with the state that it was applied to. */
     record Step(ClusterState before, Applied now) {}
@@ -100,14 +132,9 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
                         .getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Like {@link #TIMING}, but for the time that a change of members may take. */
-    static RatisConfig.Timing changingWithin(Duration membership) {
-        return timing(TIMING.proposal(), membership);
-    }
-
-    private static RatisConfig.Timing timing(Duration proposal, Duration membership) {
-        return new RatisConfig.Timing(
-                Duration.ofMillis(500), Duration.ofSeconds(1), proposal, membership, Duration.ofSeconds(2));
+    /** Like {@link #TIMING}, for a leader whose transfers of leadership must all fail. */
+    static RatisConfig.Timing givingUpTransfers() {
+        return new RatisConfig.Timing(SILENCE, NEVER, LIMIT, TIMING.membership(), Duration.ofMillis(100));
     }
 
     static TestPeer founder(long id, Path directory) throws Exception {
@@ -176,57 +203,62 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
         return members;
     }
 
-    /** Another peer may come to lead meanwhile, if processes have to wait for a processor. */
-    static void grow(TestPeer first, TestPeer... others) {
-        SortedMap<NodeId, RaftMember> members = new TreeMap<>(members(first));
-        List<TestPeer> group = new ArrayList<>(List.of(first));
+    /** Adds the others to the leader's group, one by one. */
+    static void grow(TestPeer leader, TestPeer... others) throws Exception {
+        SortedMap<NodeId, RaftMember> members = members(leader);
         for (TestPeer other : others) {
             members.put(other.id, other.member);
-            group.add(other);
-            change(members, group.toArray(TestPeer[]::new));
+            leader.change(members);
+            eventually("it may vote", () -> other.consensus.localPeer().lifeCycle() == LifeCycle.State.RUNNING);
         }
     }
 
-    /** Has whoever leads change the members. */
-    static void change(SortedMap<NodeId, RaftMember> members, TestPeer... group) {
-        eventually(
-                "the members are " + members.keySet(),
-                () -> isDone(leaderOf(group).consensus.changeRaftMembers(members)));
+    void change(SortedMap<NodeId, RaftMember> members) throws Exception {
+        consensus.changeRaftMembers(members).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
 
-    /** Has whoever leads hand leadership over to this one. */
-    static void handOver(TestPeer heir, TestPeer... group) {
-        eventually(heir.id + " leads", () -> {
-            TestPeer leader = leaderOf(group);
-            return leader == heir || (isDone(leader.consensus.transferLeadership(heir.id)) && heir.leads());
+    void handOver(TestPeer successor) throws Exception {
+        consensus.transferLeadership(successor.id).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        eventually(successor.id + " leads", successor::leads);
+    }
+
+    /** Unless one of these peers leads, makes the one with the newest log a candidate. Returns the leader. */
+    static TestPeer elect(TestPeer... peers) {
+        List<LocalPeer> all =
+                Arrays.stream(peers).map(peer -> peer.consensus.localPeer()).toList();
+        eventually("one is elected", () -> {
+            if (all.stream().allMatch(peer -> peer.info().isFollower())) {
+                LocalPeer newest = Collections.max(
+                        all,
+                        Comparator.comparing(
+                                peer -> peer.division().getRaftLog().getLastEntryTermIndex(),
+                                Comparator.nullsFirst(Comparator.naturalOrder())));
+                new RaftTimeouts(newest.division()).startElection();
+            }
+            return Arrays.stream(peers).anyMatch(TestPeer::leads);
         });
+        return leaderOf(peers);
     }
 
-    /** Whether this succeeds. If not, the leader may have changed meanwhile, and a test asks again. */
-    static boolean isDone(CompletableFuture<?> request) {
-        try {
-            request.get(20, TimeUnit.SECONDS);
-            return true;
-        } catch (ExecutionException | TimeoutException e) {
-            return false;
-        } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
+    /** Makes one attempt to write, at this peer only. */
+    RaftClientReply submit(Command command) {
+        LocalPeer local = consensus.localPeer();
+        return local.submit(RaftClientRequest.newBuilder()
+                        .setClientId(ClientId.randomId())
+                        .setServerId(local.id())
+                        .setGroupId(RaftGroupId.valueOf(CLUSTER))
+                        .setMessage(Message.valueOf(ByteString.copyFrom(LogCodec.encodeEntry(List.of(command)))))
+                        .setType(RaftClientRequest.writeRequestType())
+                        .build())
+                .join();
     }
 
     List<Outcome> propose(Command... commands) throws Exception {
         return consensus.propose(List.of(commands)).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
 
-    /** Founds the cluster, also if this peer is too impatient for a busy machine: the next attempt may be refused then. */
-    void foundCluster() {
-        eventually("the cluster is founded", () -> {
-            var unused = consensus
-                    .propose(List.of(found()))
-                    .handle((outcomes, failure) -> true)
-                    .join();
-            return consensus.applied().state().founded();
-        });
+    void foundCluster() throws Exception {
+        assertThat(propose(found())).containsExactly(new Outcome.Accepted());
     }
 
     Command.Found found() {
@@ -312,5 +344,25 @@ final class TestPeer implements Consensus.Listener, AutoCloseable {
     @Override
     public void close() {
         consensus.close();
+        if (failure.isDone()) {
+            // Ratis records a thread's exception for the whole process, where the next test's peers would find it.
+            ThreadGroup threads = consensus.localPeer().division().getThreadGroup();
+            eventually(
+                    "its threads have ended or are idle",
+                    () -> Thread.getAllStackTraces().keySet().stream()
+                            .noneMatch(thread -> thread instanceof Daemon
+                                    && threads.equals(thread.getThreadGroup())
+                                    && thread.getState() != Thread.State.TIMED_WAITING));
+        }
+    }
+
+    /** Side by side, because each takes up to a second. */
+    static void closeAll(Collection<TestPeer> peers) throws Exception {
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            for (Future<Object> closed : threads.invokeAll(
+                    peers.stream().map(peer -> Executors.callable(peer::close)).toList())) {
+                closed.get();
+            }
+        }
     }
 }

@@ -90,6 +90,11 @@ class SimulatedRaftContractTest extends ReplicatedLogContract {
         }
 
         @Override
+        public int attempts() {
+            return 10;
+        }
+
+        @Override
         public void eventually(String what, BooleanSupplier holds) {
             long end = time.now() + Duration.ofSeconds(20).toNanos();
             while (!holds.getAsBoolean()) {

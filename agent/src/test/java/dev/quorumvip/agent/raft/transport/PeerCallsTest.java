@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
@@ -44,7 +45,7 @@ class PeerCallsTest {
     private static final PeerMethod UNKNOWN = PeerMethod.INSTALL_SNAPSHOT;
 
     private final InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
-    private final CountDownLatch waiting = new CountDownLatch(1);
+    private final Semaphore waiting = new Semaphore(0);
     private final CountDownLatch released = new CountDownLatch(1);
     private PeerServer server;
     private PeerClient client;
@@ -70,7 +71,7 @@ class PeerCallsTest {
                         },
                         WAIT,
                         request -> {
-                            waiting.countDown();
+                            waiting.release();
                             released.await();
                             return request;
                         }));
@@ -167,7 +168,7 @@ class PeerCallsTest {
     void aCallFailsWhenItsConnectionIsGivenUp() throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<byte[]> call = threads.submit(() -> client.call(WAIT, bytes(1), LONG));
-            waiting.await();
+            waiting.acquire();
 
             client.reconnect();
 
@@ -180,7 +181,7 @@ class PeerCallsTest {
     void aCallEndsWhenItsThreadIsInterruptedAndOthersGoOn() throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<byte[]> patient = threads.submit(() -> client.call(WAIT, bytes(2), LONG));
-            waiting.await();
+            waiting.acquire();
             CountDownLatch ended = new CountDownLatch(1);
             Thread impatient = Thread.ofVirtual().start(() -> {
                 try {
@@ -191,7 +192,7 @@ class PeerCallsTest {
                     throw new AssertionError(e);
                 }
             });
-            Thread.sleep(100);
+            waiting.acquire();
 
             impatient.interrupt();
 
@@ -278,8 +279,8 @@ class PeerCallsTest {
     void aSlowAnswerLeavesTheConnectionToOthers() throws Exception {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<byte[]> slow = threads.submit(() -> client.call(WAIT, bytes(2), LONG));
-            waiting.await();
-            Future<?> impatient = threads.submit(() -> client.call(WAIT, bytes(1), Duration.ofSeconds(1)));
+            waiting.acquire();
+            Future<?> impatient = threads.submit(() -> client.call(WAIT, bytes(1), Duration.ofSeconds(3)));
             while (!impatient.isDone()) {
                 client.call(ECHO, bytes(1), LONG);
                 Thread.sleep(10);
