@@ -14,7 +14,6 @@ import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,6 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
+@Timeout(120)
 class LogSetupTest {
     private final PrintStream stderr = System.err;
     private final ByteArrayOutputStream written = new ByteArrayOutputStream();
@@ -136,7 +136,6 @@ class LogSetupTest {
     }
 
     @Test
-    @Timeout(60)
     void aReaderThatStallsHoldsNobodyUpAndLearnsWhatItMissed() {
         apply(LogFormat.TEXT, Level.INFO);
         String filler = "x".repeat(LogQueue.CAPACITY / 10);
@@ -163,17 +162,16 @@ class LogSetupTest {
         ours().error("the end");
         Thread.currentThread().interrupt();
 
-        boolean drained = LogQueue.STANDARD_ERROR.drain();
+        awaitWritten();
 
         assertThat(Thread.interrupted()).isTrue();
-        assertThat(drained).isTrue();
     }
 
-    /** A busy machine may need more than the second that one call allows. */
+    /** One call waits only for a second. */
     private static void awaitWritten() {
-        assertThat(IntStream.range(0, 20).anyMatch(attempt -> LogQueue.STANDARD_ERROR.drain()))
-                .as("all lines are written")
-                .isTrue();
+        while (!LogQueue.STANDARD_ERROR.drain()) {
+            Thread.onSpinWait();
+        }
     }
 
     private void apply(LogFormat format, Level level) {

@@ -24,7 +24,7 @@ class FaultHandlerTest {
                 new FaultHandler(new SimulatedAddressTable(System::nanoTime)::unbindOurs, () -> {}, this::exit);
         Thread first = new Thread(() -> faults.fault("the first", new IllegalStateException("of a test")));
         first.start();
-        assertThat(ending.await(5, TimeUnit.SECONDS)).isTrue();
+        assertThat(ending.await(60, TimeUnit.SECONDS)).isTrue();
         AtomicBoolean wentOn = new AtomicBoolean();
         Thread second = new Thread(() -> {
             faults.fault("the second", new IllegalStateException("of a test"));

@@ -62,7 +62,7 @@ public final class LoopBench implements AutoCloseable {
 
     private <T> T answer(Supplier<T> question) {
         try {
-            return loop.ask(question).get(10, TimeUnit.SECONDS);
+            return loop.ask(question).get(60, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError(e);

@@ -33,7 +33,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -347,28 +349,26 @@ class ServiceControllerTest {
         int many = 150;
         pool("main", "10.0.0.0/16");
         IntStream.range(0, many).forEach(i -> service("s" + i));
-        // Seldom, since the mock counts these questions too.
-        await().pollInterval(Duration.ofSeconds(1))
+        AtomicInteger polls = new AtomicInteger();
+        ConditionFactory patiently = await().pollInterval(Duration.ofMillis(500))
                 .atMost(LIMIT.multipliedBy(3))
-                .until(() -> client.services().inNamespace("default").list().getItems().stream()
-                        .allMatch(service -> service.getStatus() != null
-                                && service.getStatus().getLoadBalancer() != null
-                                && !service.getStatus()
-                                        .getLoadBalancer()
-                                        .getIngress()
-                                        .isEmpty()));
+                .conditionEvaluationListener(poll -> polls.incrementAndGet());
+        patiently.until(() -> client.services().inNamespace("default").list().getItems().stream()
+                .allMatch(service -> service.getStatus() != null
+                        && service.getStatus().getLoadBalancer() != null
+                        && !service.getStatus().getLoadBalancer().getIngress().isEmpty()));
         assertThat(client.resources(VirtualIP.class).list().getItems().stream()
                         .flatMap(vip -> vip.getSpec().addresses().stream()))
                 .hasSize(many)
                 .doesNotHaveDuplicates();
-        await().atMost(LIMIT).until(() -> status("main").startsWith(many + " "));
-        await().atMost(LIMIT).until(() -> events().size() >= many);
+        patiently.until(() -> status("main").startsWith(many + " "));
+        patiently.until(() -> events().size() >= many);
         await().atMost(LIMIT).until(() -> {
             int before = server.getRequestCount();
             Thread.sleep(2_000);
             return server.getRequestCount() == before;
         });
         // Three writes, the question before each patch, an Event, the test's own, and two for what the agents know.
-        assertThat(server.getRequestCount()).isLessThan(many * 11);
+        assertThat(server.getRequestCount() - polls.get()).isLessThan(many * 11);
     }
 }

@@ -113,6 +113,10 @@ public final class HealthMonitor implements AutoCloseable {
         return new HealthReport(List.copyOf(scheduler.report().values()));
     }
 
+    synchronized int runsUnderWay() {
+        return underWay.size();
+    }
+
     /**
      * Ends all checks, and kills programs that are running. Waits at most two seconds for current runs and for the
      * listener.

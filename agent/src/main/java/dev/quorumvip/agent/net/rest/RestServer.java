@@ -32,6 +32,7 @@ public final class RestServer implements AutoCloseable {
     private final Router router;
     private final Optional<TlsIdentity> tls;
     private final Optional<LongPredicate> administrators;
+    private final Duration handling;
     private final WriteTimeout writes;
     private final Duration ending;
     private final StreamLimiter streams = new StreamLimiter(HttpLimits.STREAMS);
@@ -52,10 +53,18 @@ public final class RestServer implements AutoCloseable {
             PrometheusMeterRegistry metrics,
             Optional<TlsIdentity> tls,
             Optional<LongPredicate> administrators) {
-        this(bind, routes(plane, metrics, HttpLimits.HEARTBEAT), tls, administrators, HttpLimits.WRITING, ENDING);
+        this(
+                bind,
+                routes(plane, metrics, HttpLimits.HEARTBEAT),
+                tls,
+                administrators,
+                HttpLimits.HANDLING,
+                HttpLimits.WRITING,
+                ENDING);
     }
 
     /**
+     * @param handling how long a handler may take
      * @param writing how long a client may take to read a response, or one write of a stream
      * @param ending how long {@link #close} waits for streams to write their end
      */
@@ -64,12 +73,14 @@ public final class RestServer implements AutoCloseable {
             Router router,
             Optional<TlsIdentity> tls,
             Optional<LongPredicate> administrators,
+            Duration handling,
             Duration writing,
             Duration ending) {
         this.bind = bind;
         this.tls = tls;
         this.administrators = administrators;
         this.router = router;
+        this.handling = handling;
         this.writes = new WriteTimeout(writing);
         this.ending = ending;
     }
@@ -78,7 +89,8 @@ public final class RestServer implements AutoCloseable {
     public static RestServer ofProbes(InetSocketAddress bind, Probes probes, PrometheusMeterRegistry metrics) {
         Router router = new Router();
         new ProbeRoutes(probes, metrics).addTo(router);
-        return new RestServer(bind, router, Optional.empty(), Optional.empty(), HttpLimits.WRITING, ENDING);
+        return new RestServer(
+                bind, router, Optional.empty(), Optional.empty(), HttpLimits.HANDLING, HttpLimits.WRITING, ENDING);
     }
 
     /** Begins to listen. It may be called once. */
@@ -98,8 +110,8 @@ public final class RestServer implements AutoCloseable {
                         tls.<AccessPolicy>map(CertificateAccess::new)
                                 .orElseGet(() -> new LocalUserAccess(administrators, browsers)),
                         browsers,
-                        new CallLimiter("read", HttpLimits.CALLS, HttpLimits.HANDLING),
-                        new CallLimiter("change", HttpLimits.CALLS, HttpLimits.HANDLING),
+                        new CallLimiter("read", HttpLimits.CALLS, handling),
+                        new CallLimiter("change", HttpLimits.CALLS, handling),
                         streams,
                         new BodyLimiter(HttpLimits.UNREAD_BYTES),
                         writes));

@@ -132,11 +132,7 @@ class LinuxConnectionTableTest {
         Ends ends = connect(vip);
         net.ipNear("address delete " + single(vip) + " dev eth0");
 
-        List<Connection> silent = List.of(ends.connection());
-        // The client's answer may be late on a busy machine.
-        for (int i = 0; i < 100 && !silent.isEmpty(); i++) {
-            silent = net.inNear(() -> table.reset(List.of(ends.connection()), attempt));
-        }
+        List<Connection> silent = net.inNear(() -> table.reset(List.of(ends.connection()), attempt));
 
         assertThat(silent).isEmpty();
         assertEnded(ends.client());

@@ -25,7 +25,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -311,20 +310,21 @@ class PcapFramePortsTest {
     }
 
     @Test
-    void closesAtOnceAndRepeatedlyAndSendsNoMore() throws Exception {
-        List<Duration> took = new ArrayList<>();
-        for (int i = 0; i < 5; i++) {
-            FramePort near = openNear();
-            long before = System.nanoTime();
-            near.close();
-            near.close();
-            took.add(Duration.ofNanos(System.nanoTime() - before));
-            assertThatExceptionOfType(FramePortException.class)
-                    .isThrownBy(() -> near.send(ArpPacket.probe(nearMac, vip).toBytes()))
-                    .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.CLOSED));
-        }
-        // Some may take longer on a busy machine.
-        assertThat(Collections.min(took)).isLessThan(Duration.ofMillis(800));
+    void closingEndsTheReceiverAndSendsNoMore() throws Exception {
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
+        FramePort near = openNear();
+        Thread receiver = Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith("frames-") && !before.contains(thread))
+                .findAny()
+                .orElseThrow();
+
+        near.close();
+        near.close();
+
+        assertThat(receiver.join(Duration.ofSeconds(60))).as("it has ended").isTrue();
+        assertThatExceptionOfType(FramePortException.class)
+                .isThrownBy(() -> near.send(ArpPacket.probe(nearMac, vip).toBytes()))
+                .satisfies(e -> assertThat(e.reason()).isEqualTo(Reason.CLOSED));
         assertThat(nearFrames.failures()).isEmpty();
     }
 

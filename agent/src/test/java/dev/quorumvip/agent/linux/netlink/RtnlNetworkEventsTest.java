@@ -15,9 +15,8 @@ import dev.quorumvip.agent.serving.address.NetworkEvent.Resync;
 import dev.quorumvip.agent.testkit.VethPair;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -181,14 +180,14 @@ class RtnlNetworkEventsTest {
             events.add(event);
         });
         net.ipNear("address add 192.0.2.1/32 dev eth0");
-        assertThat(busy.await(5, TimeUnit.SECONDS)).isTrue();
+        assertThat(busy.await(60, TimeUnit.SECONDS)).isTrue();
         try (RtnlAddressTable table = net.inNear(RtnlAddressTable::open)) {
             for (int i = 0; i < 200; i++) {
                 table.bind(eth0.index(), InetAddress.getByName("192.0.2.10"), 32, Duration.ofSeconds(9));
             }
         }
         overrun.countDown();
-        assertThat(listing.await(5, TimeUnit.SECONDS)).isTrue();
+        assertThat(listing.await(60, TimeUnit.SECONDS)).isTrue();
         // Too late for the list that a listener makes now, and so not to be lost.
         net.ipNear("address add 192.0.2.3/32 dev eth0");
         listed.countDown();
@@ -213,18 +212,16 @@ class RtnlNetworkEventsTest {
     }
 
     @Test
-    void closesImmediatelyAndStaysClosed() throws Exception {
-        List<Duration> took = new ArrayList<>();
-        for (int i = 0; i < 5; i++) {
-            notifications = new RtnlNetworkEvents();
-            start(events::add);
-            long before = System.nanoTime();
-            notifications.close();
-            notifications.close();
-            took.add(Duration.ofNanos(System.nanoTime() - before));
-        }
-        // Some may take longer on a busy machine.
-        assertThat(Collections.min(took)).isLessThan(Duration.ofMillis(500));
+    void closingEndsTheThreadForGood() throws Exception {
+        CompletableFuture<Thread> receiver = new CompletableFuture<>();
+        start(event -> receiver.complete(Thread.currentThread()));
+        net.ipNear("address add 192.0.2.1/32 dev eth0");
+        Thread thread = receiver.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+
+        notifications.close();
+        notifications.close();
+
+        assertThat(thread.join(PATIENCE)).as("it has ended").isTrue();
         assertThatIllegalStateException().isThrownBy(() -> notifications.start(events::add));
     }
 
@@ -236,7 +233,7 @@ class RtnlNetworkEventsTest {
             closed.countDown();
         });
         net.ipNear("address add 192.0.2.1/32 dev eth0");
-        assertThat(closed.await(5, TimeUnit.SECONDS)).isTrue();
+        assertThat(closed.await(60, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test

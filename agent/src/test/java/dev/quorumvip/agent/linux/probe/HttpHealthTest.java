@@ -10,15 +10,19 @@ import dev.quorumvip.agent.model.check.CheckTiming;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.check.TestChecks;
 import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
+import dev.quorumvip.agent.placement.health.ProbeResult;
 import dev.quorumvip.agent.placement.health.VipHealth;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -31,22 +35,27 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(180)
 @Execution(ExecutionMode.CONCURRENT)
 class HttpHealthTest {
-    /** Also the timeout, so that good checks do not fail on a busy machine. */
-    private static final Duration INTERVAL = Duration.ofMillis(500);
+    private static final Duration LONG = Duration.ofSeconds(20);
+    private static final Duration SHORT = Duration.ofMillis(50);
+    private static final Run GOOD = new Run(status(200), LONG);
+
+    /** What the server does in a run, and how long the probe waits for it. */
+    record Run(ScriptedServer.Script script, Duration timeout) {}
 
     private final ScriptedServer server = new ScriptedServer(status(200));
     private final CheckProbes probes = new CheckProbes(InetAddress.getLoopbackAddress(), System::nanoTime);
-    private final MonitorBench bench = new MonitorBench(probes::probe);
-    private final HealthCheck check = check(TestChecks.every(INTERVAL, 3, 2));
+    private final MonitorBench bench = new MonitorBench(any -> this::run);
+    private final HealthCheck check = check(TestChecks.every(Duration.ofMillis(250), 3, 2));
+    private volatile Supplier<Run> runs = () -> GOOD;
 
     private HealthCheck check(CheckTiming timing) {
         return TestChecks.http(server.port()).path("/primary").timing(timing).build();
     }
 
-    /** The first request of a process takes longer than the others may. */
-    @BeforeEach
-    void warmUp() throws InterruptedException {
-        probes.probe(check(TestChecks.timeout(Duration.ofSeconds(30)))).run();
+    private ProbeResult run() throws InterruptedException {
+        Run next = runs.get();
+        server.script(next.script());
+        return probes.probe(check(TestChecks.timeout(next.timeout()))).run();
     }
 
     @AfterEach
@@ -58,26 +67,28 @@ class HttpHealthTest {
 
     static Stream<Arguments> faults() {
         return Stream.of(
-                arguments(status(500), "web: HTTP 500, 3 times in a row"),
-                arguments(status(503), "web: HTTP 503, 3 times in a row"),
+                arguments(new Run(status(500), LONG), "web: HTTP 500, 3 times in a row"),
+                arguments(new Run(status(503), LONG), "web: HTTP 503, 3 times in a row"),
                 arguments(
-                        status(302, "Location: http://leader:8008/"),
+                        new Run(status(302, "Location: http://leader:8008/"), LONG),
                         "web: redirect to http://leader:8008/: HTTP 302, 3 times in a row"),
-                arguments(silence(), "web: no answer within 500 ms, 3 times in a row"),
+                arguments(new Run(silence(), SHORT), "web: no answer within 50 ms, 3 times in a row"),
                 arguments(
-                        dribble("HTTP/1.1 200 OK\r\nContent-Length: 500\r\n\r\n" + " ".repeat(500), 5),
-                        "web: no answer within 500 ms, 3 times in a row"));
+                        new Run(
+                                dribble("HTTP/1.1 200 OK\r\nContent-Length: 5000\r\n\r\n" + " ".repeat(5_000), 5),
+                                SHORT),
+                        "web: no answer within 50 ms, 3 times in a row"));
     }
 
     @ParameterizedTest(name = "{1}")
     @MethodSource("faults")
-    void changesOnceAndBackOnce(ScriptedServer.Script fault, String reason) throws Exception {
+    void changesOnceAndBackOnce(Run fault, String reason) throws Exception {
         bench.update(Map.of("db", List.of(check)));
         assertThat(bench.next()).isEqualTo(passing(VipHealth.UNKNOWN));
-        server.script(fault);
+        runs = () -> fault;
         assertThat(bench.next()).isEqualTo(failing(reason));
         awaitCounted(3);
-        server.script(status(200));
+        runs = () -> GOOD;
         assertThat(bench.next()).isEqualTo(passing(VipHealth.FAILING));
         awaitCounted(3);
         bench.assertNoMore();
@@ -98,21 +109,16 @@ class HttpHealthTest {
 
     @Test
     void doesNotChangeAfterFewerFailuresThanTheThreshold() throws Exception {
-        // One late answer more would be too many failures.
-        bench.update(Map.of("db", List.of(check(TestChecks.every(Duration.ofSeconds(1), 3, 2)))));
+        Run bad = new Run(status(500), LONG);
+        Queue<Run> script = new ConcurrentLinkedQueue<>(List.of(GOOD, GOOD, bad, bad, GOOD, bad, bad, GOOD, bad, bad));
+        runs = () -> Objects.requireNonNullElse(script.poll(), GOOD);
+
+        bench.update(Map.of("db", List.of(check)));
+
         assertThat(bench.next()).isEqualTo(passing(VipHealth.UNKNOWN));
-        for (int round = 0; round < 3; round++) {
-            int[] served = {0};
-            // Each connection is served by a thread of its own, one after the other.
-            server.script(socket -> {
-                synchronized (served) {
-                    status(++served[0] <= 2 ? 500 : 200).play(socket);
-                }
-            });
-            awaitCounted(4);
-        }
+        bench.awaitCounted(12);
         bench.assertNoMore();
-        assertThat(bench.report("db").checks().getFirst().failed()).isBetween(6L, 8L);
+        assertThat(bench.report("db").checks().getFirst().failed()).isEqualTo(6);
     }
 
     /** Waits for this many further results. */

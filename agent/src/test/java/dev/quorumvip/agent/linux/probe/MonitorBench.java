@@ -15,15 +15,21 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A monitor with a real clock, and probes that the test defines. */
+/**
+ * A monitor with real threads, and probes that the test defines. Its clock stands still during a run, so no run is late
+ * because it had to wait for a CPU.
+ */
 final class MonitorBench implements AutoCloseable {
     final HealthMonitor monitor;
     final BlockingQueue<Throwable> faults = new LinkedBlockingQueue<>();
@@ -36,6 +42,11 @@ final class MonitorBench implements AutoCloseable {
 
     volatile Consumer<VipChange> listener;
 
+    /** Time passes although this many runs are under way. */
+    volatile int hanging;
+
+    private final AtomicLong nanos = new AtomicLong();
+    private final ScheduledExecutorService ticks = Executors.newSingleThreadScheduledExecutor();
     private final Map<HealthCheck, Probe> probes = new ConcurrentHashMap<>();
     private final Map<HealthCheck, AtomicInteger> runs = new ConcurrentHashMap<>();
     private final BlockingQueue<VipChange> changes = new LinkedBlockingQueue<>();
@@ -43,14 +54,14 @@ final class MonitorBench implements AutoCloseable {
     MonitorBench(boolean execAllowed) {
         listener = changes::add;
         monitor = monitor(execAllowed, this::scripted);
-        monitor.start();
+        start();
     }
 
     /** A monitor with real probes. */
     MonitorBench(Function<HealthCheck, Probe> factory) {
         listener = changes::add;
         monitor = monitor(true, factory);
-        monitor.start();
+        start();
     }
 
     private MonitorBench() {
@@ -60,6 +71,20 @@ final class MonitorBench implements AutoCloseable {
 
     static MonitorBench notStarted() {
         return new MonitorBench();
+    }
+
+    private void start() {
+        monitor.start();
+        var unused = ticks.scheduleWithFixedDelay(this::tick, 1, 1, TimeUnit.MILLISECONDS);
+    }
+
+    private void tick() {
+        synchronized (monitor) {
+            if (monitor.runsUnderWay() <= hanging) {
+                nanos.addAndGet(Duration.ofMillis(10).toNanos());
+                monitor.notifyAll();
+            }
+        }
     }
 
     void update(Map<String, List<HealthCheck>> vips) {
@@ -120,7 +145,7 @@ final class MonitorBench implements AutoCloseable {
                 factory,
                 change -> listener.accept(change),
                 (kind, outcome, took) -> counted.incrementAndGet(),
-                System::nanoTime,
+                nanos::get,
                 InstantSource.system(),
                 new Random(1),
                 faults::add);
@@ -144,6 +169,7 @@ final class MonitorBench implements AutoCloseable {
 
     @Override
     public void close() {
+        ticks.close();
         monitor.close();
     }
 }

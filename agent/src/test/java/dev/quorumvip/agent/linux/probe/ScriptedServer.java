@@ -95,7 +95,7 @@ final class ScriptedServer implements AutoCloseable {
 
     /** The lines of the next request's head. */
     List<String> request() throws InterruptedException {
-        List<String> request = requests.poll(10, TimeUnit.SECONDS);
+        List<String> request = requests.poll(60, TimeUnit.SECONDS);
         if (request == null) {
             throw new AssertionError("no request within 10 s");
         }

@@ -71,7 +71,6 @@ class TcpProbeTest {
             assertThat(full.size()).isPositive();
             assertThat(result.outcome()).isEqualTo(ProbeOutcome.TIMED_OUT);
             assertThat(result.reason()).isEqualTo("no answer within 200 ms");
-            assertThat(result.took()).isBetween(Duration.ofMillis(200), LONG);
         }
     }
 

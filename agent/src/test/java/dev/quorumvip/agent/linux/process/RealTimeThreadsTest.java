@@ -21,8 +21,8 @@ class RealTimeThreadsTest {
                     new Thread(() -> ofItsOwn.complete(Libc.sched_getscheduler(0))).start();
                 })
                 .start();
-        assertThat(policy.get(5, TimeUnit.SECONDS)).isEqualTo(Libc.SCHED_RR | Libc.SCHED_RESET_ON_FORK);
-        assertThat(ofItsOwn.get(5, TimeUnit.SECONDS)).isZero();
+        assertThat(policy.get(60, TimeUnit.SECONDS)).isEqualTo(Libc.SCHED_RR | Libc.SCHED_RESET_ON_FORK);
+        assertThat(ofItsOwn.get(60, TimeUnit.SECONDS)).isZero();
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Timeout(20)
+@Timeout(120)
 class EventLogTest {
     private static final int CAPACITY = 4;
 
@@ -189,7 +189,7 @@ class EventLogTest {
             shared.append(index, events(index, 1 + (int) (index % 3)));
         }
         for (CompletableFuture<Long> reader : readers) {
-            assertThat(reader.get(15, TimeUnit.SECONDS)).isEqualTo(1_000);
+            assertThat(reader.get(60, TimeUnit.SECONDS)).isEqualTo(1_000);
         }
     }
 

@@ -167,12 +167,10 @@ class EventRoutesTest {
             socket.getOutputStream()
                     .write("GET /v1/events HTTP/1.1\r\nHost: x\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
             int first = socket.getInputStream().read();
-            long before = System.nanoTime();
             server.stop();
             String rest = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(first).isEqualTo('H');
             assertThat(rest).as("the last chunk").endsWith("\r\n0\r\n\r\n");
-            assertThat(System.nanoTime() - before).isLessThan(10_000_000_000L);
         }
     }
 

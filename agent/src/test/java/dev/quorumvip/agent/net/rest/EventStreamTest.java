@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A stream without a server. */
-@Timeout(20)
+@Timeout(120)
 class EventStreamTest {
     private static final Duration NEVER = Duration.ofDays(1);
 

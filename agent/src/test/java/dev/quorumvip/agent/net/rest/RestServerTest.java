@@ -14,17 +14,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Timeout(60)
+@Timeout(120)
 class RestServerTest {
     private final RunningServer server = new RunningServer();
     private final FakeControlPlane plane = server.plane;
@@ -283,16 +281,17 @@ class RestServerTest {
 
     @Test
     void answers503WhenTheAgentHangs() throws Exception {
-        plane.mood = Mood.HANGS;
-        long start = System.nanoTime();
+        try (RunningServer impatient = new RunningServer(HttpLimits.HANDLING)) {
+            impatient.plane.mood = Mood.HANGS;
 
-        HttpResponse<String> response = server.put("/vip", "{\"vip\":\"1.2.3.6/24\"}");
+            HttpResponse<String> response = impatient.put("/vip", "{\"vip\":\"1.2.3.6/24\"}");
 
-        refused(response, 503, ProblemReason.TIMEOUT);
-        assertThat(response.headers().firstValue("Retry-After")).hasValue("1");
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(HttpLimits.HANDLING);
-        assertThat(plane.interrupted.await(10, TimeUnit.SECONDS)).isTrue();
-        assertThat(server.get("/livez").statusCode()).isEqualTo(200);
+            refused(response, 503, ProblemReason.TIMEOUT);
+            assertThat(response.body()).contains("no result within 3000 ms");
+            assertThat(response.headers().firstValue("Retry-After")).hasValue("1");
+            impatient.plane.interrupted.await();
+            assertThat(impatient.get("/livez").statusCode()).isEqualTo(200);
+        }
     }
 
     @Test

@@ -29,15 +29,20 @@ class RudeClientsTest {
     /** Far less than is sent, but enough to read the rest quickly. */
     private static final int SMALL = 64 * 1024;
 
-    final RunningServer server = newServer();
+    RunningServer server = newServer(RunningServer.PATIENCE);
 
-    RunningServer newServer() {
-        return new RunningServer();
+    RunningServer newServer(Duration limit) {
+        return new RunningServer(limit);
+    }
+
+    private void dropSlowReadersSoon() {
+        server.close();
+        server = newServer(Duration.ofSeconds(4));
     }
 
     @AfterEach
     void othersAreStillServed() throws Exception {
-        assertServes("/livez", 1);
+        assertThat(server.get("/livez").statusCode()).isEqualTo(200);
         assertThat(server.plane.specs).isEmpty();
         server.close();
     }
@@ -163,6 +168,7 @@ class RudeClientsTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void dropsAClientThatDoesNotReadItsAnswer() throws Exception {
+        dropSlowReadersSoon();
         fillEvents(40, 300_000);
         try (Socket socket = server.connect()) {
             socket.setReceiveBufferSize(SMALL);
@@ -191,6 +197,7 @@ class RudeClientsTest {
     @Test
     @Execution(ExecutionMode.CONCURRENT)
     void dropsAnEventStreamThatIsNotRead() throws Exception {
+        dropSlowReadersSoon();
         try (Socket socket = server.connect()) {
             socket.setReceiveBufferSize(SMALL);
             fillEvents(40, 300_000);
@@ -264,31 +271,14 @@ class RudeClientsTest {
                 write(socket, "GET /v1/events HTTP/1.0\r\n\r\n");
             }
             fillEvents(10, 100_000);
-            assertServes("/status", 50);
+            for (int i = 0; i < 50; i++) {
+                assertThat(server.get("/status").statusCode()).isEqualTo(200);
+            }
         } finally {
             for (Socket socket : idle) {
                 socket.close();
             }
         }
-    }
-
-    /** On a busy machine a request may take too long, which gets 503, and so may a handshake, which is cut off. */
-    private boolean isServed(String path) throws InterruptedException {
-        try {
-            return server.get(path).statusCode() == 200;
-        } catch (IOException cutOff) {
-            return false;
-        }
-    }
-
-    /** Asks until it has had so many answers; fails if that takes a minute. */
-    final void assertServes(String path, int times) throws InterruptedException {
-        long end = System.nanoTime() + Duration.ofMinutes(1).toNanos();
-        int served = 0;
-        while (served < times && System.nanoTime() - end < 0) {
-            served += isServed(path) ? 1 : 0;
-        }
-        assertThat(served).as("answers to " + path).isEqualTo(times);
     }
 
     private void fillEvents(int count, int size) {

@@ -1,20 +1,19 @@
 package dev.quorumvip.agent.net.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.quorumvip.tls.TlsRole;
 import dev.quorumvip.tls.testing.TestCa;
 import dev.quorumvip.tls.testing.TestIdentity;
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -22,6 +21,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same over TLS, and clients that do not finish the handshake. */
 class RudeTlsClientsTest extends RudeClientsTest {
@@ -31,8 +32,8 @@ class RudeTlsClientsTest extends RudeClientsTest {
     private static final TestIdentity CALLER = TestIdentity.of(CA, TlsRole.OPERATOR);
 
     @Override
-    RunningServer newServer() {
-        return new RunningServer(SELF.identity(), CALLER.identity());
+    RunningServer newServer(Duration limit) {
+        return new RunningServer(SELF.identity(), CALLER.identity(), limit);
     }
 
     @AfterAll
@@ -41,42 +42,30 @@ class RudeTlsClientsTest extends RudeClientsTest {
         CALLER.close();
     }
 
-    /** All at the same time, because the server waits some seconds for each. */
-    @Test
+    @ParameterizedTest
+    @ValueSource(ints = {0, 50, 100})
     @Execution(ExecutionMode.CONCURRENT)
-    void dropsClientsThatDoNotFinishTheHandshake() throws Exception {
+    void dropsAClientThatStopsInTheHandshake(int percentOfHello) throws Exception {
         byte[] hello = hello();
-        try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<Duration> silent = clients.submit(() -> untilDropped(new byte[0], Duration.ZERO));
-            Future<Duration> half =
-                    clients.submit(() -> untilDropped(Arrays.copyOf(hello, hello.length / 2), Duration.ZERO));
-            Future<Duration> stopped = clients.submit(() -> untilDropped(hello, Duration.ZERO));
-            Future<Duration> slow = clients.submit(() -> untilDropped(hello, Duration.ofMillis(100)));
+        try (Socket socket = server.connectInClear()) {
+            socket.getOutputStream().write(hello, 0, hello.length * percentOfHello / 100);
 
-            assertThat(silent.get()).isLessThan(Duration.ofSeconds(10));
-            assertThat(half.get()).isLessThan(Duration.ofSeconds(10));
-            assertThat(stopped.get()).isLessThan(Duration.ofSeconds(10));
-            assertThat(slow.get()).isLessThan(Duration.ofSeconds(20));
+            assertThat(answer(socket)).doesNotContain("HTTP/1.1");
         }
     }
 
-    /** How long the server keeps a connection on which only this is sent, with so much time before each byte but the first. */
-    private Duration untilDropped(byte[] words, Duration pause) throws Exception {
-        long begun = System.nanoTime();
+    @Test
+    @Execution(ExecutionMode.CONCURRENT)
+    void dropsAClientThatSendsItsHelloByteByByte() throws Exception {
+        byte[] hello = hello();
         try (Socket socket = server.connectInClear()) {
-            if (pause.isZero()) {
-                socket.getOutputStream().write(words);
-            } else {
-                for (byte next : words) {
+            assertThatExceptionOfType(SocketException.class).isThrownBy(() -> {
+                for (byte next : hello) {
                     socket.getOutputStream().write(next);
-                    Thread.sleep(pause);
+                    Thread.sleep(200);
                 }
-            }
-            String unused = answer(socket);
-        } catch (IOException dropped) {
-            // The server closes the connection before the end.
+            });
         }
-        return Duration.ofNanos(System.nanoTime() - begun);
     }
 
     @Test

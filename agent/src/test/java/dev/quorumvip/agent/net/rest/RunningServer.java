@@ -6,7 +6,6 @@ import dev.quorumvip.tls.TlsRole;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -17,28 +16,21 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 
 /** A real server on a free loopback port, with a fake agent behind it. */
 public final class RunningServer implements AutoCloseable {
     static {
-        // The JDK's server reads this only once. On a busy machine the first TLS handshake takes more than a second.
-        System.setProperty("sun.net.httpserver.maxReqTime", "4");
+        // The JDK's server reads this only once. It includes the TLS handshake, which is slow in a new process.
+        System.setProperty("sun.net.httpserver.maxReqTime", "10");
     }
 
     static final Duration HEARTBEAT = Duration.ofMillis(200);
 
-    /** Enough for a normal client on a busy machine, and tests can wait for it. */
-    private static final Duration WRITING = Duration.ofSeconds(4);
-
-    private static final Duration ENDING = Duration.ofSeconds(10);
-
-    /** True if one with TLS has answered in this process, false if one without has. */
-    private static final Set<Boolean> WARM = new HashSet<>();
+    /** For all limits that a test is not about. */
+    static final Duration PATIENCE = Duration.ofSeconds(60);
 
     public final FakeControlPlane plane = new FakeControlPlane();
     private final RestServer server;
@@ -46,18 +38,27 @@ public final class RunningServer implements AutoCloseable {
     private final HttpClient client;
 
     public RunningServer() {
-        this(Optional.empty(), Optional.empty());
+        this(PATIENCE);
+    }
+
+    /** @param limit for a handler, and for a client to read a response */
+    RunningServer(Duration limit) {
+        this(Optional.empty(), Optional.empty(), limit);
     }
 
     /** With HTTPS. The requests of this class have the certificate of {@code caller}. */
     public RunningServer(TlsIdentity self, TlsIdentity caller) {
-        this(Optional.of(self), Optional.of(caller.context(caller.trusting(TlsRole.AGENT))));
+        this(self, caller, PATIENCE);
     }
 
-    private RunningServer(Optional<TlsIdentity> tls, Optional<SSLContext> secured) {
+    RunningServer(TlsIdentity self, TlsIdentity caller, Duration limit) {
+        this(Optional.of(self), Optional.of(caller.context(caller.trusting(TlsRole.AGENT))), limit);
+    }
+
+    private RunningServer(Optional<TlsIdentity> tls, Optional<SSLContext> secured, Duration limit) {
         this.secured = secured;
         HttpClient.Builder builder =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(5));
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(PATIENCE);
         secured.ifPresent(builder::sslContext);
         this.client = builder.build();
         PrometheusMeterRegistry registry = AgentMetrics.newRegistry();
@@ -67,31 +68,13 @@ public final class RunningServer implements AutoCloseable {
                 RestServer.routes(plane, registry, HEARTBEAT),
                 tls,
                 Optional.empty(),
-                WRITING,
-                ENDING);
+                limit,
+                limit,
+                Duration.ofSeconds(10));
         try {
             server.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-        if (WARM.add(secured.isPresent())) {
-            warmUp();
-        }
-    }
-
-    /** On a busy machine, the first handshake and the first answer of a process take longer than the server allows. */
-    private void warmUp() {
-        for (int attempt = 1; attempt <= 5; attempt++) {
-            try {
-                if (get("/v1/status").statusCode() != HttpURLConnection.HTTP_UNAVAILABLE) {
-                    return;
-                }
-            } catch (IOException e) {
-                // The server hung up.
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return;
-            }
         }
     }
 
@@ -119,13 +102,13 @@ public final class RunningServer implements AutoCloseable {
     HttpResponse<String> send(String method, String path, String body) throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create((secured.isPresent() ? "https://" : "http://") + hostPort() + path))
-                .timeout(Duration.ofSeconds(10))
+                .timeout(PATIENCE)
                 .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
                 .build();
         return client.send(request, BodyHandlers.ofString());
     }
 
-    /** Opens a connection for a client that misbehaves. Its reads time out after 15 s. */
+    /** Opens a connection for a client that misbehaves. */
     Socket connect() throws IOException {
         SocketFactory sockets =
                 secured.<SocketFactory>map(SSLContext::getSocketFactory).orElse(SocketFactory.getDefault());
@@ -140,7 +123,7 @@ public final class RunningServer implements AutoCloseable {
     private Socket connect(SocketFactory sockets) throws IOException {
         Socket socket = sockets.createSocket(
                 InetAddress.getLoopbackAddress(), server.address().getPort());
-        socket.setSoTimeout(15_000);
+        socket.setSoTimeout((int) PATIENCE.toMillis());
         return socket;
     }
 

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.net.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -12,11 +13,12 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(20)
+@Timeout(120)
 class WriteTimeoutTest {
     private static final Duration LIMIT = Duration.ofMillis(100);
 
@@ -29,16 +31,22 @@ class WriteTimeoutTest {
 
     @Test
     void doesNothingToAWriteInTime() throws Exception {
-        for (int i = 0; i < 1_000; i++) {
-            long begun = System.nanoTime();
-            try {
-                timeout.within(() -> {});
-            } catch (IOException late) {
-                // This thread had no processor for so long.
-                assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(LIMIT);
-            }
+        try (WriteTimeout patient = new WriteTimeout(Duration.ofDays(1))) {
+            patient.within(() -> {});
         }
-        Thread.sleep(LIMIT.multipliedBy(2));
+        assertThat(Thread.interrupted()).isFalse();
+    }
+
+    /** Deadlines pass in order, so the first write's has passed when the second write is interrupted. */
+    @Test
+    void doesNotInterruptAThreadAfterItsWrite() throws Exception {
+        assertThatIllegalStateException()
+                .isThrownBy(() -> timeout.within(() -> {
+                    throw new IllegalStateException("the write ends at once");
+                }));
+
+        CompletableFuture.runAsync(this::failsAWriteThatIgnoresTheInterrupt).get();
+
         assertThat(Thread.interrupted()).isFalse();
     }
 
@@ -65,7 +73,7 @@ class WriteTimeoutTest {
         assertThatExceptionOfType(IOException.class)
                 .isThrownBy(() -> timeout.within(() -> {
                     try {
-                        Thread.sleep(10_000);
+                        Thread.sleep(Long.MAX_VALUE);
                     } catch (InterruptedException e) {
                         // It returns normally.
                     }
