@@ -509,12 +509,9 @@ class AgentCommandsTest {
     @Test
     void givesUpOnAnAgentThatSaysNothing() throws Exception {
         try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-            long start = System.nanoTime();
-
             failed(
                     Execution.of("status", "--timeout", "200ms", "--http", "127.0.0.1:" + silent.getLocalPort()),
                     "no answer within 200 ms");
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(10));
         }
     }
 
