@@ -150,7 +150,7 @@ public final class ConfigReloader {
 
     /** Why this node would lose one of its VIPs with these settings. */
     private Optional<String> heldVipLost(AgentConfig next) {
-        CheckPolicy policy = new CheckPolicy(config.started().nodeName(), next.allowedCommands());
+        CheckPolicy policy = config.checkPolicy().allowing(next.allowedCommands());
         if (next.labels().equals(config.labels()) && policy.equals(config.checkPolicy())) {
             return Optional.empty();
         }

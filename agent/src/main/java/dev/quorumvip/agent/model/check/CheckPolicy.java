@@ -6,14 +6,25 @@ import java.util.Optional;
  * Which health checks a node runs.
  *
  * @param node the node's name
+ * @param witness whether the node never holds a VIP, and so has no application to check
  */
-public record CheckPolicy(String node, AllowedCommands allowed) {
+public record CheckPolicy(String node, AllowedCommands allowed, boolean witness) {
     /** How the reason for a refused check begins. */
     public static final String NOT_ALLOWED = "the command is not allowed on this node";
 
+    /** For a node that may hold VIPs. */
+    public CheckPolicy(String node, AllowedCommands allowed) {
+        this(node, allowed, false);
+    }
+
+    /** The same policy with other allowed commands. */
+    public CheckPolicy allowing(AllowedCommands others) {
+        return new CheckPolicy(node, others, witness);
+    }
+
     /** Whether the check counts on this node. */
     public boolean appliesTo(HealthCheck check) {
-        return check.timing().nodes().isEmpty() || check.timing().nodes().contains(node);
+        return !witness && (check.timing().nodes().isEmpty() || check.timing().nodes().contains(node));
     }
 
     /** Why this node does not run a check, which then fails; empty if it does. */
