@@ -3,15 +3,14 @@ package dev.quorumvip.e2e.documentation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.cli.QuorumVip;
 import dev.quorumvip.agent.model.definition.DefinitionReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,11 +19,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** The pages lead where they say, and name commands, settings and log lines that exist. */
+/** The pages lead where they say, and name commands, classes and log lines that exist. */
 class DocumentationTest {
     private static final Path CHECKOUT = Path.of("..").toAbsolutePath().normalize();
     private static final CommandLine QUORUMVIP = QuorumVip.commandLine();
     private static final Pattern OPTION = Pattern.compile("(?<![\\w-])--?[a-z][a-z-]*");
+    private static final Pattern DECISION =
+            Pattern.compile("# (.+)\n\n## Status\n\n(Accepted|Superseded by \\[[^)]+\\))");
 
     @Test
     void everyLinkLeadsToAPageAndAHeading() throws IOException {
@@ -116,10 +117,22 @@ class DocumentationTest {
     }
 
     @Test
-    void everySettingIsExplained() throws IOException {
-        String page = Files.readString(CHECKOUT.resolve("docs/machines/CONFIGURE.md"));
-        assertThat(Arrays.stream(ConfigKey.values()).map(key -> "`" + key.yaml() + "`"))
-                .allSatisfy(setting -> assertThat(page).contains(setting));
+    void theIndexOfDecisionsHasTheTitleAndStatusOfEach() throws IOException {
+        List<String> rows = new ArrayList<>();
+        for (MarkdownPage page : MarkdownPage.all(CHECKOUT)) {
+            if (CHECKOUT.relativize(page.path()).toString().matches("docs/adr/\\d.*")) {
+                Matcher head = DECISION.matcher(page.text());
+                assertThat(head.lookingAt())
+                        .as("%s begins with title and status", page.path())
+                        .isTrue();
+                rows.add(
+                        "| [%s](%s) | %s |".formatted(head.group(1), page.path().getFileName(), head.group(2)));
+            }
+        }
+        assertThat(Files.readAllLines(CHECKOUT.resolve("docs/adr/README.md")))
+                .filteredOn(line -> line.startsWith("| ["))
+                .isNotEmpty()
+                .containsExactlyElementsOf(rows);
     }
 
     @ParameterizedTest
@@ -140,7 +153,7 @@ class DocumentationTest {
     @Test
     void everyExplainedLogLineIsLogged() throws IOException {
         String page = Files.readString(CHECKOUT.resolve("docs/machines/TROUBLESHOOTING.md"));
-        String sources = sources();
+        String sources = JavaSources.under(CHECKOUT.resolve("agent/src/main/java"));
         List<String> gone = page.substring(page.indexOf("## Log lines"))
                 .lines()
                 .filter(line -> line.startsWith("| `"))
@@ -156,7 +169,13 @@ class DocumentationTest {
 
     /** With its package where that is said, as in {@code lease.VoterTable}. */
     @ParameterizedTest
-    @ValueSource(strings = {"internals/ARCHITECTURE.md", "internals/SIMULATION.md", "model/README.md"})
+    @ValueSource(
+            strings = {
+                "internals/ARCHITECTURE.md",
+                "internals/SIMULATION.md",
+                "model/README.md",
+                "reference/GUARANTEES.md"
+            })
     void everyClassIsWhereThePageSays(String page) throws IOException {
         List<String> classes = new ArrayList<>();
         for (String module : List.of("agent", "agent-api", "crds", "operator", "kube-testing", "e2e")) {
@@ -181,17 +200,6 @@ class DocumentationTest {
         Path target = parts[0].isEmpty() ? from : from.resolveSibling(parts[0]).normalize();
         return Files.exists(target)
                 && (parts.length == 1 || MarkdownPage.read(target).anchors().contains(parts[1]));
-    }
-
-    private static String sources() throws IOException {
-        StringBuilder sources = new StringBuilder();
-        try (Stream<Path> files = Files.walk(CHECKOUT.resolve("agent/src/main/java"))) {
-            for (Path file :
-                    files.filter(each -> each.toString().endsWith(".java")).toList()) {
-                sources.append(Files.readString(file));
-            }
-        }
-        return sources.toString().replaceAll("\"\\s*\\+\\s*\"", "");
     }
 
     /** What in this command line the program does not know; of several subcommands one has to know an option. */

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A page of the documentation, as far as a test can tell whether it is right. */
-record MarkdownPage(Path path, String text) {
+public record MarkdownPage(Path path, String text) {
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("^#{1,6} (.+)$");
     private static final Pattern FENCED = Pattern.compile("(?ms)^```.*?^```$");
@@ -27,7 +27,7 @@ record MarkdownPage(Path path, String text) {
     private static final Pattern COMMAND =
             Pattern.compile("(?:^|[\\s;&(/])quorumvip ([a-z][a-z|-]*(?: [^;&#)]*?)?)(?=$| \\| |[;&#)])");
 
-    static MarkdownPage read(Path file) throws IOException {
+    public static MarkdownPage read(Path file) throws IOException {
         return new MarkdownPage(file.normalize(), Files.readString(file));
     }
 
@@ -99,7 +99,7 @@ record MarkdownPage(Path path, String text) {
     }
 
     /** Every code block that is indented, without its indentation. */
-    List<String> blocks() {
+    public List<String> blocks() {
         return BLOCK.matcher(text)
                 .results()
                 .map(block -> block.group().replaceAll("(?m)^ {4}", ""))

@@ -50,7 +50,8 @@ public final class LiveConfig {
     }
 
     public CheckPolicy checkPolicy() {
-        return new CheckPolicy(started.nodeName(), loaded.allowedCommands(), started.iface().isNone());
+        return new CheckPolicy(
+                started.nodeName(), loaded.allowedCommands(), started.iface().isNone());
     }
 
     /** Takes the reloadable settings of {@code next}, and returns the keys of those that have changed. */

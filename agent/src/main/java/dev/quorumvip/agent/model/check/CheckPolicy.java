@@ -24,7 +24,8 @@ public record CheckPolicy(String node, AllowedCommands allowed, boolean witness)
 
     /** Whether the check counts on this node. */
     public boolean appliesTo(HealthCheck check) {
-        return !witness && (check.timing().nodes().isEmpty() || check.timing().nodes().contains(node));
+        return !witness
+                && (check.timing().nodes().isEmpty() || check.timing().nodes().contains(node));
     }
 
     /** Why this node does not run a check, which then fails; empty if it does. */
