@@ -50,6 +50,7 @@ import org.slf4j.event.Level;
  * @param timing lease duration and renewal interval, from the profile or given one by one
  * @param kernelFence whether deadlines are to be kept by the kernel, to the millisecond
  * @param bgpPeers the sessions that this machine needs for routed VIPs
+ * @param arpRateLimit the most ARP and neighbor discovery frames a second on each interface; 0 for no limit
  * @param rtPriority 1 to 99 for real-time scheduling of the threads that keep leases, {@value #NO_RT_PRIORITY} for none
  * @param logFormat text or JSON lines
  * @param logLevel the level of the agent's own loggers
@@ -79,6 +80,7 @@ public record AgentConfig(
         LeaseTiming timing,
         KernelFenceMode kernelFence,
         BgpPeers bgpPeers,
+        int arpRateLimit,
         int rtPriority,
         LogFormat logFormat,
         Level logLevel) {

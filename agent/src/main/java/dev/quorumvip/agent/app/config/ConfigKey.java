@@ -86,6 +86,10 @@ public enum ConfigKey {
     BGP_PEERS(
             "IP[,...]",
             "Addresses of the BGP routers for VIPs with 'advertise: route'. To hold such a VIP, this node needs a BGP session with one of these routers. 'none' disables this check. Default: any router"),
+    ARP_RATE_LIMIT(
+            "N",
+            "Maximum number of ARP and neighbor discovery frames per second on each interface, failovers included. "
+                    + "Use 12 for a switch that allows 15. The minimum is 8, and 0 means no limit. Default: 0"),
     RT_PRIORITY(
             "N",
             "Real-time priority (SCHED_RR) of the threads that renew leases, from 1 to 99. Real-time priority "

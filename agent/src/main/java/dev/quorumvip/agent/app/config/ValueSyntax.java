@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.app.config;
 
+import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
 import dev.quorumvip.agent.model.cluster.NodeName;
 import dev.quorumvip.agent.model.definition.NodeLabels;
 import dev.quorumvip.agent.model.definition.ScalarText;
@@ -58,6 +59,14 @@ final class ValueSyntax {
         return number(text, 0, 99)
                 .orElseThrow(() -> new IllegalArgumentException("'" + text
                         + "' is not a real-time priority: use 1 (low) to 99 (high), or 0 for normal scheduling"));
+    }
+
+    /** Frames a second; 0 for no limit. */
+    static int frameLimit(String text) {
+        return number(text, 0, Integer.MAX_VALUE)
+                .filter(limit -> limit == FrameBudget.NO_LIMIT || limit >= FrameBudget.LOWEST_LIMIT)
+                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a number of frames per second: use "
+                        + FrameBudget.LOWEST_LIMIT + " or more, or 0 for no limit"));
     }
 
     /** How many members may vote. */

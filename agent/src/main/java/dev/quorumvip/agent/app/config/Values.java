@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.app.config;
 
+import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
 import dev.quorumvip.agent.linux.host.PeerNames;
 import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.cluster.AddressSyntax;
@@ -67,6 +68,7 @@ final class Values {
         BgpPeers bgpPeers = reader.entries(ConfigKey.BGP_PEERS).equals(List.of("none"))
                 ? BgpPeers.NONE
                 : new BgpPeers(true, reader.list(ConfigKey.BGP_PEERS, AddressSyntax::address));
+        int arpRateLimit = reader.one(ConfigKey.ARP_RATE_LIMIT, ValueSyntax::frameLimit, FrameBudget.NO_LIMIT);
         int rtPriority = reader.one(ConfigKey.RT_PRIORITY, ValueSyntax::realTimePriority, AgentConfig.NO_RT_PRIORITY);
         LogFormat logFormat = reader.word(ConfigKey.LOG_FORMAT, LogFormat.TEXT);
         Level logLevel = reader.word(ConfigKey.LOG_LEVEL, Level.INFO);
@@ -103,7 +105,8 @@ final class Values {
                                 timing.orElseThrow(),
                                 kernelFence,
                                 bgpPeers,
-                                rtPriority,
+                                arpRateLimit,
+rtPriority,
                                 logFormat,
                                 logLevel));
         return new ConfigInspection(

@@ -283,8 +283,9 @@ final class ClientConnections {
                             .filter(vip -> vip.ips().contains(address.ip()) && member.mayHold())
                             .map(vip -> vip.linkOf(address.ip()))
                             .ifPresent(link -> neighbors.forEach(each -> parts.announcer()
-                                    .ask(
+                                    .solicit(
                                             link,
+                                            address.ip(),
                                             NeighbourPacket.directed(
                                                     link.mac(), address.ip(), each.mac(), each.ip())))));
         }

@@ -190,7 +190,7 @@ public final class Agent implements AutoCloseable {
             closing(this::disarm);
             // Closed after the loop has ended, because only the loop's thread may use it before.
             Announcer speaker = closing(
-                    new Announcer(frames, clock, new ProcRouterRole(), new SegmentEar(), metrics::announcementSent));
+                    new Announcer(frames, clock, new ProcRouterRole(), new SegmentEar(), metrics::announcementSent, config.arpRateLimit()));
             announcer = speaker;
             AgentLoop owner =
                     closing(new AgentLoop("agent", clock, e -> faults.fault("the agent's loop failed", e), threads));

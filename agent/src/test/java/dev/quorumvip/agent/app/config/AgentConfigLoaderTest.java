@@ -148,6 +148,7 @@ class AgentConfigLoaderTest {
                 .flag(ConfigKey.LEASE_DURATION, "1.5s")
                 .flag(ConfigKey.RENEW_INTERVAL, "250ms")
                 .flag(ConfigKey.RT_PRIORITY, "20")
+                .flag(ConfigKey.ARP_RATE_LIMIT, "12")
                 .flag(ConfigKey.LOG_FORMAT, "json")
                 .flag(ConfigKey.LOG_LEVEL, "debug")
                 .load();
@@ -168,6 +169,7 @@ class AgentConfigLoaderTest {
         assertThat(config.timing()).isEqualTo(new LeaseTiming(Duration.ofMillis(1500), Duration.ofMillis(250)));
         assertThat(config.downgradeWindow()).isEqualTo(Duration.ofDays(1));
         assertThat(config.rtPriority()).isEqualTo(20);
+        assertThat(config.arpRateLimit()).isEqualTo(12);
         assertThat(config.logFormat()).isEqualTo(LogFormat.JSON);
         assertThat(config.logLevel()).isEqualTo(Level.DEBUG);
     }
@@ -387,6 +389,7 @@ class AgentConfigLoaderTest {
                         .env("QUORUMVIP_LOG_FORMAT", "xml")
                         .flag(ConfigKey.FAILOVER_PROFILE, "slow")
                         .flag(ConfigKey.LEASE_DURATION, "500")
+                        .flag(ConfigKey.ARP_RATE_LIMIT, "7")
                         .flag(ConfigKey.RT_PRIORITY, "100")
                         .problems())
                 .containsExactly(
@@ -398,6 +401,7 @@ class AgentConfigLoaderTest {
                                 + " line 1): 'a/b' is not an interface name: use at most 15 bytes, without '/', ':' or spaces",
                         "failover-profile (--failover-profile): 'slow' is not one of fast, balanced, conservative",
                         "lease-duration (--lease-duration): '500' has no unit: write 500ms or 500s",
+                        "arp-rate-limit (--arp-rate-limit): '7' is not a number of frames per second: use 8 or more, or 0 for no limit",
                         "rt-priority (--rt-priority): '100' is not a real-time priority: use 1 (low) to 99 (high), or 0 for normal scheduling",
                         "log-format (QUORUMVIP_LOG_FORMAT): 'xml' is not one of text, json");
     }

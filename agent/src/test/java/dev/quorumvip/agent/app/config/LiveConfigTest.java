@@ -39,6 +39,7 @@ class LiveConfigTest {
             failover-profile: fast  | failover-profile
             lease-duration: 1s      | lease-duration or renew-interval
             rt-priority: 5          | rt-priority
+            arp-rate-limit: 12      | arp-rate-limit
             """)
     void namesASettingThatNeedsARestartUntilItIsChangedBack(String line, String key) throws Exception {
         LiveConfig config = new LiveConfig(load(""));

@@ -1,5 +1,10 @@
 package dev.quorumvip.agent.serving.layer2.announcement;
 
+import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget.Rank;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import java.util.Comparator;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
@@ -28,6 +33,8 @@ import org.slf4j.LoggerFactory;
  * Announces VIPs on the network: a short burst first, and then repeated announcements for as long as the VIP is held.
  * For IPv4 it sends gratuitous ARP requests and replies, because some devices accept only one of them, and for IPv6
  * unsolicited neighbour advertisements. Only a few are sent at a time, because very many would block the sender.
+ *
+ * <p>All other ARP and neighbour discovery frames of the agent pass here too, so that one {@link FrameBudget} counts them.
  */
 public final class Announcer implements Advertiser, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Announcer.class);
@@ -40,11 +47,8 @@ public final class Announcer implements Advertiser, AutoCloseable {
 
     private static final Duration PAUSE = Duration.ofMillis(5);
 
-    /**
-     * How much of its interval a refresh may come early, together with another announcement. A batch wakes
-     * this agent once.
-     */
-    private static final int EARLY_PERCENT = 10;
+    /** How many requests to neighbours may wait for the frame limit. */
+    private static final int MOST_WAITING = 1_024;
 
     private final FramePorts ports;
     private final MonotonicClock clock;
@@ -62,24 +66,38 @@ public final class Announcer implements Advertiser, AutoCloseable {
     private final Map<InetAddress, List<Course>> byAddress = new HashMap<>();
 
     private final AnnouncementPace pace = new AnnouncementPace(TOGETHER, PAUSE);
+    private final int frameLimit;
+    private final Map<Integer, FrameBudget> budgets = new HashMap<>();
+    private final Deque<Solicitation> solicitations = new ArrayDeque<>();
     private long nextLook;
     /** Null while the listener gets all frames. */
     private @Nullable Interest interest;
 
     private record Open(String name, FramePort port) {}
 
+    private record Solicitation(Link link, InetAddress from, NeighbourPacket packet) {}
+
+    /** Without a frame limit. */
+    public Announcer(
+            FramePorts ports, MonotonicClock clock, RouterRole role, FrameListener listener, Consumer<String> announced) {
+        this(ports, clock, role, listener, announced, FrameBudget.NO_LIMIT);
+    }
+
     /**
      * @param role tells whether this machine is a router, which announcements of IPv6 addresses contain
      * @param listener gets the ARP and neighbour discovery messages of other machines
      * @param announced is given the kind of each frame that was sent: {@code request}, {@code reply} or {@code
      *     advertisement}
+     * @param frameLimit the most frames in a second on each interface, or {@link FrameBudget#NO_LIMIT}
      */
     public Announcer(
             FramePorts ports,
             MonotonicClock clock,
             RouterRole role,
             FrameListener listener,
-            Consumer<String> announced) {
+            Consumer<String> announced,
+            int frameLimit) {
+        this.frameLimit = frameLimit;
         this.ports = ports;
         this.clock = clock;
         this.role = role;
@@ -173,16 +191,60 @@ public final class Announcer implements Advertiser, AutoCloseable {
 
     /**
      * Announces {@code ip} once, outside its schedule: the single announcement with which a conflict may be answered
-     * (RFC 5227 §2.4 (c)). The caller decides how often.
+     * (RFC 5227 §2.4 (c)). The caller decides how often. It is left out if the frame limit is reached.
      */
     public void defend(InetAddress ip) {
         for (Course course : byAddress.getOrDefault(ip, List.of())) {
-            send(course.held, List.of(ip));
+            if (take(course.held.linkOf(ip), Rank.REPETITION, frames(ip))) {
+                send(course.held, ip);
+            }
         }
     }
 
-    /** Sends an address probe to a segment. One that cannot be sent counts as lost. */
-    public void ask(Link link, NeighbourPacket question) {
+    /**
+     * Sends an address probe to a segment. One that the kernel refuses counts as lost.
+     *
+     * @return false if it was not sent because of the frame limit
+     */
+    public boolean ask(Link link, NeighbourPacket question) {
+        return transmit(link, Rank.QUESTION, question);
+    }
+
+    /** Sends a presence frame. It goes before all others. */
+    public void showPresence(Link link, NeighbourPacket presence) {
+        transmit(link, Rank.PRESENCE, presence);
+    }
+
+    /** Sends a request from a held address to a neighbour, as soon as the frame limit allows it. */
+    public void solicit(Link link, InetAddress from, NeighbourPacket request) {
+        if (!transmit(link, Rank.REPETITION, request) && solicitations.size() < MOST_WAITING) {
+            solicitations.add(new Solicitation(link, from, request));
+            nextLook = clock.nanos();
+        }
+    }
+
+    private boolean transmit(Link link, Rank rank, NeighbourPacket packet) {
+        boolean allowed = take(link, rank, 1);
+        if (allowed) {
+            transmit(link, packet);
+        }
+        return allowed;
+    }
+
+    private boolean take(Link link, Rank rank, int frames) {
+        long now = clock.nanos();
+        boolean allowed = budget(link).waitNanos(rank, frames, now) == 0;
+        if (allowed) {
+            budget(link).sent(rank, frames, now);
+        }
+        return allowed;
+    }
+
+    private FrameBudget budget(Link link) {
+        return budgets.computeIfAbsent(link.index(), index -> new FrameBudget(frameLimit));
+    }
+
+    private void transmit(Link link, NeighbourPacket question) {
         try {
             port(link).send(question.toBytes());
         } catch (FramePortException e) {
@@ -209,8 +271,7 @@ public final class Announcer implements Advertiser, AutoCloseable {
             return OptionalLong.empty();
         }
         if (now - nextLook >= 0) {
-            long wait = sendDue(now);
-            nextLook = wait > 0 ? now + wait : pace.nextNanos();
+            nextLook = now + sendDue(now);
         }
         return OptionalLong.of(nextLook);
     }
@@ -220,34 +281,77 @@ public final class Announcer implements Advertiser, AutoCloseable {
         long wait = Long.MAX_VALUE;
         List<Course> due = new ArrayList<>();
         for (Course course : courses.values()) {
-            if (now - course.earliest >= 0) {
+            if (now - course.next >= 0) {
                 due.add(course);
             } else {
                 wait = Math.min(wait, course.next - now);
             }
         }
-        due.sort((a, b) ->
-                (a.sent > 0) == (b.sent > 0) ? Long.signum(a.next - b.next) : Integer.compare(a.sent, b.sent));
+        due.sort(Comparator.comparing((Course course) -> course.announced)
+                .thenComparing(course -> course.sent > 0)
+                .thenComparingLong(course -> course.next - now));
         for (Course course : due) {
-            if (pace.take(now)) {
-                send(course);
+            wait = Math.min(wait, advance(course) - now);
+        }
+        solicitations.removeIf(each -> !announces(each.from));
+        while (!solicitations.isEmpty()) {
+            Solicitation first = solicitations.getFirst();
+            if (!transmit(first.link, Rank.REPETITION, first.packet)) {
+                return Math.min(wait, FrameBudget.ASK_AGAIN);
             }
-            wait = Math.min(wait, course.next - now);
+            solicitations.removeFirst();
         }
         return wait;
     }
 
     private void sendOrLeaveToTick(Course course) {
-        if (pace.take(clock.nanos())) {
-            send(course);
+        long again = advance(course);
+        nextLook = courses.size() == 1 || again - nextLook < 0 ? again : nextLook;
+    }
+
+    /** Sends as much of a due announcement as is allowed now. Returns the clock reading at which to go on. */
+    private long advance(Course course) {
+        Rank rank = rank(course);
+        List<InetAddress> ips = course.held.ips();
+        for (boolean begun = false; course.done < ips.size(); course.done++) {
+            InetAddress ip = ips.get(course.done);
+            FrameBudget budget = budget(course.held.linkOf(ip));
+            long now = clock.nanos();
+            long wait = budget.waitNanos(rank, frames(ip), now);
+            if (wait > 0) {
+                return now + wait;
+            } else if (!begun && !pace.take(now)) {
+                return pace.nextNanos();
+            }
+            begun = true;
+            course.failed |= !send(course.held, ip);
+            budget.sent(rank, frames(ip), clock.nanos());
         }
-        nextLook = courses.size() == 1 || course.next - nextLook < 0 ? course.next : nextLook;
+        course.completed(clock.nanos());
+        return course.next;
+    }
+
+    /** Without a frame limit, a user who asks for more frequent refreshes than the default gets them. */
+    private Rank rank(Course course) {
+        if (!course.announced) {
+            return Rank.FIRST;
+        }
+        AnnouncementSchedule schedule = course.schedules.get();
+        boolean asked = frameLimit == FrameBudget.NO_LIMIT
+                && schedule.refreshInterval().compareTo(VipDefinition.DEFAULT_ANNOUNCEMENT.refreshInterval()) < 0;
+        return course.sent < schedule.burstCount() || asked ? Rank.REPETITION : Rank.REFRESH;
+    }
+
+    /** As many as {@link NeighbourPacket#announcements} returns. */
+    private static int frames(InetAddress ip) {
+        return ip instanceof Inet6Address ? 1 : 2;
     }
 
     @Override
     public void observe(NetworkEvent event) {
         if (event instanceof NetworkEvent.LinkRemoved removed) {
             forget(removed.index());
+            budgets.remove(removed.index());
         }
     }
 
@@ -274,31 +378,11 @@ public final class Announcer implements Advertiser, AutoCloseable {
         open.clear();
     }
 
-    private void send(Course course) {
-        course.sent(clock.nanos());
-        if (send(course.held, course.held.ips())) {
-            course.left();
-        }
-    }
-
-    /** @return false if not all of it could be sent */
-    private boolean send(HeldVip held, List<InetAddress> ips) {
-        boolean all = true;
-        for (Link link : held.links()) {
-            all &= send(held, link, ips);
-        }
-        return all;
-    }
-
-    /** Sends the announcements of those addresses that are on this interface. */
-    private boolean send(HeldVip held, Link link, List<InetAddress> ips) {
+    /** @return false if not all of the address's announcement could be sent */
+    private boolean send(HeldVip held, InetAddress ip) {
+        Link link = held.linkOf(ip);
         try {
-            FramePort port = port(link);
-            for (InetAddress ip : ips) {
-                if (held.linkOf(ip).index() == link.index()) {
-                    send(port, link, ip);
-                }
-            }
+            send(port(link), link, ip);
             failing.remove(link.index());
             return true;
         } catch (FramePortException e) {
@@ -368,8 +452,13 @@ public final class Announcer implements Advertiser, AutoCloseable {
         /** Stored, because every tick reads it for all VIPs. */
         private long next;
 
-        /** From when on it is sent together with another one that is due. */
-        private long earliest;
+        /** Whether each address has had its turn once. */
+        private boolean announced;
+
+        /** How many addresses of the due announcement have had their turn, and whether one could not be sent. */
+        private int done;
+
+        private boolean failed;
 
         Course(HeldVip held, Supplier<AnnouncementSchedule> schedules, long now, Runnable firstSent) {
             this.held = held;
@@ -379,27 +468,29 @@ public final class Announcer implements Advertiser, AutoCloseable {
             schedule();
         }
 
-        void sent(long now) {
+        void completed(long now) {
+            boolean left = !failed;
+            announced = true;
+            done = 0;
+            failed = false;
             sent++;
             lastNanos = now;
             schedule();
+            if (left) {
+                Runnable tell = firstSent;
+                firstSent = () -> {};
+                tell.run();
+            }
         }
 
         void beginAgain() {
             sent = 0;
+            done = announced ? 0 : done;
             schedule();
         }
 
         void schedule() {
-            AnnouncementSchedule schedule = schedules.get();
-            next = schedule.nextSendNanos(lastNanos, sent);
-            earliest = sent < schedule.burstCount() ? next : next - (next - lastNanos) / 100 * EARLY_PERCENT;
-        }
-
-        void left() {
-            Runnable tell = firstSent;
-            firstSent = () -> {};
-            tell.run();
+            next = schedules.get().nextSendNanos(lastNanos, sent);
         }
     }
 }

@@ -177,9 +177,9 @@ final class AddedAddresses {
                 .forEach(due -> begin(due, now));
         for (Addition addition : additions.values()) {
             Probing probing = addition.probing;
-            if (probing != null && !probing.probe.tick(now).isEmpty()) {
+            if (probing != null) {
                 Link link = probing.link.now();
-                surroundings.ask(link, NeighbourPacket.probe(link.mac(), addition.ip));
+                probing.probe.tick(now, ip -> surroundings.ask(link, NeighbourPacket.probe(link.mac(), ip)));
             }
         }
     }

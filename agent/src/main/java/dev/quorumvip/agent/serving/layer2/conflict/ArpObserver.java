@@ -18,7 +18,7 @@ import java.util.Set;
  * Asks which machines have the addresses that other nodes hold, in turn, and keeps the answers.
  *
  * <ul>
- *   <li>After a while, it asks for the next address, or the next few.
+ *   <li>After a while, it asks for the next address.
  *   <li>Claims of an address within the window are collected.
  *   <li>At the end of the window they are a sighting.
  * </ul>
@@ -32,11 +32,8 @@ public final class ArpObserver {
     /** How long answers to a request are collected. A machine that has the address answers within a millisecond. */
     private static final Duration WINDOW = Duration.ofMillis(300);
 
-    /** The least average time between two requests. So each of a thousand addresses is asked for every 50 s. */
-    private static final Duration SPACING = Duration.ofMillis(50);
-
-    /** The requests of so long are sent together, since the kernel's filter changes for each batch. */
-    private static final Duration BATCH = Duration.ofSeconds(2);
+    /** The least time between two requests. Each causes a frame on this node's switch port, and one on the holder's. */
+    private static final Duration SPACING = Duration.ofMillis(1_250);
 
     /** The most machines that are recorded for one address. */
     private static final int MOST_MACS = 8;
@@ -75,8 +72,8 @@ public final class ArpObserver {
         return OptionalLong.of(windowEnds.isPresent() ? Math.min(windowEnds.getAsLong(), nextNanos) : nextNanos);
     }
 
-    /** Ends the windows that are over. Returns the addresses to ask for now. */
-    public List<InetAddress> tick(long now) {
+    /** Ends the windows that are over. Returns the address to ask for now. */
+    public Optional<InetAddress> tick(long now) {
         windows.values().removeIf(window -> {
             boolean over = now - window.endsNanos >= 0;
             if (over) {
@@ -85,20 +82,22 @@ public final class ArpObserver {
             return over;
         });
         if (watched.isEmpty() || now - nextNanos < 0) {
-            return List.of();
+            return Optional.empty();
         }
         long spacing = Math.max(INTERVAL.toNanos() / watched.size(), SPACING.toNanos());
-        List<ObservedAddress> batch = watched.values().stream()
-                .limit(Math.max(1, BATCH.toNanos() / spacing))
-                .toList();
-        for (ObservedAddress next : batch) {
-            watched.putLast(next.address(), next);
-            windows.put(next.address(), new Window(next, now, now + WINDOW.toNanos()));
-        }
+        ObservedAddress next = watched.firstEntry().getValue();
+        watched.putLast(next.address(), next);
+        windows.put(next.address(), new Window(next, now, now + WINDOW.toNanos()));
         // Counted from now and not from when it was due, so that a pause of this process does not cause many requests
         // at once.
-        nextNanos = now + batch.size() * spacing;
-        return batch.stream().map(ObservedAddress::address).toList();
+        nextNanos = now + spacing;
+        return Optional.of(next.address());
+    }
+
+    /** The request could not be sent, so the silence means nothing. The address is next again. */
+    void notAsked(InetAddress address) {
+        windows.remove(address);
+        Optional.ofNullable(watched.get(address)).ifPresent(target -> watched.putFirst(address, target));
     }
 
     /** The addresses whose claims are being collected. */

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.serving.layer2.conflict;
 
+import java.util.function.Predicate;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
@@ -45,6 +46,10 @@ public final class ClaimProbe {
     private final boolean membersToo;
     private long nextNanos;
     private int asked;
+
+    /** How many addresses of the current round were probed. */
+    private int done;
+
     private @Nullable Result result;
 
     /** How it ended. */
@@ -84,18 +89,27 @@ public final class ClaimProbe {
         return Optional.ofNullable(result);
     }
 
-    /** Returns the addresses to probe now, each with {@code NeighbourPacket.probe}: all of them in order, or none. */
-    public List<InetAddress> tick(long now) {
+    /**
+     * Sends the probes that are due.
+     *
+     * @param send probes an address. If it returns false, the address and those after it are probed later
+     */
+    public void tick(long now, Predicate<InetAddress> send) {
         if (result != null || now - nextNanos < 0) {
-            return List.of();
+            return;
         }
-        if (asked >= PROBES && (onTime(now) || asked >= 2 * PROBES)) {
+        if (done == 0 && asked >= PROBES && (onTime(now) || asked >= 2 * PROBES)) {
             result = new Result.Clear();
-            return List.of();
+            return;
         }
-        asked++;
+        while (done < addresses.size() && send.test(addresses.get(done))) {
+            done++;
+        }
+        if (done == addresses.size()) {
+            done = 0;
+            asked++;
+        }
         nextNanos = now + INTERVAL.toNanos() + chance();
-        return addresses;
     }
 
     /** Another machine has sent an ARP or neighbour discovery message. */

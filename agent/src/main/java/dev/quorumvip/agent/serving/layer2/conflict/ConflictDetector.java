@@ -78,8 +78,8 @@ final class ConflictDetector {
         /** The VIPs' addresses that are already on this machine, and not because of an assignment. */
         List<StrayAddress> strays(Collection<AssignedVip> vips);
 
-        /** Sends a probe. */
-        void ask(Link link, NeighbourPacket question);
+        /** Sends a probe. Returns false if the frame limit does not allow it now. */
+        boolean ask(Link link, NeighbourPacket question);
 
         /** Sends a burst of announcements now. */
         void announceAnew(InetAddress ip);
@@ -340,11 +340,10 @@ final class ConflictDetector {
     private void tick() {
         long now = loop.now();
         for (Attempt attempt : attempts.values()) {
-            List<InetAddress> due = attempt.probe.tick(now);
-            for (int i = 0; i < due.size(); i++) {
-                Link link = attempt.links.get(i).now();
-                surroundings.ask(link, NeighbourPacket.probe(link.mac(), due.get(i)));
-            }
+            attempt.probe.tick(now, ip -> {
+                Link link = attempt.linkOf(ip).now();
+                return surroundings.ask(link, NeighbourPacket.probe(link.mac(), ip));
+            });
         }
         added.tick(now);
         conclude();

@@ -114,7 +114,12 @@ final class ObserverMonitor {
                 .forEach(due::add));
         next();
         segment.listen();
-        due.forEach(target -> segment.askWho(target.link.now(), target.watched.address()));
+        for (Target target : due) {
+            InetAddress ip = target.watched.address();
+            if (!segment.askWho(target.link.now(), ip)) {
+                observers.values().forEach(observer -> observer.notAsked(ip));
+            }
+        }
     }
 
     private void next() {

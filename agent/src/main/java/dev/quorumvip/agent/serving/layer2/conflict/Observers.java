@@ -10,8 +10,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /**
- * Chooses the nodes that watch a VIP from outside. Each VIP has only a few, so that the number of requests does not
- * grow with the cluster.
+ * Chooses the nodes that watch a VIP from outside. All VIPs of a holder have the same two, so that the rate of its
+ * replies grows neither with the cluster nor with its VIPs.
  *
  * <p>All nodes that have applied the same log choose the same ones without asking each other, and little changes when a
  * node joins or leaves (rendezvous hashing).
@@ -28,13 +28,13 @@ public final class Observers {
                 .flatMap(voters -> voters.members().keySet().stream())
                 .filter(node -> state.member(node).filter(Member::open).isPresent())
                 .filter(node -> vip.holder().filter(node::equals).isEmpty())
-                .sorted(Comparator.comparingLong(node -> rank(vip.name(), node)))
+                .sorted(Comparator.comparingLong(node -> rank(vip.holder().map(NodeId::value).orElse(0L), node)))
                 .limit(FOR_EACH_VIP)
                 .collect(Collectors.toSet());
     }
 
     /** The first number of a random generator is used as a hash of its seed. */
-    private static long rank(String vip, NodeId node) {
-        return new SplittableRandom(node.value() ^ ((long) vip.hashCode() << Integer.SIZE)).nextLong();
+    private static long rank(long holder, NodeId node) {
+        return new SplittableRandom(node.value() ^ Long.rotateLeft(holder, Integer.SIZE)).nextLong();
     }
 }

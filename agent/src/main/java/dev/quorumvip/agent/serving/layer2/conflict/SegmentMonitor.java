@@ -347,9 +347,15 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
     }
 
     @Override
-    public void ask(Link link, NeighbourPacket question) {
+    public boolean ask(Link link, NeighbourPacket question) {
         listen(); // the answer may be here before anything else happens
-        announcer.ask(link, question);
+        return announcer.ask(link, question);
+    }
+
+    @Override
+    public void showPresence(Link link, NeighbourPacket presence) {
+        listen();
+        announcer.showPresence(link, presence);
     }
 
     @Override
@@ -359,9 +365,9 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
 
     /** Call {@link #listen} before. */
     @Override
-    public void askWho(Link link, InetAddress ip) {
+    public boolean askWho(Link link, InetAddress ip) {
         Optional<Inet6Address> from = ip instanceof Inet6Address ? linkLocalOf(link) : Optional.empty();
-        announcer.ask(link, NeighbourPacket.question(link.mac(), from, ip));
+        return announcer.ask(link, NeighbourPacket.question(link.mac(), from, ip));
     }
 
     /** The MAC addresses of the VIP's holder, as they are in the log now. */

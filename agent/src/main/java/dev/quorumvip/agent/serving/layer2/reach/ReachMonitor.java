@@ -54,11 +54,11 @@ public final class ReachMonitor {
 
     /** The rest of the agent, as this class needs it. */
     public interface Surroundings {
-        /** Sends a frame. Its answer is heard if it is about one of {@link ReachMonitor#addresses}. */
-        void ask(Link link, NeighbourPacket question);
+        /** Sends a presence frame. Its answer is heard if it is about one of {@link ReachMonitor#addresses}. */
+        void showPresence(Link link, NeighbourPacket presence);
 
-        /** Asks which machine has an address. */
-        void askWho(Link link, InetAddress ip);
+        /** Asks which machine has an address. Returns false if the frame limit does not allow it now. */
+        boolean askWho(Link link, InetAddress ip);
 
         void tellSegments(List<SegmentReach> segments);
     }
@@ -163,7 +163,7 @@ public final class ReachMonitor {
                 .flatMap(each -> Stream.concat(Stream.of(Presence.ADDRESS), each.asked.stream()))
                 .collect(Collectors.toUnmodifiableSet());
         calls.forEach((each, presences) -> {
-            presences.forEach(presence -> surroundings.ask(each.link, presence.toPacket()));
+            presences.forEach(presence -> surroundings.showPresence(each.link, presence.toPacket()));
             if (each.call.needsNeighbours(now)) {
                 each.asked.forEach(ip -> surroundings.askWho(each.link, ip));
             }

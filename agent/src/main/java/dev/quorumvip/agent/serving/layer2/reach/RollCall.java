@@ -11,8 +11,8 @@ import java.util.Map;
 
 /**
  * Finds out whether frames pass an interface in both directions. In each round, every agent broadcasts its presence, and names
- * the two agents that follow it in the order of MAC addresses, among those that it hears. So the number of frames grows
- * only with the number of agents.
+ * the agent that follows it in the order of MAC addresses, among those that it hears. A second frame names the next one too,
+ * unless another agent has just done so. So the number of frames grows only with the number of agents.
  *
  * <ul>
  *   <li>After another agent has named this one, or a neighbour has answered, it is {@code CONNECTED}.
@@ -43,10 +43,14 @@ final class RollCall {
     /** Two, because one may have just died or be unable to hear. */
     private static final int NAMED = 2;
 
+    /** A round, and some time for a late one. */
+    private static final Duration JUST_NAMED = ROUND.plusMillis(100);
+
     /** Forged frames must not fill the memory. */
     private static final int MOST_HEARD = 1024;
 
     private final Map<MacAddress, Long> heardAt = new HashMap<>();
+    private final Map<MacAddress, Long> namedAt = new HashMap<>();
     private long answeredAt;
     private long roundAt;
     private boolean everNamed;
@@ -60,6 +64,9 @@ final class RollCall {
     void heard(Presence presence, MacAddress own, long now) {
         if (heardAt.size() < MOST_HEARD || heardAt.containsKey(presence.mac())) {
             heardAt.put(presence.mac(), now);
+        }
+        if (heardAt.containsKey(presence.heard())) {
+            namedAt.put(presence.heard(), now);
         }
         if (presence.heard().equals(own)) {
             everNamed = true;
@@ -81,13 +88,17 @@ final class RollCall {
         }
         roundAt = now;
         heardAt.values().removeIf(at -> now - at > HEARD_FOR.toNanos());
+        namedAt.values().removeIf(at -> now - at > JUST_NAMED.toNanos());
         List<Presence> calls = heardAt.keySet().stream()
                 .sorted(Comparator.comparing((MacAddress mac) -> mac.bits() < own.bits())
                         .thenComparingLong(MacAddress::bits))
                 .limit(NAMED)
                 .map(mac -> new Presence(own, mac))
                 .toList();
-        return calls.isEmpty() ? List.of(new Presence(own, MacAddress.ZERO)) : calls;
+        if (calls.isEmpty()) {
+            return List.of(new Presence(own, MacAddress.ZERO));
+        }
+        return namedAt.containsKey(calls.getLast().heard()) ? List.of(calls.getFirst()) : calls;
     }
 
     /**

@@ -2,6 +2,9 @@ package dev.quorumvip.agent.serving.layer2.announcement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.model.cluster.MacAddress;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import dev.quorumvip.agent.model.SettableClock;
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
 import dev.quorumvip.agent.model.definition.VipDefinition;
@@ -105,18 +108,67 @@ class AnnouncerTest {
     }
 
     @Test
-    void sendsRefreshesTogetherThatAreDueWithinATenthOfTheirInterval() {
+    void refreshesOneAddressInASecondUnlessAskedForMore() {
         schedule = new AnnouncementSchedule(1, BURST, REFRESH);
-        start(web);
-        clock.advance(Duration.ofSeconds(1));
-        start(held("near", 2, "192.0.2.11/24"));
-        clock.advance(Duration.ofMillis(1));
-        start(six);
-        counted.clear();
-        assertThat(nextIn()).isEqualTo(Duration.ofMillis(8_999));
-        assertThat(counted).containsExactly("request", "reply", "request", "reply");
-        assertThat(nextIn()).isEqualTo(Duration.ofMillis(1_001));
-        assertThat(counted).hasSize(5).endsWith("advertisement");
+        IntStream.rangeClosed(1, 30).forEach(i -> start(held("v" + i, i, "192.0.2." + i + "/24")));
+        ports.takeSent();
+
+        List<List<Sent>> tenths = run(announcer, 450, () -> {});
+        assertThat(mostInASecond(tenths)).isEqualTo(2);
+        assertThat(tenths.stream().flatMap(List::stream).map(Sent::address).distinct()).hasSize(30);
+
+        schedule = new AnnouncementSchedule(1, BURST, Duration.ofSeconds(1));
+        announcer.reschedule();
+        assertThat(mostInASecond(run(announcer, 30, () -> {}))).isEqualTo(60);
+    }
+
+    @Test
+    void underALimitFirstAnnouncementsGoBeforeAllElseButPresenceAndNothingIsLost() {
+        Announcer limited = new Announcer(ports, clock, RouterRole.HOST, new FrameListener() {}, kind -> {}, 12);
+        NeighbourPacket presence = new NeighbourMessage.Presence(web.link().mac(), MacAddress.ZERO).toPacket();
+        NeighbourPacket request = NeighbourPacket.directed(
+                web.link().mac(), webIp, MacAddress.ZERO, InetAddress.ofLiteral("192.0.2.200"));
+        limited.showPresence(web.link(), presence);
+        List<HeldVip> vips = new ArrayList<>(List.of(web, six));
+        IntStream.range(20, 38).forEach(i -> vips.add(held("v" + i, i, "192.0.2." + i + "/24")));
+        vips.forEach(vip -> limited.advertise(vip, () -> schedule, () -> {}));
+        limited.solicit(web.link(), webIp, request);
+        assertThat(limited.ask(web.link(), NeighbourPacket.probe(web.link().mac(), webIp))).isFalse();
+
+        AtomicInteger tenth = new AtomicInteger();
+        List<List<Sent>> tenths = run(limited, 600, () -> {
+            if (tenth.incrementAndGet() % 4 == 0) {
+                limited.showPresence(web.link(), presence);
+            }
+        });
+
+        assertThat(mostInASecond(tenths)).as("two are left for the kernel's replies").isBetween(8, 10);
+        List<Sent> all = tenths.stream().flatMap(List::stream).toList();
+        assertThat(all).filteredOn(sent -> sent.packet().equals(presence)).hasSize(151);
+        assertThat(all).filteredOn(sent -> sent.packet().equals(request)).hasSize(1);
+        List<Sent> others = all.stream().filter(sent -> !sent.packet().equals(presence)).toList();
+        assertThat(others.subList(0, 39)).doesNotHaveDuplicates().noneMatch(sent -> sent.packet().equals(request));
+        assertThat(others).hasSizeGreaterThan(5 * 39);
+    }
+
+    /** What is sent in each tenth of a second. */
+    private List<List<Sent>> run(Announcer sender, int tenths, Runnable each) {
+        List<List<Sent>> sent = new ArrayList<>();
+        for (int i = 0; i < tenths; i++) {
+            sent.add(ports.takeSent());
+            clock.advance(BURST);
+            each.run();
+            sender.tick();
+        }
+        sent.add(ports.takeSent());
+        return sent;
+    }
+
+    private static int mostInASecond(List<List<Sent>> tenths) {
+        return IntStream.rangeClosed(0, tenths.size() - 10)
+                .map(from -> tenths.subList(from, from + 10).stream().mapToInt(List::size).sum())
+                .max()
+                .orElseThrow();
     }
 
     @Test

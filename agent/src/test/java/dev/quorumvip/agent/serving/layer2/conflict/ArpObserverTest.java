@@ -38,7 +38,7 @@ class ArpObserverTest {
 
     @Test
     void asksOnceEachIntervalAndTellsWhoAnswered() {
-        assertThat(witness.tick(now)).containsExactly(VIP);
+        assertThat(witness.tick(now)).contains(VIP);
         witness.heard(Segment.answer(VIP, MEMBER));
         assertThat(witness.tick(now + WINDOW - 1)).isEmpty();
         assertThat(sightings()).isEmpty();
@@ -48,7 +48,7 @@ class ArpObserverTest {
         assertThat(sightings()).containsExactly(seen);
         assertThat(witness.nextTickNanos()).hasValue(T0 + INTERVAL);
         assertThat(witness.tick(T0 + INTERVAL - 1)).isEmpty();
-        assertThat(witness.tick(T0 + INTERVAL)).containsExactly(VIP);
+        assertThat(witness.tick(T0 + INTERVAL)).contains(VIP);
     }
 
     @Test
@@ -130,7 +130,7 @@ class ArpObserverTest {
 
     @Test
     void makesNothingOfAWindowInWhichTheVipMoved() {
-        assertThat(witness.tick(now)).containsExactly(VIP);
+        assertThat(witness.tick(now)).contains(VIP);
         witness.heard(Segment.answer(VIP, MEMBER));
         witness.watch(List.of(web(NEXT_HOLDER)));
         assertThat(witness.tick(now + WINDOW)).isEmpty();
@@ -145,7 +145,7 @@ class ArpObserverTest {
     @Test
     void makesNothingOfAWindowThatTheProcessWasHeldUpFor() {
         round(Segment.answer(VIP, MEMBER));
-        assertThat(witness.tick(now)).containsExactly(VIP);
+        assertThat(witness.tick(now)).contains(VIP);
         long late = now + 2 * WINDOW + 1;
         assertThat(witness.tick(late)).isEmpty();
         assertThat(only().askedNanos()).as("as old as it is").isEqualTo(T0);
@@ -154,58 +154,42 @@ class ArpObserverTest {
     @Test
     void owesOneQuestionAfterAPauseAndNotAFlood() {
         long later = T0 + 100 * INTERVAL;
-        assertThat(witness.tick(later)).containsExactly(VIP);
+        assertThat(witness.tick(later)).contains(VIP);
         assertThat(witness.tick(later + 1)).isEmpty();
         assertThat(witness.nextTickNanos()).hasValue(later + WINDOW);
     }
 
     @Test
-    void asksAThousandAddressesInTurnTwentyInASecond() {
-        List<ObservedAddress> many = IntStream.range(0, 1_000)
-                .mapToObj(i -> new ObservedAddress("vip-" + i, address(i), Set.of(MEMBER)))
-                .toList();
-        witness.watch(many);
-        Map<InetAddress, Integer> asked = new HashMap<>();
-        List<Integer> perTwoSeconds = new ArrayList<>();
-        for (int second = 2; second <= 100; second += 2) {
-            int before = asked.values().stream().mapToInt(Integer::intValue).sum();
-            while (now < T0 + second * 1_000L * MILLI) {
-                witness.tick(now).forEach(address -> {
-                    asked.merge(address, 1, Integer::sum);
-                    witness.heard(Segment.answer(address, MEMBER));
-                });
-                now = witness.nextTickNanos().orElseThrow();
-            }
-            perTwoSeconds.add(
-                    asked.values().stream().mapToInt(Integer::intValue).sum() - before);
-        }
-        assertThat(perTwoSeconds).containsOnly(40);
-        assertThat(asked).hasSize(1_000);
-        assertThat(asked.values()).as("two rounds of 50 s").containsOnly(2);
-        assertThat(sightings()).hasSize(1_000).extracting(Sighting::verdict).containsOnly(Verdict.HOLDER);
-    }
-
-    @Test
-    void asksForManyAddressesInOneBatchEveryTwoSeconds() {
+    void asksForManyAddressesInTurnLessThanOnceASecond() {
         witness.watch(IntStream.range(0, 50)
                 .mapToObj(i -> new ObservedAddress("vip-" + i, address(i), Set.of(MEMBER)))
                 .toList());
-        assertThat(witness.tick(T0)).hasSize(20).startsWith(address(0));
-        assertThat(witness.nextTickNanos()).hasValue(T0 + WINDOW);
-        assertThat(witness.tick(T0 + WINDOW)).isEmpty();
-        assertThat(witness.nextTickNanos()).hasValue(T0 + 2_000 * MILLI);
-        assertThat(witness.tick(T0 + 2_000 * MILLI)).hasSize(20).startsWith(address(20));
+        for (int i = 0; i < 100; i++) {
+            assertThat(witness.tick(now)).contains(address(i % 50));
+            assertThat(witness.tick(now + 1_249 * MILLI)).isEmpty();
+            now += 1_250 * MILLI;
+        }
+    }
+
+    @Test
+    void makesNothingOfARequestThatWasNotSent() {
+        witness.watch(List.of(web(MEMBER), new ObservedAddress("web", VIP6, Set.of(MEMBER))));
+        assertThat(witness.tick(T0)).contains(VIP);
+        witness.notAsked(VIP);
+        witness.tick(T0 + WINDOW);
+        assertThat(sightings()).isEmpty();
+        assertThat(witness.tick(T0 + INTERVAL)).contains(VIP);
     }
 
     @Test
     void spreadsAFewAddressesOverTheInterval() {
         witness.watch(List.of(web(MEMBER), new ObservedAddress("web", VIP6, Set.of(MEMBER))));
-        assertThat(witness.tick(T0)).containsExactly(VIP);
+        assertThat(witness.tick(T0)).contains(VIP);
         witness.tick(T0 + WINDOW);
         assertThat(witness.nextTickNanos()).hasValue(T0 + INTERVAL / 2);
-        assertThat(witness.tick(T0 + INTERVAL / 2)).containsExactly(VIP6);
+        assertThat(witness.tick(T0 + INTERVAL / 2)).contains(VIP6);
         witness.tick(T0 + INTERVAL / 2 + WINDOW);
-        assertThat(witness.tick(T0 + INTERVAL)).containsExactly(VIP);
+        assertThat(witness.tick(T0 + INTERVAL)).contains(VIP);
         assertThat(sightings()).as("one for each address").hasSize(2);
     }
 
@@ -224,7 +208,7 @@ class ArpObserverTest {
     @Test
     void forgetsWhatIsNotWatchedAnyMore() {
         round(Segment.answer(VIP, MEMBER));
-        assertThat(witness.tick(now)).containsExactly(VIP);
+        assertThat(witness.tick(now)).contains(VIP);
         witness.watch(List.of());
         assertThat(sightings()).isEmpty();
         assertThat(witness.tick(now + WINDOW)).isEmpty();
@@ -244,7 +228,7 @@ class ArpObserverTest {
 
     /** One question with its answers, to the end of its window; then the next is due. */
     private Sighting round(NeighbourClaim... answers) {
-        assertThat(witness.tick(now)).hasSize(1);
+        assertThat(witness.tick(now)).isPresent();
         for (NeighbourClaim answer : answers) {
             witness.heard(answer);
         }

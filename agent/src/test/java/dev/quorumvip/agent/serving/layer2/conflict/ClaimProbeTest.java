@@ -10,6 +10,7 @@ import static dev.quorumvip.agent.serving.layer2.conflict.Segment.VIP;
 import static dev.quorumvip.agent.serving.layer2.conflict.Segment.VIP6;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.SplittableRandom;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.conflict.ClaimProbe.Result;
@@ -38,13 +39,13 @@ class ClaimProbeTest {
     void asksForEachAddressThreeTimesAndThenItIsClear() {
         for (long at : new long[] {START, START + 100 * MILLI, START + 200 * MILLI}) {
             assertThat(probe.nextTickNanos()).hasValue(at);
-            assertThat(probe.tick(at - 1)).as("not before it is due").isEmpty();
-            assertThat(probe.tick(at)).containsExactly(VIP, VIP6);
-            assertThat(probe.tick(at)).isEmpty();
+            assertThat(tick(probe, at - 1)).as("not before it is due").isEmpty();
+            assertThat(tick(probe, at)).containsExactly(VIP, VIP6);
+            assertThat(tick(probe, at)).isEmpty();
         }
-        assertThat(probe.tick(START + 299 * MILLI)).isEmpty();
+        assertThat(tick(probe, START + 299 * MILLI)).isEmpty();
         assertThat(probe.result()).as("the last answer may still come").isEmpty();
-        assertThat(probe.tick(START + 300 * MILLI)).isEmpty();
+        assertThat(tick(probe, START + 300 * MILLI)).isEmpty();
         assertThat(probe.result()).contains(new Result.Clear());
         assertThat(probe.nextTickNanos()).isEmpty();
     }
@@ -63,26 +64,26 @@ class ClaimProbeTest {
     @ParameterizedTest
     @MethodSource("conflicting")
     void endsWithTheStrangersMacAsSoonAsOneIsHeard(NeighbourMessage message) {
-        probe.tick(START);
+        tick(probe, START);
         probe.heard(message, KNOWN);
         assertThat(probe.result()).contains(new Result.Conflict(message.address(), STRANGER));
         assertThat(probe.nextTickNanos()).isEmpty();
-        assertThat(probe.tick(START + 100 * MILLI)).as("asks no more").isEmpty();
+        assertThat(tick(probe, START + 100 * MILLI)).as("asks no more").isEmpty();
         probe.heard(Segment.answer(VIP, OTHER_STRANGER), KNOWN);
-        assertThat(probe.tick(START + 1_000 * MILLI)).isEmpty();
+        assertThat(tick(probe, START + 1_000 * MILLI)).isEmpty();
         assertThat(probe.result()).contains(new Result.Conflict(message.address(), STRANGER));
     }
 
     @Test
     void hearsAStrangerBeforeTheFirstQuestionToo() {
         probe.heard(Segment.announcement(VIP, STRANGER), KNOWN);
-        assertThat(probe.tick(START)).isEmpty();
+        assertThat(tick(probe, START)).isEmpty();
         assertThat(probe.result()).contains(new Result.Conflict(VIP, STRANGER));
     }
 
     @Test
     void aMemberThatHasItIsAConflictAsWell() {
-        probe.tick(START);
+        tick(probe, START);
         probe.heard(Segment.answer(VIP, MEMBER), KNOWN);
         assertThat(probe.result()).contains(new Result.Conflict(VIP, MEMBER));
     }
@@ -91,7 +92,7 @@ class ClaimProbeTest {
     void membersThatHaveItAreNoneWhereAllMayHaveItForThemselves() {
         ClaimProbe tolerant = new ClaimProbe(List.of(VIP), false, PUNCTUAL, START);
         for (long at = START; at <= START + 300 * MILLI; at += 100 * MILLI) {
-            tolerant.tick(at);
+            tick(tolerant, at);
             tolerant.heard(Segment.answer(VIP, MEMBER), KNOWN);
         }
         assertThat(tolerant.result()).contains(new Result.Clear());
@@ -111,7 +112,7 @@ class ClaimProbeTest {
     @MethodSource("harmless")
     void takesNobodyElseForAStranger(NeighbourMessage message) {
         for (long at = START; at <= START + 300 * MILLI; at += 100 * MILLI) {
-            probe.tick(at);
+            tick(probe, at);
             probe.heard(message, KNOWN);
         }
         assertThat(probe.result()).contains(new Result.Clear());
@@ -120,13 +121,13 @@ class ClaimProbeTest {
     /** The answers may be there, and not looked at yet. */
     @Test
     void asksOnceMoreWhenTheProcessWasHeldUp() {
-        probe.tick(START);
-        probe.tick(START + 100 * MILLI);
-        probe.tick(START + 200 * MILLI);
+        tick(probe, START);
+        tick(probe, START + 100 * MILLI);
+        tick(probe, START + 200 * MILLI);
         long late = START + 401 * MILLI;
-        assertThat(probe.tick(late)).containsExactly(VIP, VIP6);
+        assertThat(tick(probe, late)).containsExactly(VIP, VIP6);
         assertThat(probe.result()).isEmpty();
-        assertThat(probe.tick(late + 100 * MILLI)).isEmpty();
+        assertThat(tick(probe, late + 100 * MILLI)).isEmpty();
         assertThat(probe.result()).contains(new Result.Clear());
     }
 
@@ -134,7 +135,7 @@ class ClaimProbeTest {
     void comesToAnEndHoweverLateItAlwaysIs() {
         int asked = 0;
         for (long at = START; probe.result().isEmpty(); at += 1_000 * MILLI) {
-            asked += probe.tick(at).isEmpty() ? 0 : 1;
+            asked += tick(probe, at).isEmpty() ? 0 : 1;
             assertThat(asked).isLessThanOrEqualTo(6);
         }
         assertThat(probe.result()).contains(new Result.Clear());
@@ -151,7 +152,7 @@ class ClaimProbeTest {
         while (jittery.result().isEmpty()) {
             long at = jittery.nextTickNanos().orElseThrow();
             waits.add(at - last);
-            jittery.tick(at);
+            tick(jittery, at);
             last = at;
         }
         waits.removeFirst();
@@ -164,11 +165,28 @@ class ClaimProbeTest {
         long due = Long.MAX_VALUE - 50 * MILLI;
         ClaimProbe late = new ClaimProbe(List.of(VIP), true, PUNCTUAL, due);
         for (int i = 0; i < 3; i++) {
-            List<InetAddress> asked = late.tick(due);
+            List<InetAddress> asked = tick(late, due);
             assertThat(asked).containsExactly(VIP);
             due += 100 * MILLI;
         }
-        late.tick(due);
+        tick(late, due);
         assertThat(late.result()).contains(new Result.Clear());
+    }
+
+    @Test
+    void isNotClearBeforeAllProbesWereSent() {
+        ClaimProbe limited = new ClaimProbe(List.of(VIP, VIP6), true, new SplittableRandom(1), START);
+        List<InetAddress> sent = new ArrayList<>();
+        for (int tick = 1; limited.result().isEmpty(); tick++) {
+            int allowed = tick / 5;
+            limited.tick(limited.nextTickNanos().orElseThrow(), ip -> sent.size() < allowed && sent.add(ip));
+        }
+        assertThat(sent).containsExactly(VIP, VIP6, VIP, VIP6, VIP, VIP6);
+    }
+
+    private static List<InetAddress> tick(ClaimProbe probe, long now) {
+        List<InetAddress> sent = new ArrayList<>();
+        probe.tick(now, sent::add);
+        return sent;
     }
 }

@@ -321,8 +321,9 @@ class ConflictDetectorTest {
         }
 
         @Override
-        public void ask(Link where, NeighbourPacket question) {
+        public boolean ask(Link where, NeighbourPacket question) {
             asked.add(question);
+            return true;
         }
 
         @Override

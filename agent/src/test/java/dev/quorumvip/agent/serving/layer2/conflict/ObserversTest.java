@@ -3,6 +3,8 @@ package dev.quorumvip.agent.serving.layer2.conflict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.ReconfigurationEpoch;
@@ -24,28 +26,19 @@ import org.junit.jupiter.api.Test;
 /** Forty VIPs, on whoever is next in turn. */
 class ObserversTest {
     private static final int VIPS = 40;
-    private static final long MINUTE = Duration.ofMinutes(1).toNanos();
 
-    /** Each is asked for each 5 s, by two. */
-    private static final int QUESTIONS = VIPS * 2 * 60 / 5;
-
-    @Test
-    void theSegmentHearsAsManyQuestionsFromAHundredNodesAsFromFive() {
-        for (int nodes : new int[] {5, 20, 100}) {
-            assertThat(questionsInAMinute(nodes)).as("%d nodes", nodes).isCloseTo(QUESTIONS, withinPercentage(3));
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5, 7})
+    void allVipsOfAHolderHaveTheSameTwoOtherNodes(int nodes) {
+        ClusterState state = cluster(nodes);
+        for (NodeId holder : state.members().keySet()) {
+            assertThat(state.vips().values().stream()
+                            .filter(vip -> vip.holder().orElseThrow().equals(holder))
+                            .flatMap(vip -> Observers.of(vip, state).stream())
+                            .distinct())
+                    .hasSize(2)
+                    .doesNotContain(holder);
         }
-    }
-
-    @Test
-    void everybodyWhoLivesHasSomeAndNoHolderWatchesItself() {
-        ClusterState state = cluster(5);
-        Set<NodeId> chosen = new HashSet<>();
-        for (Vip vip : state.vips().values()) {
-            Set<NodeId> witnesses = Observers.of(vip, state);
-            assertThat(witnesses).hasSize(2).doesNotContain(vip.holder().orElseThrow());
-            chosen.addAll(witnesses);
-        }
-        assertThat(chosen).isEqualTo(state.members().keySet());
     }
 
     @Test
@@ -66,27 +59,6 @@ class ObserversTest {
                         .containsAll(stay);
             }
         }
-    }
-
-    private static int questionsInAMinute(int nodes) {
-        ClusterState state = cluster(nodes);
-        return state.members().keySet().stream()
-                .mapToInt(node -> questionsInAMinute(node, state))
-                .sum();
-    }
-
-    private static int questionsInAMinute(NodeId node, ClusterState state) {
-        ArpObserver witness = new ArpObserver(0);
-        witness.watch(state.vips().values().stream()
-                .filter(vip -> Observers.of(vip, state).contains(node))
-                .map(vip -> new ObservedAddress(
-                        vip.name(), vip.definition().addresses().getFirst().ip(), Set.of()))
-                .toList());
-        int asked = 0;
-        for (long now = 0; now < MINUTE; now = witness.nextTickNanos().orElse(MINUTE)) {
-            asked += witness.tick(now).size();
-        }
-        return asked;
     }
 
     private static ClusterState cluster(int nodes) {

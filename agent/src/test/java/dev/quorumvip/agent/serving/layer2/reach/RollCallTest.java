@@ -49,6 +49,7 @@ class RollCallTest {
     private final ClusterState state = withVip();
     private BiPredicate<NodeId, NodeId> passes = (from, to) -> true;
     private long now;
+    private int frames;
 
     static Stream<Arguments> offsets() {
         return IntStream.range(0, 64).mapToObj(i -> Arguments.of(i / 8, i % 8));
@@ -85,6 +86,15 @@ class RollCallTest {
             passes = (from, to) -> true;
             assertThat(cutOffWithin(Duration.ofSeconds(6))).isEmpty();
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("offsets")
+    void sendsOneFrameInARoundWithoutAFault(int second, int third) throws Exception {
+        start(second, third);
+        frames = 0;
+        cutOffWithin(RollCall.ROUND.multipliedBy(10));
+        assertThat(frames).isEqualTo(10 * NODES.size());
     }
 
     @Test
@@ -135,6 +145,7 @@ class RollCallTest {
         RollCall call = Objects.requireNonNull(agents.get(node));
         dueAt.put(node, now + ROUND);
         for (Presence sent : call.round(mac(node), now)) {
+            frames++;
             Presence read = (Presence) NeighbourMessage.read(sent.toPacket().toBytes());
             agents.forEach((other, its) -> {
                 if (!other.equals(node) && passes.test(node, other)) {
