@@ -10,6 +10,7 @@ package dev.quorumvip.api;
  *     answers it on the VIP's segment, which other members reach; {@code
  *     BIND_FAILED}: it has just failed to put the VIP on its interface, and no other node has it; {@code
  *     ADVERTISE_FAILED}: the same for advertising it; {@code NO_BGP_SESSION}, {@code NO_PROVIDER}: it lacks what the VIP's
- *     {@code advertise} needs
+ *     {@code advertise} needs; {@code PROVIDER_FAILING}: its provider program keeps failing, so it is a last resort; {@code
+ *     SUBNET_ELSEWHERE}: the VIP follows another one in the same /64, which this node does not hold
  */
 public record InabilityStatus(String node, String reason) {}

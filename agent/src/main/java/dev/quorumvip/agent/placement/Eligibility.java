@@ -48,6 +48,11 @@ public record Eligibility(Set<NodeId> eligible, NodeId leader, long wallMillis, 
     /** Whether a node could serve a VIP now. */
     public enum Ability {
         ABLE,
+        /**
+         * The node's provider program fails. The fault may be the provider's, so the node still gets a VIP that has no
+         * holder and no better candidate.
+         */
+        DOUBTFUL,
         /** Not known yet. The node does not get the VIP, but keeps it if it has it. */
         UNKNOWN,
         UNABLE,

@@ -76,7 +76,8 @@ final class PlacementInputs {
         return switch (why) {
             case UNCHECKED -> Eligibility.Ability.UNKNOWN;
             case UNHEALTHY -> Eligibility.Ability.UNABLE;
-            case NO_BGP_SESSION, NO_PROVIDER -> Eligibility.Ability.UNADVERTISED;
+            case NO_BGP_SESSION, NO_PROVIDER, SUBNET_ELSEWHERE -> Eligibility.Ability.UNADVERTISED;
+            case PROVIDER_FAILING -> Eligibility.Ability.DOUBTFUL;
             case OTHER_TIMING -> Eligibility.Ability.UNSUITED;
             case NO_INTERFACE -> Eligibility.Ability.NOWHERE;
             case LOWERED -> Eligibility.Ability.ABLE;

@@ -32,7 +32,8 @@ import java.util.function.Predicate;
  *
  * <p>A candidate is an eligible member that is neither leaving nor drained, has the labels that the VIP asks for, has
  * not reported that it cannot serve the VIP, and has not just failed to hold it. Candidates are preferred in this
- * order: those that are not cut off from the VIP's segment; the one that a user asked for; those that neither lose many datagrams nor have lost the VIP several times
+ * order: those that are not cut off from the VIP's segment; the one that a user asked for; those whose provider
+ * program works; those that neither lose many datagrams nor have lost the VIP several times
  * recently; the former holder, which saves a move, unless it is about to stop or had too many VIPs; the highest
  * priority (if the VIP preempts, this comes before the former holder); the fewest VIPs; after a stop or a drain, the
  * agent that started last, because a rolling upgrade is least likely to restart it next; those that do not lead, so
@@ -224,10 +225,13 @@ public final class PlacementPlanner {
                 : Stay.Reason.PREEMPTION_DELAYED;
     }
 
-    /** The candidates to which a VIP could move from its holder. */
+    /** The candidates to which a VIP could move from its holder. A doubtful one is better only than a holder that has failed. */
     private SortedSet<NodeId> successors(Vip vip, Member holder) {
+        Ability ability = outlook.doubts().ability(holder.id(), vip);
+        boolean failed = ability == Ability.UNABLE || ability == Ability.UNADVERTISED;
         SortedSet<NodeId> others = candidates(vip);
-        others.removeIf(node -> node.equals(holder.id()) || reach(node, vip) == Reach.CUT_OFF);
+        others.removeIf(node ->
+                node.equals(holder.id()) || reach(node, vip) == Reach.CUT_OFF || (!failed && isDoubtful(node, vip)));
         return others;
     }
 
@@ -261,6 +265,9 @@ public final class PlacementPlanner {
         if (reach(holder.id(), vip) == Reach.CUT_OFF && others.stream().anyMatch(node -> isConnected(node, vip))) {
             return Optional.of(TransitionReason.INTERFACE_LOST);
         }
+        if (ability == Ability.DOUBTFUL && others.stream().anyMatch(node -> isReliable(node, vip))) {
+            return Optional.of(TransitionReason.ADVERTISE_FAILED);
+        }
         if (holder.drained()) {
             return draining++ < DRAINED_TOGETHER ? Optional.of(TransitionReason.DRAINED) : Optional.empty();
         }
@@ -291,6 +298,7 @@ public final class PlacementPlanner {
                 && state.keptEven() == 0
                 && vip.definition().preemption() instanceof Preemption.Never
                 && vip.definition().selects(holder.name(), holder.labels())
+                && ability != Ability.DOUBTFUL
                 && ability != Ability.UNABLE
                 && ability != Ability.UNADVERTISED
                 && ability != Ability.UNSUITED;
@@ -359,6 +367,7 @@ public final class PlacementPlanner {
                 .min(notCutOff
                         .thenComparing(askedFor)
                         .thenComparing(notTakenAway)
+                        .thenComparing(first(node -> !isDoubtful(node, vip)))
                         .thenComparing(connected)
                         .thenComparing(trusted)
                         .thenComparing(preempts ? preferred.thenComparing(hadIt) : hadIt.thenComparing(preferred))
@@ -399,6 +408,10 @@ public final class PlacementPlanner {
                 && !outlook.doubts().isLossy(node);
     }
 
+    private boolean isDoubtful(NodeId node, Vip vip) {
+        return outlook.doubts().ability(node, vip) == Ability.DOUBTFUL;
+    }
+
     private boolean isSelected(Vip vip, NodeId node) {
         return state.member(node)
                 .filter(member -> vip.definition().selects(member.name(), member.labels()))
@@ -414,7 +427,7 @@ public final class PlacementPlanner {
         SortedSet<NodeId> candidates = new TreeSet<>();
         for (NodeId node : load.keySet()) {
             if (isSelected(vip, node)
-                    && outlook.doubts().ability(node, vip) == Ability.ABLE
+                    && (outlook.doubts().ability(node, vip) == Ability.ABLE || isDoubtful(node, vip))
                     && outlook.doubts().trust(node, vip) != Trust.NONE) {
                 candidates.add(node);
             }

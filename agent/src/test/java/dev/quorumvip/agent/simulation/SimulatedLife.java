@@ -6,8 +6,10 @@ import dev.quorumvip.agent.app.member.ClusterStatusReport;
 import dev.quorumvip.agent.app.member.DefinitionsQuery;
 import dev.quorumvip.agent.app.member.Fence;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
@@ -99,7 +101,10 @@ final class SimulatedLife implements ClusterMember.Owner {
                 machine.kernel.links(),
                 new SimulatedRouteTable(SimulatedKernel.INDEX),
                 announcer,
-                Map.of(),
+                Map.of(
+                        Advertise.PROVIDER,
+                        world.cloud.advertiser(
+                                machine, this, loop, () -> inside == null ? FeatureLevel.FIRST : inside.level())),
                 fence(),
                 PortFilter.NONE,
                 SourceNat.NONE,

@@ -49,6 +49,7 @@ final class SingleHolderSimulation {
 
     final VirtualTime time = new VirtualTime(this::check);
     final AgentMetrics metrics = new AgentMetrics(AgentMetrics.newRegistry(), "simulated");
+    final SimulatedCloud cloud = new SimulatedCloud(time);
     final Chance chance;
     final StormPlan plan;
     final Sabotage sabotage;

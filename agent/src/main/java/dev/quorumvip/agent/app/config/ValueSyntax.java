@@ -1,9 +1,9 @@
 package dev.quorumvip.agent.app.config;
 
-import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
 import dev.quorumvip.agent.model.cluster.NodeName;
 import dev.quorumvip.agent.model.definition.NodeLabels;
 import dev.quorumvip.agent.model.definition.ScalarText;
+import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,8 +65,9 @@ final class ValueSyntax {
     static int frameLimit(String text) {
         return number(text, 0, Integer.MAX_VALUE)
                 .filter(limit -> limit == FrameBudget.NO_LIMIT || limit >= FrameBudget.LOWEST_LIMIT)
-                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is not a number of frames per second: use "
-                        + FrameBudget.LOWEST_LIMIT + " or more, or 0 for no limit"));
+                .orElseThrow(
+                        () -> new IllegalArgumentException("'" + text + "' is not a number of frames per second: use "
+                                + FrameBudget.LOWEST_LIMIT + " or more, or 0 for no limit"));
     }
 
     /** How many members may vote. */

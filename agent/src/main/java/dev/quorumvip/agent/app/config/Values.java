@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.app.config;
 
-import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
 import dev.quorumvip.agent.linux.host.PeerNames;
 import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.cluster.AddressSyntax;
@@ -11,6 +10,7 @@ import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.membership.LevelWatch;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
+import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
 import dev.quorumvip.agent.serving.route.BgpPeers;
 import dev.quorumvip.api.DurationText;
 import dev.quorumvip.tls.TlsFiles;
@@ -106,7 +106,7 @@ final class Values {
                                 kernelFence,
                                 bgpPeers,
                                 arpRateLimit,
-rtPriority,
+                                rtPriority,
                                 logFormat,
                                 logLevel));
         return new ConfigInspection(

@@ -100,6 +100,14 @@ public record Obstacle(String text, String remedy) {
                 new Obstacle(
                         "has no provider configured",
                         "set 'provider' in the configuration file on NODE, and restart the agent");
+            case "PROVIDER_FAILING" ->
+                new Obstacle(
+                        "has a failing provider program, or the provider's API is down",
+                        "look for 'the provider program failed' in the agent's log on NODE");
+            case "SUBNET_ELSEWHERE" ->
+                new Obstacle(
+                        "lacks another virtual IP of the same /64, which the provider attaches as a whole",
+                        "put all addresses of the /64 into one virtual IP with 'quorumvip vip edit'");
             case "ADVERTISE_FAILED" -> new Obstacle("could not advertise the address", log);
             default -> new Obstacle("reports " + reason, log);
         };

@@ -30,6 +30,7 @@ import dev.quorumvip.agent.model.AgentVersion;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.model.protocol.MessageType;
@@ -189,8 +190,13 @@ public final class Agent implements AutoCloseable {
 
             closing(this::disarm);
             // Closed after the loop has ended, because only the loop's thread may use it before.
-            Announcer speaker = closing(
-                    new Announcer(frames, clock, new ProcRouterRole(), new SegmentEar(), metrics::announcementSent, config.arpRateLimit()));
+            Announcer speaker = closing(new Announcer(
+                    frames,
+                    clock,
+                    new ProcRouterRole(),
+                    new SegmentEar(),
+                    metrics::announcementSent,
+                    config.arpRateLimit()));
             announcer = speaker;
             AgentLoop owner =
                     closing(new AgentLoop("agent", clock, e -> faults.fault("the agent's loop failed", e), threads));
@@ -257,7 +263,13 @@ public final class Agent implements AutoCloseable {
                 ProviderRunner runner = closing(new ProviderRunner(provider, Program.runner(clock)));
                 advertisers.put(
                         Advertise.PROVIDER,
-                        listener -> new ProviderAdvertiser(provider, runner::start, owner, findings, listener));
+                        listener -> new ProviderAdvertiser(
+                                provider,
+                                runner::start,
+                                owner,
+                                findings,
+                                () -> member().map(ClusterMember::level).orElse(FeatureLevel.FIRST),
+                                listener));
             });
             AgentParts parts = new AgentParts(
                     self,

@@ -320,7 +320,11 @@ public sealed interface Message {
         /** The VIP is routed, and the node has no established BGP session. From feature level 3. */
         NO_BGP_SESSION,
         /** The VIP is attached by a provider program, and the node has none. From feature level 3. */
-        NO_PROVIDER
+        NO_PROVIDER,
+        /** The node's provider program keeps failing. The node is a last resort. From feature level 4. */
+        PROVIDER_FAILING,
+        /** The provider attaches the VIP's /64 as a whole, and the node lacks the first VIP in it. From feature level 4. */
+        SUBNET_ELSEWHERE
     }
 
     /**

@@ -39,7 +39,9 @@ record WireCodes<E extends Enum<E>>(String what, List<E> byCode) {
                     InabilityReason.NO_INTERFACE,
                     InabilityReason.LOWERED,
                     InabilityReason.NO_BGP_SESSION,
-                    InabilityReason.NO_PROVIDER));
+                    InabilityReason.NO_PROVIDER,
+                    InabilityReason.PROVIDER_FAILING,
+                    InabilityReason.SUBNET_ELSEWHERE));
 
     static final WireCodes<Severity> SEVERITY =
             new WireCodes<>("severity", List.of(Severity.OK, Severity.INFO, Severity.WARNING, Severity.CRITICAL));

@@ -200,7 +200,9 @@ public final class EligibilityReporter {
         return Optional.ofNullable(definitions.get(vip))
                 .flatMap(defined -> inability(vip, defined))
                 .map(Inability::reason)
-                .filter(why -> why != InabilityReason.UNCHECKED && why != InabilityReason.LOWERED)
+                .filter(why -> why != InabilityReason.UNCHECKED
+                        && why != InabilityReason.LOWERED
+                        && why != InabilityReason.PROVIDER_FAILING)
                 .isPresent();
     }
 
@@ -291,7 +293,10 @@ public final class EligibilityReporter {
         }
         return switch (health(name)) {
             case PASSING -> Optional.ofNullable(unadvertised.get(name));
-            case UNKNOWN -> Optional.of(unadvertised.getOrDefault(name, InabilityReason.UNCHECKED));
+            case UNKNOWN ->
+                Optional.ofNullable(unadvertised.get(name))
+                        .filter(why -> why != InabilityReason.PROVIDER_FAILING)
+                        .or(() -> Optional.of(InabilityReason.UNCHECKED));
             case FAILING -> Optional.of(InabilityReason.UNHEALTHY);
         };
     }

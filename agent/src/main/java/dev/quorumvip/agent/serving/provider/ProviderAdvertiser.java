@@ -1,7 +1,10 @@
 package dev.quorumvip.agent.serving.provider;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.runtime.FindingBoard;
@@ -9,16 +12,21 @@ import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.ProgramRunner.Ended;
 import dev.quorumvip.agent.serving.provider.ProviderCall.Action;
+import dev.quorumvip.agent.serving.provider.ProviderCall.Answer;
 import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.Severity;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,28 +40,62 @@ public final class ProviderAdvertiser implements Advertiser {
     static final Duration DETACH_WAIT = Duration.ofMillis(1_500);
 
     /** How often a call that is due looks for a valid lease. */
-    private static final Duration WITHOUT_LEASE = Duration.ofMillis(250);
+    static final Duration WITHOUT_LEASE = Duration.ofMillis(250);
 
     private final Provider provider;
     private final Function<ProviderCall, CompletableFuture<Ended>> program;
     private final AgentLoop loop;
     private final FindingBoard findings;
+    private final Supplier<FeatureLevel> level;
     private final Listener listener;
+    private final CallHistory history;
+    private final StandbyChecks standby;
     private final Map<GrantNumber, Advertisement> active = new HashMap<>();
     private final Map<GrantNumber, CompletableFuture<Void>> detaching = new HashMap<>();
 
-    /** @param program starts a call, as {@link ProviderRunner#start} does */
+    /**
+     * @param program starts a call, as {@link ProviderRunner#start} does
+     * @param level the cluster's feature level. A rise takes effect with the next check
+     */
     public ProviderAdvertiser(
             Provider provider,
             Function<ProviderCall, CompletableFuture<Ended>> program,
             AgentLoop loop,
             FindingBoard findings,
+            Supplier<FeatureLevel> level,
             Listener listener) {
         this.provider = provider;
         this.program = program;
         this.loop = loop;
         this.findings = findings;
+        this.level = level;
         this.listener = listener;
+        this.history = new CallHistory(provider);
+        this.standby = new StandbyChecks(provider, program, loop, history, listener);
+    }
+
+    @Override
+    public void defined(Collection<VipDefinition> own, Map<String, VipDefinition> all) {
+        standby.defined(own, all);
+    }
+
+    @Override
+    public void holds(Collection<HeldVip> held) {
+        standby.holds(held.stream().map(each -> each.vip().vip()).collect(Collectors.toSet()));
+    }
+
+    @Override
+    public Optional<InabilityReason> inability(VipDefinition vip) {
+        return standby.inability(vip)
+                .filter(why -> level.get().covers(FeatureLevel.FOURTH))
+                .filter(why -> why != InabilityReason.PROVIDER_FAILING || !isServed(vip));
+    }
+
+    private boolean isServed(VipDefinition vip) {
+        List<InetAddress> ips = StandbyChecks.ips(vip);
+        return active.values().stream()
+                .anyMatch(each -> (each.attachment.attached() || each.hasWorkingAddress)
+                        && !Collections.disjoint(each.held.ips(), ips));
     }
 
     @Override
@@ -91,6 +133,10 @@ public final class ProviderAdvertiser implements Advertiser {
         Advertisement current = active.remove(held.vip().grant());
         if (current != null) {
             current.end(List.of());
+            history.interrupted(held.ips(), loop.now());
+            if (history.fails()) {
+                listener.changed();
+            }
         }
     }
 
@@ -105,35 +151,34 @@ public final class ProviderAdvertiser implements Advertiser {
     }
 
     /** A failed detach is not repeated: the later it comes, the more likely it undoes the successor's attach. */
-    private void detach(ProviderCall call) {
+    private void detach(GrantNumber grant, ProviderCall call) {
         CompletableFuture<Void> awaited = new CompletableFuture<>();
-        detaching.put(call.grant(), awaited);
+        detaching.put(grant, awaited);
         Runnable over = () -> {
-            detaching.remove(call.grant(), awaited);
+            detaching.remove(grant, awaited);
             awaited.complete(null);
         };
         loop.after(DETACH_WAIT, over);
         long begun = loop.now();
         loop.whenDone(program.apply(call), (ended, killed) -> {
             if (killed == null) {
-                log(call, ended, begun, Level.INFO);
+                log(call, ended, loop.now() - begun, Level.INFO);
             }
             over.run();
         });
     }
 
-    private void log(ProviderCall call, Ended ended, long begun, Level onSuccess) {
-        LOG.atLevel(succeeded(ended) ? onSuccess : Level.WARN)
+    static void log(ProviderCall call, Ended ended, long tookNanos, Level onSuccess) {
+        Answer answer = call.answer(ended);
+        // A standby expects the addresses to be elsewhere.
+        boolean succeeded = call.grant().isPresent() ? answer == Answer.YES : answer != Answer.UNKNOWN;
+        LOG.atLevel(succeeded ? onSuccess : Level.WARN)
                 .addKeyValue("vip", call.vip())
-                .addKeyValue("grant", call.grant())
+                .addKeyValue("grant", call.grantText())
                 .addKeyValue("action", call.action().word())
-                .addKeyValue("duration_ms", (loop.now() - begun) / 1_000_000)
+                .addKeyValue("duration_ms", tookNanos / 1_000_000)
                 .addKeyValue("reason", ended.reason())
-                .log(succeeded(ended) ? "the provider program succeeded" : "the provider program failed");
-    }
-
-    private static boolean succeeded(Ended ended) {
-        return ended.status().orElse(-1) == 0;
+                .log(succeeded ? "the provider program succeeded" : "the provider program failed");
     }
 
     /** The calls for one held VIP, while its name and addresses stay the same. */
@@ -174,7 +219,7 @@ public final class ProviderAdvertiser implements Advertiser {
             loop.whenDone(running, (ended, killed) -> {
                 running = null;
                 if (isCurrent() && killed == null) {
-                    log(call, ended, begun, attachment.attached() ? Level.DEBUG : Level.INFO);
+                    log(call, ended, loop.now() - begun, attachment.attached() ? Level.DEBUG : Level.INFO);
                     ended(call, ended);
                 }
             });
@@ -182,31 +227,46 @@ public final class ProviderAdvertiser implements Advertiser {
 
         private void ended(ProviderCall call, Ended ended) {
             boolean before = attachment.attached();
-            due.after(attachment.ended(ended.status(), loop.now()));
-            if (!succeeded(ended)) {
-                findings.raise(findingKey(), finding(call));
-                if (attachment.keepsFailing(loop.now()) && !hasWorkingAddress) {
-                    listener.failed(held.vip());
-                }
+            boolean failedBefore = history.fails();
+            Answer answer = call.answer(ended);
+            history.ended(call, answer, loop.now());
+            boolean lastHere = history.wasLastHere(held.ips());
+            due.after(attachment.ended(answer, lastHere, loop.now()));
+            if (attachment.contested() || answer != Answer.YES) {
+                findings.raise(findingKey(), finding(attachment.attached() || lastHere));
             } else if (attachment.attached()) {
                 findings.clear(findingKey());
+            }
+            if (attachment.attached()) {
                 hasWorkingAddress = false;
                 if (!before && advertised != null) {
                     advertised.run();
                     advertised = null;
                 }
+            } else if (attachment.keepsFailing(loop.now()) && !hasWorkingAddress && !lastHere) {
+                listener.failed(held.vip());
             }
-            if (attachment.attached() != before) {
+            if (attachment.attached() != before || failedBefore || history.fails()) {
                 listener.changed();
             }
         }
 
         /** Without the program's output, which clients that may only read must not see. */
-        private Finding finding(ProviderCall call) {
-            String vip = call.vip();
-            boolean served = attachment.attached();
+        private Finding finding(boolean served) {
+            String vip = held.vip().vip();
+            Severity severity = served ? Severity.WARNING : Severity.CRITICAL;
+            if (attachment.contested()) {
+                return Finding.of(
+                                severity,
+                                "PROVIDER_CONTESTED",
+                                "something keeps attaching virtual IP " + vip + " to another machine in the provider's"
+                                        + " network. The agent waits longer each time before it attaches it again",
+                                "stop other programs that move the address. Put addresses that the provider moves"
+                                        + " together into one virtual IP")
+                        .forVips(List.of(vip));
+            }
             return Finding.of(
-                            served ? Severity.WARNING : Severity.CRITICAL,
+                            severity,
                             served ? "PROVIDER_CHECK_FAILING" : "PROVIDER_NOT_ATTACHED",
                             served
                                     ? "the provider program cannot check whether virtual IP " + vip
@@ -230,7 +290,7 @@ public final class ProviderAdvertiser implements Advertiser {
             List<InetAddress> gone =
                     held.ips().stream().filter(ip -> !staying.contains(ip)).toList();
             if (!gone.isEmpty()) {
-                detach(callFor(Action.DETACH, gone));
+                detach(held.vip().grant(), callFor(Action.DETACH, gone));
             }
         }
     }

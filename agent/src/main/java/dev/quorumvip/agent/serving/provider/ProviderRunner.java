@@ -64,7 +64,7 @@ public final class ProviderRunner implements AutoCloseable {
         }
         slots.acquire();
         try {
-            return programs.run(call.command(provider.command()), Map.of("VIP_NAME", call.vip()), provider.timeout());
+            return programs.run(call.command(provider.command()), call.environment(), provider.timeout());
         } finally {
             slots.release();
         }

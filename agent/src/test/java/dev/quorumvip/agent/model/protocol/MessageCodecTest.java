@@ -411,8 +411,8 @@ class MessageCodecTest {
         byte[] bytes = MessageCodec.encode(said);
         assertThat(bytes[bytes.length - 1]).as("numbers stay what they are").isEqualTo((byte) 3);
         assertThat(MessageCodec.decode(bytes)).isEqualTo(said);
-        bytes[bytes.length - 1] = 7;
-        assertThat(refusal(bytes).getMessage()).contains("unknown inability reason 7");
+        bytes[bytes.length - 1] = 99;
+        assertThat(refusal(bytes).getMessage()).contains("unknown inability reason 99");
     }
 
     @Test

@@ -2,11 +2,14 @@ package dev.quorumvip.agent.serving.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
+import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.HeldVip;
@@ -16,6 +19,7 @@ import dev.quorumvip.api.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +42,8 @@ class ProviderAdvertiserTest implements Advertiser.Listener {
     private final List<Call> calls = new ArrayList<>();
     private final List<String> told = new ArrayList<>();
     private final ProviderAdvertiser advertiser =
-            new ProviderAdvertiser(PROVIDER, this::start, bench.loop, findings, this);
+            new ProviderAdvertiser(PROVIDER, this::start, bench.loop, findings, () -> this.level, this);
+    private volatile FeatureLevel level = FeatureLevel.NEWEST;
     private volatile boolean leased = true;
 
     @AfterEach
@@ -64,13 +69,55 @@ class ProviderAdvertiserTest implements Advertiser.Listener {
     void backsOffAndThenGivesUp() {
         advertise(WEB);
         answer(ATTACH, 1);
-        answerAfter(250, ATTACH, 2);
-        answerAfter(500, ATTACH, 2);
-        answerAfter(1_000, ATTACH, 2);
+        answer(CHECK, 1);
+        for (int pause : new int[] {250, 500, 1_000}) {
+            answerAfter(pause, ATTACH, 2);
+            answer(CHECK, 1);
+        }
         assertThat(told).isEmpty();
         assertThat(findings.all()).extracting(Finding::code).containsExactly("PROVIDER_NOT_ATTACHED");
         answerAfter(2_000, ATTACH, 2);
         assertThat(told).containsExactly("failed");
+    }
+
+    @Test
+    void waitsLongerEachTimeThatTheAddressIsTakenAway() {
+        attach();
+        answerAfter(1_000, CHECK, 1);
+        answer(ATTACH, 0);
+        answer(CHECK, 0);
+        assertThat(findings.all()).isEmpty();
+        for (int truce : new int[] {8_000, 16_000}) {
+            answerAfter(1_000, CHECK, 1);
+            answerAfter(truce, ATTACH, 0);
+            answer(CHECK, 0);
+            assertThat(findings.all()).extracting(Finding::code).containsExactly("PROVIDER_CONTESTED");
+        }
+        assertThat(told).doesNotContain("failed");
+
+        for (int check = 0; check < 13; check++) {
+            pass(5_000);
+            answer(CHECK, 0);
+        }
+        assertThat(findings.all()).isEmpty();
+    }
+
+    @Test
+    void aStandbyChecksOneVipInEachIntervalAndReportsLastingFailures() {
+        VipDefinition a = VipDefinition.of(VipAddress.parse("192.0.2.5/32")).advertisedBy(Advertise.PROVIDER);
+        VipDefinition b = VipDefinition.of(VipAddress.parse("192.0.2.6/32")).advertisedBy(Advertise.PROVIDER);
+        bench.run(() -> advertiser.defined(List.of(a, b), Map.of("a", a, "b", b)));
+        settle();
+        answer("check 0 192.0.2.5", 1);
+        answerAfter(5_000, "check 0 192.0.2.6", 2);
+        assertThat(advertiser.inability(a)).isEmpty();
+        answerAfter(2_000, "check 0 192.0.2.5", 127);
+        assertThat(advertiser.inability(a)).contains(InabilityReason.PROVIDER_FAILING);
+        level = FeatureLevel.THIRD;
+        assertThat(advertiser.inability(a)).as("older agents cannot read it").isEmpty();
+        level = FeatureLevel.FOURTH;
+        answerAfter(5_000, "check 0 192.0.2.6", 1);
+        assertThat(advertiser.inability(a)).isEmpty();
     }
 
     @Test
@@ -94,7 +141,7 @@ class ProviderAdvertiserTest implements Advertiser.Listener {
             answerAfter(pause, CHECK, 2);
         }
         assertThat(advertiser.confirmed(WEB)).isTrue();
-        assertThat(told).isEmpty();
+        assertThat(told).doesNotContain("failed");
         assertThat(findings.all()).extracting(Finding::code).containsExactly("PROVIDER_CHECK_FAILING");
         bench.run(() -> advertiser.advertiseAgain(WEB));
         answer(CHECK, 0);
@@ -147,8 +194,10 @@ class ProviderAdvertiserTest implements Advertiser.Listener {
         attach();
         advertise(vip("web", "192.0.2.5", "192.0.2.6"));
         answer(ATTACH + " 192.0.2.6", 2);
+        answer(CHECK + " 192.0.2.6", 1);
         for (int pause : new int[] {250, 500, 1_000, 2_000}) {
             answerAfter(pause, ATTACH + " 192.0.2.6", 2);
+            answer(CHECK + " 192.0.2.6", 1);
         }
         assertThat(told).isEmpty();
         assertThat(advertiser.confirmed(WEB)).isFalse();

@@ -1,21 +1,21 @@
 package dev.quorumvip.agent.serving.layer2.announcement;
 
-import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget.Rank;
-import dev.quorumvip.agent.model.definition.VipDefinition;
-import java.util.Comparator;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
+import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
+import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget.Rank;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -79,7 +79,11 @@ public final class Announcer implements Advertiser, AutoCloseable {
 
     /** Without a frame limit. */
     public Announcer(
-            FramePorts ports, MonotonicClock clock, RouterRole role, FrameListener listener, Consumer<String> announced) {
+            FramePorts ports,
+            MonotonicClock clock,
+            RouterRole role,
+            FrameListener listener,
+            Consumer<String> announced) {
         this(ports, clock, role, listener, announced, FrameBudget.NO_LIMIT);
     }
 

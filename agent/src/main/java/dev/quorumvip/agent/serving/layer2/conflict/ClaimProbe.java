@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.serving.layer2.conflict;
 
-import java.util.function.Predicate;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
@@ -10,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 

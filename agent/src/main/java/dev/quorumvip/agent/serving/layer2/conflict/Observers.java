@@ -28,7 +28,8 @@ public final class Observers {
                 .flatMap(voters -> voters.members().keySet().stream())
                 .filter(node -> state.member(node).filter(Member::open).isPresent())
                 .filter(node -> vip.holder().filter(node::equals).isEmpty())
-                .sorted(Comparator.comparingLong(node -> rank(vip.holder().map(NodeId::value).orElse(0L), node)))
+                .sorted(Comparator.comparingLong(
+                        node -> rank(vip.holder().map(NodeId::value).orElse(0L), node)))
                 .limit(FOR_EACH_VIP)
                 .collect(Collectors.toSet());
     }

@@ -2,10 +2,8 @@ package dev.quorumvip.agent.serving.layer2.announcement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.model.cluster.MacAddress;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.IntStream;
 import dev.quorumvip.agent.model.SettableClock;
+import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.serving.HeldVip;
@@ -21,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
@@ -115,7 +115,8 @@ class AnnouncerTest {
 
         List<List<Sent>> tenths = run(announcer, 450, () -> {});
         assertThat(mostInASecond(tenths)).isEqualTo(2);
-        assertThat(tenths.stream().flatMap(List::stream).map(Sent::address).distinct()).hasSize(30);
+        assertThat(tenths.stream().flatMap(List::stream).map(Sent::address).distinct())
+                .hasSize(30);
 
         schedule = new AnnouncementSchedule(1, BURST, Duration.ofSeconds(1));
         announcer.reschedule();
@@ -133,7 +134,8 @@ class AnnouncerTest {
         IntStream.range(20, 38).forEach(i -> vips.add(held("v" + i, i, "192.0.2." + i + "/24")));
         vips.forEach(vip -> limited.advertise(vip, () -> schedule, () -> {}));
         limited.solicit(web.link(), webIp, request);
-        assertThat(limited.ask(web.link(), NeighbourPacket.probe(web.link().mac(), webIp))).isFalse();
+        assertThat(limited.ask(web.link(), NeighbourPacket.probe(web.link().mac(), webIp)))
+                .isFalse();
 
         AtomicInteger tenth = new AtomicInteger();
         List<List<Sent>> tenths = run(limited, 600, () -> {
@@ -142,12 +144,17 @@ class AnnouncerTest {
             }
         });
 
-        assertThat(mostInASecond(tenths)).as("two are left for the kernel's replies").isBetween(8, 10);
+        assertThat(mostInASecond(tenths))
+                .as("two are left for the kernel's replies")
+                .isBetween(8, 10);
         List<Sent> all = tenths.stream().flatMap(List::stream).toList();
         assertThat(all).filteredOn(sent -> sent.packet().equals(presence)).hasSize(151);
         assertThat(all).filteredOn(sent -> sent.packet().equals(request)).hasSize(1);
-        List<Sent> others = all.stream().filter(sent -> !sent.packet().equals(presence)).toList();
-        assertThat(others.subList(0, 39)).doesNotHaveDuplicates().noneMatch(sent -> sent.packet().equals(request));
+        List<Sent> others =
+                all.stream().filter(sent -> !sent.packet().equals(presence)).toList();
+        assertThat(others.subList(0, 39))
+                .doesNotHaveDuplicates()
+                .noneMatch(sent -> sent.packet().equals(request));
         assertThat(others).hasSizeGreaterThan(5 * 39);
     }
 
@@ -166,7 +173,9 @@ class AnnouncerTest {
 
     private static int mostInASecond(List<List<Sent>> tenths) {
         return IntStream.rangeClosed(0, tenths.size() - 10)
-                .map(from -> tenths.subList(from, from + 10).stream().mapToInt(List::size).sum())
+                .map(from -> tenths.subList(from, from + 10).stream()
+                        .mapToInt(List::size)
+                        .sum())
                 .max()
                 .orElseThrow();
     }

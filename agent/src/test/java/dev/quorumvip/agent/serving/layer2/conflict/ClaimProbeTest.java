@@ -10,7 +10,6 @@ import static dev.quorumvip.agent.serving.layer2.conflict.Segment.VIP;
 import static dev.quorumvip.agent.serving.layer2.conflict.Segment.VIP6;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.SplittableRandom;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.conflict.ClaimProbe.Result;
@@ -18,6 +17,7 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
