@@ -84,6 +84,8 @@ public enum ProblemReason {
     MAJORITY_ANSWERS,
     /** 409: the change contradicts the cluster's present state. */
     CONFLICT,
+    /** 412: the request has a condition, and what it names has changed. Read it again. */
+    PRECONDITION_FAILED,
     /** 413: more than 64 KiB. */
     BODY_TOO_LARGE,
     /** 500: a fault of the agent; its log has more. */

@@ -65,6 +65,11 @@ public final class AgentCallException extends Exception {
         return problem().map(Problem::reason);
     }
 
+    /** Whether the agent refused for this reason. */
+    public boolean hasReason(ProblemReason reason) {
+        return problem != null && problem.reason() == reason;
+    }
+
     /** The part of the request that was wrong; empty when no single one was. */
     public Optional<String> field() {
         return problem().map(Problem::field);

@@ -231,9 +231,14 @@ public final class AgentClient implements AutoCloseable {
     }
 
     private byte[] send(String method, String path, byte[] body) throws AgentCallException {
+        return send(method, path, body, Map.of());
+    }
+
+    byte[] send(String method, String path, byte[] body, Map<String, String> headers) throws AgentCallException {
         HttpRequest.Builder request = HttpRequest.newBuilder(endpoint.uri(path))
                 .header("Accept", "application/json")
                 .method(method, body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body));
+        headers.forEach(request::header);
         if (body.length > 0) {
             request.header("Content-Type", "application/json");
         }

@@ -66,7 +66,7 @@ class RecoveryIT extends ClusterFixture {
                     .doesNotContain(" old:");
             assertThat(rest(survivor).get("/v1/vips/fresh").json().path("state").asText())
                     .isEqualTo("UNKNOWN");
-            assertThat(rest(survivor).get("/v1/vips/old").status()).isEqualTo(404);
+            assertThat(rest(survivor).get("/v1/vips/old").status()).isEqualTo(503);
         }
 
         allBut(voter, spare).forEach(cluster::start);

@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -302,7 +303,9 @@ final class ClusterController extends Loop {
                 continue;
             }
             if (!asked(
-                    step.getClass().getSimpleName() + " " + step.member(), source.get(), api -> carryOut(step, api))) {
+                    step.getClass().getSimpleName() + " " + step.member(),
+                    source.get(),
+                    api -> carryOut(step, view, api))) {
                 return;
             }
             done.put(step, now);
@@ -318,10 +321,13 @@ final class ClusterController extends Loop {
         return names;
     }
 
-    private static void carryOut(MemberStep step, AgentApi api) throws AgentCallException {
+    private static void carryOut(MemberStep step, QuorumView view, AgentApi api) throws AgentCallException {
         switch (step) {
             case MemberStep.Label(String member, Map<String, String> labels, List<String> leftOut) -> {
-                api.label(member, labels);
+                api.label(
+                        member,
+                        Objects.requireNonNull(view.members().get(member)).labels(),
+                        labels);
                 LOG.atInfo().addKeyValue("node", member).log("copied the node's labels to the agents' cluster");
                 if (!leftOut.isEmpty()) {
                     LOG.atWarn()

@@ -6,6 +6,7 @@ import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
+import dev.quorumvip.client.VipClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +19,7 @@ final class Answers {
     static final String STATUS = "/v1/status";
 
     /** Parts of REST requests that a command fills in. Their names mean nothing to its user. */
-    private static final Set<String> FILLED_IN = Set.of("to", "id", "set", "clusterId", "initialPeers");
+    private static final Set<String> FILLED_IN = Set.of("to", "id", "set", "clusterId", "initialPeers", "revision");
 
     private Answers() {}
 
@@ -28,7 +29,8 @@ final class Answers {
     }
 
     static String vips(AgentClient agent, Instant now) throws AgentCallException {
-        return VipText.of(agent.get(VipCommand.PATH, VipList.class).vips(), now);
+        VipList list = agent.get(VipCommand.PATH, VipList.class);
+        return VipText.of(list.vips(), new VipClient(agent).isConfirmed(list), now);
     }
 
     /** Where it is, and all that is wanted of it, a line for each field. */
@@ -36,7 +38,8 @@ final class Answers {
         byte[] body = agent.get(VipCommand.path(name));
         TextTable wanted = new TextTable().row("FIELD", "VALUE");
         agent.texts(body, "spec").forEach(wanted::row);
-        return VipText.of(List.of(agent.read(body, VipStatus.class)), now) + "\n\n" + wanted;
+        VipStatus vip = agent.read(body, VipStatus.class);
+        return VipText.of(List.of(vip), vip.confirmed(), now) + "\n\n" + wanted;
     }
 
     static String members(AgentClient agent) throws AgentCallException {

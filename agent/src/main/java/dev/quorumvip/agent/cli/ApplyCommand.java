@@ -3,19 +3,21 @@ package dev.quorumvip.agent.cli;
 import dev.quorumvip.agent.app.config.DefinitionFiles;
 import dev.quorumvip.api.ApplyRequest;
 import dev.quorumvip.api.ProblemReason;
-import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
+import dev.quorumvip.client.VipClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,7 +30,6 @@ import picocli.CommandLine.Option;
                 + "file can contain the output of 'quorumvip vip list -o yaml', VirtualIP manifests, or a single"
                 + " definition. A single definition takes its name from the file name.")
 final class ApplyCommand extends PrintingCommand {
-    private static final String PATH = "/v1/apply";
 
     @Option(
             names = {"-f", "--file"},
@@ -50,12 +51,25 @@ final class ApplyCommand extends PrintingCommand {
     @Mixin
     private ConnectionOptions connection = new ConnectionOptions();
 
+    /** Whether changes were sent in several requests, so that a failure may leave some of them made. */
+    private boolean partly;
+
     @Override
     void run() throws AgentCallException {
         SortedMap<String, VipSpec> wanted = wanted();
         AgentClient client = connection.client();
-        Map<String, VipStatus> there = client.get(VipCommand.PATH, VipList.class).vips().stream()
-                .collect(Collectors.toMap(VipStatus::name, vip -> vip, (a, b) -> a, TreeMap::new));
+        try {
+            new VipClient(client).retrying(() -> apply(client, wanted)).forEach(this::print);
+        } catch (AgentCallException e) {
+            throw new CommandFailedException(Answers.failure(e)
+                    + (partly ? ". Some changes may have been applied. Run this command again" : ""));
+        }
+    }
+
+    /** Compares the files with the current definitions, and changes those that differ. Returns what to print. */
+    private List<String> apply(AgentClient client, SortedMap<String, VipSpec> wanted) throws AgentCallException {
+        Map<String, VipStatus> there = new VipClient(client)
+                .current().stream().collect(Collectors.toMap(VipStatus::name, vip -> vip, (a, b) -> a, TreeMap::new));
         ApplyPlan plan = new ApplyPlan();
         List<String> lines = new ArrayList<>();
         String suffix = dryRun ? " (dry run)" : "";
@@ -65,13 +79,14 @@ final class ApplyCommand extends PrintingCommand {
             if (changes.isEmpty()) {
                 lines.add(name + " unchanged");
             } else {
-                plan.add(new ApplyPlan.Change(name, now == null ? null : now.spec(), spec));
+                long revision = now == null || now.beingDeleted() ? VipClient.ABSENT : now.revision();
+                plan.add(new ApplyPlan.Change(name, revision, now == null ? null : now.spec(), spec));
                 lines.add(name + (now == null ? " created" : " changed: " + String.join(", ", changes)) + suffix);
             }
         });
         for (VipStatus vip : there.values()) {
             if (prune && !wanted.containsKey(vip.name()) && vip.spec().owner() == null && !vip.beingDeleted()) {
-                plan.add(new ApplyPlan.Change(vip.name(), vip.spec(), null));
+                plan.add(new ApplyPlan.Change(vip.name(), vip.revision(), vip.spec(), null));
                 lines.add(vip.name() + " deleted" + suffix);
             }
         }
@@ -79,19 +94,22 @@ final class ApplyCommand extends PrintingCommand {
         if (!dryRun) {
             warnings = commit(client, plan);
         }
-        lines.forEach(line -> print(TextTable.clean(line)));
-        warnings.forEach(this::print);
+        return Stream.concat(lines.stream().map(TextTable::clean), warnings.stream())
+                .toList();
     }
 
     /** Lets the agent check all changes before the first is made. Returns its warnings. */
-    private static List<String> check(AgentClient client, ApplyPlan plan) {
+    private List<String> check(AgentClient client, ApplyPlan plan) throws AgentCallException {
         List<String> warnings = new ArrayList<>();
         try {
             for (ApplyRequest request : plan.requests(true)) {
-                warnings.addAll(VipCommand.warnings(client, LevelRise.call(client, () -> client.post(PATH, request))));
+                warnings.addAll(send(client, request));
             }
         } catch (AgentCallException e) {
-            if (!refusedFor(e, ProblemReason.UNKNOWN_PATH)) {
+            if (partly || e.hasReason(ProblemReason.PRECONDITION_FAILED)) {
+                throw e;
+            }
+            if (!e.hasReason(ProblemReason.UNKNOWN_PATH)) {
                 throw new CommandFailedException(
                         "nothing was changed\n  " + Answers.failure(e).replace("\n", "\n  "));
             }
@@ -105,45 +123,42 @@ final class ApplyCommand extends PrintingCommand {
         return warnings;
     }
 
-    private static List<String> commit(AgentClient client, ApplyPlan plan) {
+    private List<String> commit(AgentClient client, ApplyPlan plan) throws AgentCallException {
         List<String> warnings = new ArrayList<>();
         List<ApplyRequest> requests = plan.requests(false);
-        boolean inSteps = requests.size() > 1;
-        try {
-            for (ApplyRequest request : requests) {
-                try {
-                    warnings.addAll(
-                            VipCommand.warnings(client, LevelRise.call(client, () -> client.post(PATH, request))));
-                } catch (AgentCallException e) {
-                    if (!refusedFor(e, ProblemReason.UNKNOWN_PATH) && !refusedFor(e, ProblemReason.FEATURE_LEVEL)) {
-                        throw e;
-                    }
-                    inSteps = true;
-                    warnings.addAll(oneByOne(client, request));
+        partly |= requests.size() > 1;
+        for (ApplyRequest request : requests) {
+            try {
+                warnings.addAll(send(client, request));
+            } catch (AgentCallException e) {
+                if (!e.hasReason(ProblemReason.UNKNOWN_PATH) && !e.hasReason(ProblemReason.FEATURE_LEVEL)) {
+                    throw e;
                 }
+                partly = true;
+                warnings.addAll(oneByOne(client, request));
             }
-        } catch (AgentCallException e) {
-            throw new CommandFailedException(Answers.failure(e)
-                    + (inSteps ? ". Some changes may have been applied. Run this command again" : ""));
         }
         return warnings;
+    }
+
+    private static List<String> send(AgentClient client, ApplyRequest request) throws AgentCallException {
+        return VipCommand.warnings(LevelRise.call(client, () -> new VipClient(client).apply(request)));
     }
 
     /** For a cluster below feature level 3. Deletions come last. */
     private static List<String> oneByOne(AgentClient client, ApplyRequest request) throws AgentCallException {
+        VipClient vips = new VipClient(client);
+        Map<String, Long> revisions = Objects.requireNonNull(request.ifRevisions());
         List<String> warnings = new ArrayList<>();
         for (Map.Entry<String, VipSpec> vip : request.set().entrySet()) {
-            warnings.addAll(
-                    VipCommand.warnings(client, LevelRise.put(client, VipCommand.path(vip.getKey()), vip.getValue())));
+            long revision = Objects.requireNonNull(revisions.get(vip.getKey()));
+            warnings.addAll(VipCommand.warnings(
+                    LevelRise.call(client, () -> vips.put(vip.getKey(), revision, vip.getValue(), false))));
         }
         for (String name : request.delete()) {
-            client.delete(VipCommand.path(name));
+            vips.delete(name, Objects.requireNonNull(revisions.get(name)));
         }
         return warnings;
-    }
-
-    private static boolean refusedFor(AgentCallException failure, ProblemReason reason) {
-        return failure.reason().filter(reason::equals).isPresent();
     }
 
     /** All problems of all files, before anything is done. */

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.cli;
 import dev.quorumvip.api.ApplyRequest;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipSpec;
+import dev.quorumvip.client.VipClient;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,12 +23,18 @@ final class ApplyPlan {
     /** An agent takes 64 KiB in a request, and twice that in a log entry. */
     private static final int REQUEST_BYTES = 60_000;
 
-    /** What a change takes besides its name and definition. */
-    private static final int OVERHEAD = 40;
+    /** What a change and its condition take besides their names and the definition. */
+    private static final int OVERHEAD = 60;
 
-    /** @param after null to delete the VIP */
+    /**
+     * @param revision that of {@code before}; {@link VipClient#ABSENT} if the VIP is new or is being deleted
+     * @param after null to delete the VIP
+     */
     record Change(
-            String name, @Nullable VipSpec before, @Nullable VipSpec after) {
+            String name,
+            long revision,
+            @Nullable VipSpec before,
+            @Nullable VipSpec after) {
         private Stream<InetAddress> addresses() {
             return Stream.of(before, after)
                     .filter(Objects::nonNull)
@@ -36,7 +43,7 @@ final class ApplyPlan {
         }
 
         private int bytes() {
-            return OVERHEAD + name.length() + (after == null ? 0 : Json.bytes(after).length);
+            return OVERHEAD + 2 * name.length() + (after == null ? 0 : Json.bytes(after).length);
         }
     }
 
@@ -73,11 +80,12 @@ final class ApplyPlan {
         for (Group group : groups) {
             int bytes = group.changes().stream().mapToInt(Change::bytes).sum();
             if (bytes > room) {
-                requests.add(new ApplyRequest(new TreeMap<>(), new ArrayList<>(), dryRun));
+                requests.add(new ApplyRequest(new TreeMap<>(), new ArrayList<>(), dryRun, new TreeMap<>()));
                 room = REQUEST_BYTES;
             }
             room -= bytes;
             for (Change change : group.changes()) {
+                Objects.requireNonNull(requests.getLast().ifRevisions()).put(change.name(), change.revision());
                 if (change.after() == null) {
                     requests.getLast().delete().add(change.name());
                 } else {

@@ -5,6 +5,7 @@ import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
+import dev.quorumvip.client.VipClient;
 import java.time.Duration;
 
 /**
@@ -16,20 +17,12 @@ final class LevelRise {
 
     private LevelRise() {}
 
-    interface Call {
-        byte[] run() throws AgentCallException;
-    }
-
-    static byte[] put(AgentClient agent, String path, Object definition) throws AgentCallException {
-        return call(agent, () -> agent.put(path, definition));
-    }
-
     /** Makes a change. If it needs a level that rises within the client's timeout, this waits and tries once more. */
-    static byte[] call(AgentClient agent, Call change) throws AgentCallException {
+    static <T> T call(AgentClient agent, VipClient.Attempt<T> change) throws AgentCallException {
         try {
             return change.run();
         } catch (AgentCallException refused) {
-            if (refused.reason().filter(ProblemReason.FEATURE_LEVEL::equals).isEmpty()) {
+            if (!refused.hasReason(ProblemReason.FEATURE_LEVEL)) {
                 throw refused;
             }
         }

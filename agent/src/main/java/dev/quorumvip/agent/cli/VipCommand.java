@@ -2,15 +2,15 @@ package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.app.config.DefinitionFiles;
 import dev.quorumvip.api.Accepted;
-import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.MoveRequest;
-import dev.quorumvip.api.QuorumState;
+import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
+import dev.quorumvip.client.VipClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,8 +35,6 @@ final class VipCommand extends PrintingCommand {
     /** Of all virtual IPs in the REST interface. */
     static final String PATH = "/v1/vips";
 
-    private static final String UNCONFIRMED = "UNCONFIRMED: this node has no quorum. The output shows the "
-            + "newest definitions that this node has. Other members may have newer definitions.";
     private static final String TAKE_OVER = "?takeOver=true";
     private static final String OWNED =
             "Proceed even if another program, such as the Kubernetes operator, owns the virtual IP.";
@@ -62,7 +61,7 @@ final class VipCommand extends PrintingCommand {
         print(
                 switch (output.form()) {
                     case JSON -> Answers.json(client, PATH);
-                    case YAML -> yaml(client, client.get(PATH, VipList.class).vips());
+                    case YAML -> yaml(client, client.get(PATH, VipList.class));
                     case TABLE -> Terminal.coloured(Answers.vips(client, Instant.now()));
                 });
     }
@@ -74,16 +73,13 @@ final class VipCommand extends PrintingCommand {
         return specs;
     }
 
-    private String yaml(AgentClient client, List<VipStatus> vips) throws AgentCallException {
-        String text = DefinitionFiles.text(specs(vips)).stripTrailing();
-        boolean confirmed = vips.isEmpty()
-                ? client.get("/v1/cluster", ClusterStanding.class).quorum().state() == QuorumState.CONFIRMED
-                : vips.stream().allMatch(VipStatus::confirmed);
-        if (confirmed) {
+    private String yaml(AgentClient client, VipList list) throws AgentCallException {
+        String text = DefinitionFiles.text(specs(list.vips())).stripTrailing();
+        if (new VipClient(client).isConfirmed(list)) {
             return text;
         }
-        printError("WARNING: " + UNCONFIRMED);
-        return "# " + UNCONFIRMED + "\n" + text;
+        printError("WARNING: " + VipText.UNCONFIRMED);
+        return "# " + VipText.UNCONFIRMED + "\n" + text;
     }
 
     @Command(
@@ -120,29 +116,60 @@ final class VipCommand extends PrintingCommand {
         }
         AgentClient client = connection.client();
         Object wanted = file == null ? options.spec(given) : DefinitionFiles.readOne(file);
-        Optional<VipSpec> before =
-                file == null ? client.find(path(name), VipStatus.class).map(VipStatus::spec) : Optional.empty();
-        put(
-                client,
-                name,
-                wanted,
-                takeOver,
+        Optional<VipSpec> before = file == null ? lastKnown(client, name) : Optional.empty();
+        byte[] answer = LevelRise.call(client, () -> client.put(path(name) + (takeOver ? TAKE_OVER : ""), wanted));
+        report(
+                client.read(answer, Accepted.class),
                 "virtual IP " + name + " is set" + (file == null ? " to " + String.join(", ", given) : " as in " + file)
                         + ". Run 'quorumvip status' to see which node holds it");
         before.ifPresent(former -> warnOfLost(name, former, wanted));
     }
 
-    /** Sets it, and says so before the agent's warnings. */
-    private void put(AgentClient client, String name, Object definition, boolean takeOver, String done)
+    /** Only for a warning, so an agent that cannot tell is no obstacle. */
+    private static Optional<VipSpec> lastKnown(AgentClient client, String name) throws AgentCallException {
+        try {
+            return client.find(path(name), VipStatus.class).map(VipStatus::spec);
+        } catch (AgentCallException e) {
+            if (e.hasReason(ProblemReason.NO_QUORUM)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /**
+     * What a command makes of a definition.
+     *
+     * @param wanted empty if there is nothing to write
+     * @param done the message after success
+     */
+    private record Change(Optional<Object> wanted, String done) {}
+
+    /** Applies a change to the current definition, and again to a newer one if another change comes first. */
+    private void update(AgentClient client, String name, boolean takeOver, Function<VipSpec, Change> edit)
             throws AgentCallException {
-        byte[] answer = LevelRise.put(client, path(name) + (takeOver ? TAKE_OVER : ""), definition);
+        VipClient vips = new VipClient(client);
+        vips.retrying(() -> {
+            VipStatus now = vips.current(name);
+            Change change = edit.apply(now.spec());
+            Accepted answer = change.wanted().isEmpty()
+                    ? Accepted.OK
+                    : LevelRise.call(
+                            client,
+                            () -> vips.put(name, now.revision(), change.wanted().get(), takeOver));
+            report(answer, change.done());
+            return answer;
+        });
+    }
+
+    private void report(Accepted answer, String done) {
         print(done);
-        warnings(client, answer).forEach(this::print);
+        warnings(answer).forEach(this::print);
     }
 
     /** What the agent has to say to a definition that it took, a line each. */
-    static List<String> warnings(AgentClient client, byte[] answer) throws AgentCallException {
-        List<String> warnings = client.read(answer, Accepted.class).warnings();
+    static List<String> warnings(Accepted answer) {
+        List<String> warnings = answer.warnings();
         return warnings == null
                 ? List.of()
                 : warnings.stream()
@@ -191,10 +218,10 @@ final class VipCommand extends PrintingCommand {
         if (Json.fields(changes).isEmpty() && file == null) {
             throw wrongUsage("nothing to change: give an address, an option or --file");
         }
-        AgentClient client = connection.client();
-        VipSpec now = client.get(path(name), VipStatus.class).spec();
-        Object wanted = DefinitionFiles.patched(now, changes);
-        put(client, name, wanted, takeOver, "virtual IP " + name + changed(now, wanted));
+        update(connection.client(), name, takeOver, now -> {
+            Object wanted = DefinitionFiles.patched(now, changes);
+            return new Change(Optional.of(wanted), "virtual IP " + name + changed(now, wanted));
+        });
     }
 
     private static String changed(VipSpec now, Object wanted) {
@@ -211,22 +238,30 @@ final class VipCommand extends PrintingCommand {
             @Mixin ConnectionOptions connection)
             throws AgentCallException, IOException {
         AgentClient client = connection.client();
-        String before =
-                DefinitionFiles.text(client.get(path(name), VipStatus.class).spec());
+        VipSpec opened = new VipClient(client).current(name).spec();
+        String before = DefinitionFiles.text(opened);
         Path file = Files.createTempFile("quorumvip-" + name.replaceAll("[^a-z0-9-]", "") + "-", ".yaml");
         Files.writeString(file, before);
         editor.open(file);
         if (Files.readString(file).equals(before)) {
             print("nothing was changed");
         } else {
-            changeAsIn(client, name, file, takeOver);
+            changeAsIn(client, name, opened, file, takeOver);
         }
         Files.delete(file);
     }
 
-    private void changeAsIn(AgentClient client, String name, Path file, boolean takeOver) throws AgentCallException {
+    private void changeAsIn(AgentClient client, String name, VipSpec opened, Path file, boolean takeOver) {
         try {
-            put(client, name, DefinitionFiles.readOne(file), takeOver, "virtual IP " + name + " is changed");
+            Object edited = DefinitionFiles.readOne(file);
+            update(client, name, takeOver, now -> {
+                if (!now.equals(opened)) {
+                    throw new CommandFailedException("virtual IP " + name
+                            + " was changed while you edited it.\nYour edits were not applied, and are saved in " + file
+                            + ". Run 'quorumvip vip edit " + name + "' again");
+                }
+                return new Change(Optional.of(edited), "virtual IP " + name + " is changed");
+            });
         } catch (IOException e) {
             throw editFailed(String.valueOf(e.getMessage()), 400, name, file);
         } catch (AgentCallException e) {
@@ -253,7 +288,7 @@ final class VipCommand extends PrintingCommand {
         print(
                 switch (output.form()) {
                     case JSON -> Answers.json(client, path(name));
-                    case YAML -> yaml(client, List.of(client.get(path(name), VipStatus.class)));
+                    case YAML -> yaml(client, new VipList(List.of(client.get(path(name), VipStatus.class))));
                     case TABLE -> Terminal.coloured(Answers.vip(client, name, Instant.now()));
                 });
     }
@@ -298,20 +333,21 @@ final class VipCommand extends PrintingCommand {
 
     private void setPaused(AgentClient client, String name, boolean paused, boolean takeOver)
             throws AgentCallException {
-        VipSpec now = client.get(path(name), VipStatus.class).spec();
-        if (Boolean.TRUE.equals(now.paused()) == paused) {
-            print("virtual IP " + name + (paused ? " is already paused" : " is not paused"));
-            return;
-        }
+
         String done = paused
                 ? " is paused: it will not move or fail over until you run 'quorumvip vip resume " + name + "'"
                 : " is resumed";
-        put(
+        update(
                 client,
                 name,
-                DefinitionFiles.patched(now, Map.of("paused", paused)),
                 takeOver,
-                "virtual IP " + name + done);
+                now -> Boolean.TRUE.equals(now.paused()) == paused
+                        ? new Change(
+                                Optional.empty(),
+                                "virtual IP " + name + (paused ? " is already paused" : " is not paused"))
+                        : new Change(
+                                Optional.of(DefinitionFiles.patched(now, Map.of("paused", paused))),
+                                "virtual IP " + name + done));
     }
 
     @Command(name = "delete", description = "Delete a virtual IP, and wait until its holder has released it.")
@@ -323,12 +359,23 @@ final class VipCommand extends PrintingCommand {
         AgentClient client = connection.client();
         client.delete(path(name) + (takeOver ? TAKE_OVER : ""));
         // It is gone once its holder has taken it off, or can hold it no more.
-        if (!Answers.await(() -> !client.has(path(name)), client.timeout(), ASK_AGAIN)) {
+        if (!Answers.await(() -> isGone(client, name), client.timeout(), ASK_AGAIN)) {
             throw new CommandFailedException("virtual IP " + name
                     + " is being deleted, but its holder has not released it within "
                     + client.timeout().toMillis() + " ms. Run 'quorumvip vip list' to check the progress");
         }
         print("virtual IP " + name + " is deleted");
+    }
+
+    private static boolean isGone(AgentClient client, String name) throws AgentCallException {
+        try {
+            return !client.has(path(name));
+        } catch (AgentCallException e) {
+            if (e.hasReason(ProblemReason.NO_QUORUM)) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     static String path(String name) {

@@ -18,14 +18,17 @@ import java.util.stream.Stream;
 
 /** Virtual IPs as a table. */
 final class VipText {
+    static final String UNCONFIRMED =
+            "UNCONFIRMED: this node has no quorum, or its log is behind. Other members may have newer definitions.";
+
     private VipText() {}
 
     /** The table with all that belongs to it, as {@code vip list} and {@code vip show} print it. */
-    static String of(List<VipStatus> vips, Instant now) {
-        Optional<String> unconfirmed = Optional.of("This node has no quorum. Run 'quorumvip status' for details.")
-                .filter(any -> !vips.stream().allMatch(VipStatus::confirmed));
+    static String of(List<VipStatus> vips, boolean confirmed, Instant now) {
+        Optional<String> unconfirmed = Optional.of(UNCONFIRMED + " Run 'quorumvip status' for details.")
+                .filter(any -> !confirmed);
         return Stream.of(
-                        Optional.of(table(vips, now)),
+                        Optional.of(table(vips, now)).filter(any -> confirmed || !vips.isEmpty()),
                         unconfirmed,
                         FindingText.of(VipFindings.of(vips, List.of(), Set.of())),
                         conflicts(vips, now),

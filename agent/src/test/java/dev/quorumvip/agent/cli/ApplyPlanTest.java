@@ -20,10 +20,10 @@ class ApplyPlanTest {
     void splitsManyChangesButNoRename() {
         ApplyPlan plan = new ApplyPlan();
         for (int i = 0; i < 1_000; i++) {
-            plan.add(new ApplyPlan.Change("new" + i, null, at(i)));
+            plan.add(new ApplyPlan.Change("new" + i, 1, null, at(i)));
         }
         for (int i = 0; i < 1_000; i++) {
-            plan.add(new ApplyPlan.Change("old" + i, at(i), null));
+            plan.add(new ApplyPlan.Change("old" + i, 1, at(i), null));
         }
 
         List<ApplyRequest> requests = plan.requests(false);

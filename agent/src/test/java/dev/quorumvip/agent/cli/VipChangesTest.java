@@ -2,17 +2,25 @@ package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
+import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
 import dev.quorumvip.agent.net.rest.RunningServer;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.VipSpec;
+import dev.quorumvip.client.AgentClient;
+import dev.quorumvip.client.Endpoint;
+import dev.quorumvip.client.VipClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +71,82 @@ class VipChangesTest {
         assertThat(spec("web")).isEqualTo(before);
         assertThat(on("vip", "resume", "web").out()).contains("is not paused");
         assertThat(on("vip", "pause", "other").code()).isEqualTo(1);
+    }
+
+    private void somebodySets(String name, String address) {
+        server.plane.specs.put(name, VipDefinition.of(VipAddress.parse(address)));
+    }
+
+    @Test
+    void aPatchOrPauseIsAppliedAgainToAChangeThatCameFirst() {
+        somebodySets("web", "10.0.0.5/24");
+
+        server.plane.interlopers.add(() -> somebodySets("web", "10.0.0.6/24"));
+        assertThat(on("vip", "patch", "web", "--priority", "a=150").out().lines())
+                .containsExactly("virtual IP web is changed: priorities");
+        assertThat(spec("web").addresses()).containsExactly("10.0.0.6/24");
+        assertThat(spec("web").priorities()).isEqualTo(Map.of("a", 150));
+
+        server.plane.interlopers.add(() -> somebodySets("web", "10.0.0.7/24"));
+        on("vip", "pause", "web").succeeded();
+        assertThat(spec("web").addresses()).containsExactly("10.0.0.7/24");
+        assertThat(spec("web").paused()).isTrue();
+
+        server.plane.interlopers.add(server.plane.specs::clear);
+        assertThat(on("vip", "patch", "web", "--priority", "a=120").code()).isEqualTo(1);
+        assertThat(server.plane.specs).isEmpty();
+    }
+
+    @Test
+    void anEditDoesNotOverwriteAChangeThatWasMadeMeanwhile() {
+        somebodySets("web", "10.0.0.5/24");
+
+        Execution refused = edit(file -> {
+            Files.writeString(file, "address: 10.0.0.7/24\n");
+            server.plane.interlopers.add(() -> somebodySets("web", "10.0.0.6/24"));
+        });
+
+        assertThat(refused.code()).isEqualTo(1);
+        assertThat(refused.err()).contains("was changed while you edited it", "are saved in");
+        assertThat(spec("web").addresses()).containsExactly("10.0.0.6/24");
+    }
+
+    @Test
+    void applyNamesWhatItReallyReplaces() throws IOException {
+        Path file = Files.writeString(directory.resolve("db.yaml"), "address: 10.0.0.7/24\n");
+        server.plane.interlopers.add(() -> {});
+        server.plane.interlopers.add(() -> somebodySets("db", "10.0.0.6/24"));
+
+        assertThat(on("apply", "-f", file.toString()).out().lines()).containsExactly("db changed: addresses");
+    }
+
+    @Test
+    void anUnconfirmedCopyIsNotTakenForAFact() throws IOException {
+        server.plane.mood = Mood.NO_QUORUM;
+        assertThat(on("vip", "list").out()).contains("UNCONFIRMED").doesNotContain("No virtual IP is set");
+
+        somebodySets("db", "10.0.0.7/24");
+        Path file = Files.writeString(directory.resolve("db.yaml"), "address: 10.0.0.7/24\n");
+        assertThat(on("apply", "-f", file.toString()).code()).isEqualTo(1);
+        assertThat(on("vip", "resume", "db").code()).isEqualTo(1);
+    }
+
+    @Test
+    void theJavaClientUpdatesTheCurrentDefinition() throws Exception {
+        somebodySets("web", "10.0.0.5/24");
+        server.plane.interlopers.add(() -> somebodySets("web", "10.0.0.6/24"));
+        List<VipSpec> seen = new ArrayList<>();
+
+        try (AgentClient client =
+                new AgentClient(Endpoint.http(server.hostPort()), Duration.ofMinutes(1), Optional.empty())) {
+            new VipClient(client).update("web", now -> {
+                seen.add(now);
+                return now;
+            });
+        }
+
+        assertThat(seen).extracting(VipSpec::addresses).containsExactly(List.of("10.0.0.5/24"), List.of("10.0.0.6/24"));
+        assertThat(spec("web").addresses()).containsExactly("10.0.0.6/24");
     }
 
     @Test

@@ -40,6 +40,7 @@ final class BrokenRules implements BiFunction<ClusterState, Command, ClusterStat
             case ASSIGNED_TWICE -> assigned(state, command, cause == RefusalCause.ALREADY_ASSIGNED);
             case LATE_RELEASE_COUNTS -> released(state, command, cause == RefusalCause.NOT_ASSIGNED);
             case ADDRESS_FREED_TOO_SOON -> defined(state, command, cause == RefusalCause.ADDRESS_IN_USE);
+            case STALE_COPY_COUNTS -> unguarded(state, command, cause == RefusalCause.NOT_AS_EXPECTED);
             default -> Optional.empty();
         };
         return broken.map(next -> new ClusterState.Applied(next, new Outcome.Accepted()))
@@ -106,6 +107,12 @@ final class BrokenRules implements BiFunction<ClusterState, Command, ClusterStat
             all.put(define.vip(), next.vip(define.vip()).orElseThrow());
             return with(next, all);
         });
+    }
+
+    private static Optional<ClusterState> unguarded(ClusterState state, Command command, boolean forThis) {
+        return forThis && command instanceof Command.Transaction guarded
+                ? accepted(state, guarded.commands().getLast())
+                : Optional.empty();
     }
 
     private static Vip unheld(Vip vip) {

@@ -4,15 +4,23 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.Owner;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Outcome;
+import dev.quorumvip.agent.model.state.RefusalCause;
+import dev.quorumvip.agent.model.state.Vip;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** What people ask of a cluster, and what becomes of the applications on it, while it storms. */
 final class Bustle {
+    /** How many entries the node may lag behind from which a definition is read. */
+    private static final int MOST_LAG = 200;
+
     private final Chance chance;
     private final VirtualTime time;
     private final SimulatedRaft raft;
@@ -37,6 +45,48 @@ final class Bustle {
             chance.happened(Happening.VIP_CHANGED);
             raft.append(List.of(setting(vip, wishes.another(vip))));
         }
+        if (chance.below(2) == 0) {
+            edit(vip);
+        }
+    }
+
+    /** As {@code vip patch} or {@code vip edit} does, from the copy of a node that may lag. */
+    private void edit(String name) {
+        int index = Math.max(0, raft.log.lastIndex() - chance.below(chance.below(2) == 0 ? 2 : MOST_LAG));
+        standing(raft.log.at(index), name).ifPresent(copy -> time.after(chance.shortTime(), () -> write(copy)));
+    }
+
+    /** An accepted edit must have changed the priorities of the current definition, and nothing else. */
+    private void write(Vip copy) {
+        Optional<VipDefinition> current =
+                standing(raft.log.newest(), copy.name()).map(Vip::definition);
+        changes++;
+        String key = "edit-" + changes;
+        Outcome outcome = raft.append(List.of(new Command.Transaction(List.of(
+                        Command.ExpectVip.at(copy.name(), copy.number().value()),
+                        new Command.SetVip(copy.name(), withPriority(copy.definition(), key))))))
+                .getFirst();
+        if (outcome.accepted()) {
+            chance.happened(Happening.EDIT_ACCEPTED);
+            Optional<VipDefinition> written =
+                    standing(raft.log.newest(), copy.name()).map(Vip::definition);
+            if (!written.equals(current.map(definition -> withPriority(definition, key)))) {
+                throw new LostChangeError(
+                        "entry " + raft.log.lastIndex() + " replaced " + current + " with " + written);
+            }
+        } else if (outcome.equals(new Outcome.Refused(RefusalCause.NOT_AS_EXPECTED))) {
+            chance.happened(Happening.EDIT_REFUSED);
+        }
+    }
+
+    private static VipDefinition withPriority(VipDefinition definition, String node) {
+        SortedMap<String, Integer> priorities = new TreeMap<>(definition.priorities());
+        priorities.put(node, 150);
+        return definition.placed(definition.nodeSelector(), priorities, definition.preemption());
+    }
+
+    private static Optional<Vip> standing(ClusterState state, String name) {
+        return state.vip(name).filter(vip -> !vip.deleted());
     }
 
     /** By turns as somebody's, on behalf of the owner it has, in spite of it, or in vain. */

@@ -74,6 +74,9 @@ enum Happening {
     ADDRESS_ADDED_ELSEWHERE,
     VIP_CHANGED,
     VIP_DELETED,
+    EDIT_ACCEPTED,
+    /** The copy that it was made from was outdated. */
+    EDIT_REFUSED,
     /** Set on behalf of an owner. */
     VIP_OWNED,
     /** From its owner. */

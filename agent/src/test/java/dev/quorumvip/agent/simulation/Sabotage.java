@@ -47,6 +47,7 @@ enum Sabotage {
     SETTLED_WHILE_PROMISED("a voter settles a version while acks that it gave under it are still good"),
     /** Shows in a voter outside the Raft group. */
     FORMER_RECONFIGURATION_COUNTS("the log accepts a change of voters that an earlier leader planned"),
+    STALE_COPY_COUNTS("the log accepts a change that was made from an outdated copy, as in 0.3.0"),
     REVOCATIONS_ARE_LOST("the log accepts a revocation, and no holder is asked to let go"),
     MOVES_FOR_EVER("each assignment asks for the VIP to go elsewhere");
 

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -102,7 +103,7 @@ class SingleHolderSimulationTest {
         for (long seed = 1; seed <= STORMS_TO_FIND_OUT; seed++) {
             try {
                 new SingleHolderSimulation(seed, sabotage).run(STORM);
-            } catch (TwoHoldersError | StrandedVoterError e) {
+            } catch (TwoHoldersError | StrandedVoterError | LostChangeError e) {
                 found(sabotage, seed);
                 return;
             } catch (NotInPlaceError e) {
@@ -115,6 +116,15 @@ class SingleHolderSimulationTest {
             }
         }
         throw new AssertionError("not found out in " + STORMS_TO_FIND_OUT + " storms: " + sabotage);
+    }
+
+    @Test
+    void anEditFromAnOutdatedCopyIsFoundOutIfTheLogAcceptsIt() {
+        assertThatExceptionOfType(LostChangeError.class).isThrownBy(() -> {
+            for (long seed = 1; seed <= STORMS_AT_LEAST; seed++) {
+                new SingleHolderSimulation(seed, Sabotage.STALE_COPY_COUNTS).run(STORM);
+            }
+        });
     }
 
     private static void found(Sabotage sabotage, long seed) {

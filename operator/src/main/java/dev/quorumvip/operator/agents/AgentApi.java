@@ -9,6 +9,7 @@ import dev.quorumvip.client.AgentCallException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** What the operator asks of one agent. Every call ends within a bounded time; any thread may call. */
 public interface AgentApi {
@@ -27,9 +28,9 @@ public interface AgentApi {
     /**
      * Sets a VIP, or replaces it.
      *
-     * @param takeOver whether it may belong to somebody else until now
+     * @param takeOver a revision that is replaced whoever owns it. With one, no other revision is replaced
      */
-    void putVip(String name, VipSpec spec, boolean takeOver) throws AgentCallException;
+    void putVip(String name, VipSpec spec, OptionalLong takeOver) throws AgentCallException;
 
     /**
      * Removes a VIP.
@@ -54,8 +55,8 @@ public interface AgentApi {
     /** Replaces a cluster that has lost its majority by a new one on this agent. Returns the new id; idempotent. */
     String recover(String lostCluster) throws AgentCallException;
 
-    /** Gives a member labels, in place of those it had. */
-    void label(String member, Map<String, String> labels) throws AgentCallException;
+    /** Gives a member labels, in place of {@code before}. Fails if it has others by now. */
+    void label(String member, Map<String, String> before, Map<String, String> labels) throws AgentCallException;
 
     /** Has a member hand over its VIPs and be given none, or ends that. */
     void drain(String member, boolean drained) throws AgentCallException;

@@ -8,6 +8,7 @@ import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.LabelsRequest;
 import dev.quorumvip.api.MoveRequest;
 import dev.quorumvip.api.NodeStatus;
+import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.RecoveryPlan;
 import dev.quorumvip.api.SubnetList;
 import dev.quorumvip.api.VipSpec;
@@ -17,11 +18,13 @@ import dev.quorumvip.client.AgentClient;
 import dev.quorumvip.client.EventFeed;
 import dev.quorumvip.client.RecoveryClient;
 import dev.quorumvip.client.ServerSentEvents;
+import dev.quorumvip.client.VipClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Asks an agent by its REST contract. */
 record RestAgentApi(AgentClient client) implements AgentApi, AutoCloseable {
@@ -58,8 +61,13 @@ record RestAgentApi(AgentClient client) implements AgentApi, AutoCloseable {
     }
 
     @Override
-    public void putVip(String name, VipSpec spec, boolean takeOver) throws AgentCallException {
-        client.put(vipPath(name) + (takeOver ? "?takeOver=true" : ""), spec);
+    public void putVip(String name, VipSpec spec, OptionalLong takeOver) throws AgentCallException {
+        if (takeOver.isPresent()) {
+            new VipClient(client).put(name, takeOver.getAsLong(), spec, true);
+        } else {
+            // The owner and its generation are the condition.
+            client.put(vipPath(name), spec);
+        }
     }
 
     @Override
@@ -93,8 +101,17 @@ record RestAgentApi(AgentClient client) implements AgentApi, AutoCloseable {
     }
 
     @Override
-    public void label(String member, Map<String, String> labels) throws AgentCallException {
-        client.put(memberPath(member) + "/labels", new LabelsRequest(labels));
+    public void label(String member, Map<String, String> before, Map<String, String> labels) throws AgentCallException {
+        String path = memberPath(member) + "/labels";
+        try {
+            client.put(path, new LabelsRequest(labels, before));
+        } catch (AgentCallException e) {
+            // Agents before 0.4.0 know no condition, and two sets of very long labels do not fit into a request.
+            if (!e.hasReason(ProblemReason.UNKNOWN_FIELD) && !e.hasReason(ProblemReason.BODY_TOO_LARGE)) {
+                throw e;
+            }
+            client.put(path, new LabelsRequest(labels));
+        }
     }
 
     @Override

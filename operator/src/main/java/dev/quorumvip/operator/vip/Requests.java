@@ -8,19 +8,20 @@ import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.operator.agents.AgentApi;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /** Sends definitions to an agent, and translates its answer for the VirtualIP's conditions. */
 final class Requests {
     private Requests() {}
 
-    static Acceptance put(AgentApi agent, String name, VipSpec spec, boolean takeOver) {
+    static Acceptance put(AgentApi agent, String name, VipSpec spec, OptionalLong takeOver) {
         try {
             agent.putVip(name, spec, takeOver);
             return new Acceptance.Told();
         } catch (AgentCallException e) {
             String message = message(e);
-            return e.lasting()
+            return e.lasting() && !e.hasReason(ProblemReason.PRECONDITION_FAILED)
                     ? new Acceptance.Refused(e.reason().map(Requests::reason).orElse("Refused"), message)
                     : new Acceptance.Open(message);
         }

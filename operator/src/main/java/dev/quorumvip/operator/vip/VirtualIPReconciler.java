@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -284,7 +285,10 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         if (refused.isPresent()) {
             return refused.get();
         }
-        Acceptance acceptance = Requests.put(agent.get(), name, wanted, mayTakeOver(vip, told, client));
+        OptionalLong takeOver = mayTakeOver(vip, told, client)
+                ? OptionalLong.of(told.orElseThrow().revision())
+                : OptionalLong.empty();
+        Acceptance acceptance = Requests.put(agent.get(), name, wanted, takeOver);
         if (acceptance instanceof Acceptance.Refused refusal) {
             refusals.add(vip, refusal, nanos.getAsLong());
         } else {
@@ -402,7 +406,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         try {
             // Asks the agent, because the view may be from before the deletion.
             Optional<VipStatus> there = agent.get().vip(name);
-            if (there.isEmpty() || !Statuses.belongs(there.get(), vip)) {
+            if (there.isEmpty() || (there.get().confirmed() && !Statuses.belongs(there.get(), vip))) {
                 return DeleteControl.defaultDelete();
             }
             if (!there.get().beingDeleted()) {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
@@ -167,9 +168,9 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
         }
 
         @Override
-        public void putVip(String name, VipSpec spec, boolean takeOver) throws AgentCallException {
+        public void putVip(String name, VipSpec spec, OptionalLong takeOver) throws AgentCallException {
             answering();
-            asked.add("put " + name + (takeOver ? " over" : "") + " generation " + spec.ownerGeneration());
+            asked.add("put " + name + (takeOver.isPresent() ? " over" : "") + " generation " + spec.ownerGeneration());
         }
 
         @Override
@@ -209,7 +210,7 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
         }
 
         @Override
-        public void label(String member, Map<String, String> labels) {
+        public void label(String member, Map<String, String> before, Map<String, String> labels) {
             asked.add("label " + member);
         }
 

@@ -1,12 +1,14 @@
 package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.findings.Obstacle;
+import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.LaterField;
 import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Command.ExpectVip;
 import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.model.state.RefusalCause;
 import dev.quorumvip.agent.model.state.VipChangeSet;
@@ -28,8 +30,8 @@ import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.ProblemReason;
-import dev.quorumvip.api.QuorumState;
 import dev.quorumvip.api.RebalancePolicy;
+import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipStatus;
 import java.net.InetAddress;
@@ -44,8 +46,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,6 +66,9 @@ abstract class AgentControlPlane implements ControlPlane {
     private final Consensus consensus;
     private final GatheredProposals proposals;
     private final LeaseTiming timing;
+
+    /** Below feature level 4, it keeps at least this agent's own conditional changes from overtaking each other. */
+    private final Lock checking = new ReentrantLock();
 
     /** @param timing the times of this node's leases */
     AgentControlPlane(Consensus consensus, LeaseTiming timing) {
@@ -86,16 +92,23 @@ abstract class AgentControlPlane implements ControlPlane {
      */
     abstract Optional<Refusal> follow(Instruction instruction) throws NoQuorumException;
 
+    /** The leader's confirmed view, asked for now. */
+    abstract View freshView() throws NoQuorumException;
+
+    /** Called after each proposal, which may have outdated what this node has cached. */
+    void proposed() {}
+
     /** Warnings about the subnets of a virtual IP's addresses, as far as this node knows the others' addresses. */
     abstract List<String> strangeSubnets(String vip, List<VipAddress> addresses);
 
     @Override
-    public List<String> putVip(String name, VipDefinition definition, boolean takeOver)
+    public List<String> putVip(String name, VipDefinition definition, boolean takeOver, Optional<ExpectVip> condition)
             throws NoQuorumException, ConflictException, InvalidRequestException {
         checkTiming(definition, "");
         checkLevel(definition, "");
-        Optional<RefusalCause> refusal =
-                propose(takeOver ? new Command.TakeVip(name, definition) : new Command.SetVip(name, definition));
+        Optional<RefusalCause> refusal = propose(
+                WriteConditions.of(condition.stream().toList()),
+                takeOver ? new Command.TakeVip(name, definition) : new Command.SetVip(name, definition));
         if (refusal.isPresent()) {
             throw refusedToSet(name, definition, refusal.get());
         }
@@ -103,17 +116,30 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     @Override
-    public List<String> apply(VipChangeSet changes, boolean dryRun) throws ControlPlaneException {
+    public List<String> apply(VipChangeSet changes, List<ExpectVip> expected, boolean dryRun)
+            throws ControlPlaneException {
         for (Map.Entry<String, VipDefinition> vip : changes.set().entrySet()) {
             checkTiming(vip.getValue(), vip.getKey() + ".");
             checkLevel(vip.getValue(), vip.getKey() + ".");
         }
-        if (dryRun && standing().quorum().state() != QuorumState.CONFIRMED) {
+        VipList present = vips();
+        boolean confirmed = Boolean.TRUE.equals(present.confirmed());
+        if (dryRun && !confirmed) {
             throw new NoQuorumException("no majority of the voters answers");
         }
+        WriteConditions conditions = WriteConditions.of(expected);
+        if (confirmed && !conditions.areMetBy(present.vips(), List.of())) {
+            throw conditions.notMet();
+        }
+        for (String name : changes.delete()) {
+            if (!confirmed
+                    && present.vips().stream().noneMatch(vip -> vip.name().equals(name))) {
+                throw NoQuorumException.cannotDeny("virtual IP", name);
+            }
+        }
         FeatureLevelStatus level = featureLevel().orElse(null);
-        Command.Transaction transaction = ChangeSetCheck.transaction(changes, vips(), level, dryRun);
-        Optional<RefusalCause> refusal = dryRun ? Optional.empty() : propose(transaction);
+        Command.Transaction transaction = ChangeSetCheck.transaction(changes, present.vips(), level, dryRun);
+        Optional<RefusalCause> refusal = dryRun ? Optional.empty() : propose(conditions, transaction);
         if (refusal.isPresent()) {
             throw new ConflictException("set", ProblemReason.CONFLICT, notApplied(refusal.get()));
         }
@@ -280,13 +306,15 @@ abstract class AgentControlPlane implements ControlPlane {
 
     @Override
     public void drainMember(String idOrName, boolean drained) throws UnknownNameException, NoQuorumException {
-        changeMember(idOrName, node -> new Command.DrainMember(node, drained));
+        memberOrElse(idOrName, propose(new Command.DrainMember(node(idOrName), drained)));
     }
 
-    private void changeMember(String idOrName, Function<NodeId, Command> change)
+    private NodeId node(String idOrName) throws UnknownNameException, NoQuorumException {
+        return new NodeId(MemberLookup.find(members(), idOrName).id());
+    }
+
+    private static void memberOrElse(String idOrName, Optional<RefusalCause> refusal)
             throws UnknownNameException, NoQuorumException {
-        MemberStatus member = MemberLookup.find(members(), idOrName);
-        Optional<RefusalCause> refusal = propose(change.apply(new NodeId(member.id())));
         if (refusal.filter(r -> r == RefusalCause.UNKNOWN_MEMBER).isPresent()) {
             throw new UnknownNameException("member", idOrName);
         }
@@ -300,8 +328,10 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     @Override
-    public boolean deleteVip(String name, DeleteClaim claim) throws NoQuorumException, ConflictException {
+    public boolean deleteVip(String name, DeleteClaim claim, Optional<ExpectVip> condition)
+            throws NoQuorumException, ConflictException {
         Optional<RefusalCause> refusal = propose(
+                WriteConditions.of(condition.stream().toList()),
                 switch (claim) {
                     case DeleteClaim.Unowned() -> new Command.DeleteVip(name);
                     case DeleteClaim.OwnedBy(String owner) -> new Command.DeleteOwnedVip(name, owner);
@@ -316,9 +346,13 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     @Override
-    public void labelMember(String idOrName, SortedMap<String, String> labels)
-            throws UnknownNameException, NoQuorumException {
-        changeMember(idOrName, node -> new Command.LabelMember(node, labels));
+    public void labelMember(
+            String idOrName, SortedMap<String, String> labels, Optional<SortedMap<String, String>> expected)
+            throws UnknownNameException, NoQuorumException, ConflictException {
+        NodeId node = node(idOrName);
+        WriteConditions conditions =
+                new WriteConditions(List.of(), expected.map(now -> new Command.ExpectLabels(node, now)));
+        memberOrElse(idOrName, propose(conditions, new Command.LabelMember(node, labels)));
     }
 
     @Override
@@ -358,6 +392,45 @@ abstract class AgentControlPlane implements ControlPlane {
                 .collect(Collectors.toSet());
     }
 
+    /** Commits a command if the conditions are met. Returns the reason if the log refuses it for another. */
+    private Optional<RefusalCause> propose(WriteConditions conditions, Command command)
+            throws NoQuorumException, ConflictException {
+        if (conditions.isEmpty()) {
+            return propose(command);
+        }
+        Command guarded = conditions.guard(command);
+        if (featureLevel()
+                .filter(cluster -> cluster.level() >= guarded.neededLevel().value())
+                .isEmpty()) {
+            return checkAndPropose(conditions, command);
+        }
+        Optional<RefusalCause> refusal = propose(guarded);
+        if (refusal.equals(Optional.of(RefusalCause.NOT_AS_EXPECTED))) {
+            throw conditions.notMet();
+        }
+        return refusal;
+    }
+
+    /** A change through another agent can still come between the check and the commit. */
+    private Optional<RefusalCause> checkAndPropose(WriteConditions conditions, Command command)
+            throws NoQuorumException, ConflictException {
+        try {
+            checking.lockInterruptibly();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new NoQuorumException("the request was cancelled: try again");
+        }
+        try {
+            View view = freshView();
+            if (!conditions.areMetBy(view.vips(), view.members())) {
+                throw conditions.notMet();
+            }
+            return propose(command);
+        } finally {
+            checking.unlock();
+        }
+    }
+
     /** Commits one command. Returns the reason if the log refuses it. */
     private Optional<RefusalCause> propose(Command command) throws NoQuorumException {
         try {
@@ -382,6 +455,7 @@ abstract class AgentControlPlane implements ControlPlane {
             return proposed.get(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
         } finally {
             proposed.cancel(false);
+            proposed();
         }
     }
 }

@@ -21,12 +21,14 @@ import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.Readiness;
 import dev.quorumvip.api.SubnetList;
+import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
@@ -36,6 +38,11 @@ import java.util.function.Supplier;
 final class LoopControlPlane extends AgentControlPlane {
     /** The status is polled, also during each start. Only a lasting loss of the quorum is worth reading the disk. */
     private static final Duration LASTING = Duration.ofSeconds(2);
+
+    /** How long a read waits for this node's replica to catch up, before it asks the leader. */
+    private static final Duration CATCHING_UP = Duration.ofMillis(250);
+
+    private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
 
     private final AgentLoop loop;
     private final LoopRecoveryPlane recovery;
@@ -86,10 +93,61 @@ final class LoopControlPlane extends AgentControlPlane {
     }
 
     @Override
-    public List<VipStatus> vips() throws NoQuorumException {
-        return recovery.withNewest(this::known, Duration.ZERO)
-                .orElseThrow(LoopControlPlane::cannotTell)
-                .vips();
+    public VipList vips() throws NoQuorumException {
+        return vips(indexHeard(), CATCHING_UP);
+    }
+
+    private VipList vips(long index, Duration patience) throws NoQuorumException {
+        Supplier<Optional<View>> source =
+                recovery.lacksQuorum() || replicaReaches(index, patience) ? this::known : () -> ledView(index);
+        View view = recovery.withNewest(source, Duration.ZERO).orElseThrow(LoopControlPlane::cannotTell);
+        return new VipList(view.vips(), Views.isConfirmed(view));
+    }
+
+    /** How far the voters have applied the log, by their answers to this node's renewals. */
+    private long indexHeard() {
+        return Views.waitFor(
+                loop.ask(() -> residence
+                        .cluster()
+                        .map(in -> in.session().newestIndexHeard())
+                        .orElse(0L)),
+                () -> 0L);
+    }
+
+    private boolean replicaReaches(long index, Duration patience) {
+        if (!Views.waitFor(loop.ask(report::followsLog), () -> false)) {
+            return false;
+        }
+        long deadline = loop.now() + patience.toNanos();
+        while (parts.consensus().applied().index() < index) {
+            if (loop.now() - deadline >= 0 || Thread.currentThread().isInterrupted()) {
+                return false;
+            }
+            LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+        }
+        return true;
+    }
+
+    /** The leader's view, for a node whose replica is missing or behind; failing that, what it has, as unconfirmed. */
+    private Optional<View> ledView(long index) {
+        Optional<View> leaders = views.fromLeader(index);
+        return leaders.filter(Views::isConfirmed)
+                .or(() -> Views.waitFor(loop.ask(report::ownView), Optional::<View>empty)
+                        .map(ClusterStatusReport::unknown))
+                .or(() -> leaders);
+    }
+
+    @Override
+    View freshView() throws NoQuorumException {
+        return views.freshFromLeader()
+                .filter(Views::isConfirmed)
+                .orElseThrow(() -> new NoQuorumException(
+                        "the request's condition cannot be checked, because no leader with a majority answers"));
+    }
+
+    @Override
+    void proposed() {
+        views.outdate();
     }
 
     @Override
@@ -115,17 +173,29 @@ final class LoopControlPlane extends AgentControlPlane {
     }
 
     @Override
-    @SuppressWarnings("OptionalMapToOptional") // nobody can tell, or there is no such VIP
     public Optional<VipStatus> vip(String name) throws NoQuorumException {
-        if (recovery.lacksQuorum()) {
-            return vips().stream().filter(vip -> vip.name().equals(name)).findFirst();
+        long index = indexHeard();
+        if (replicaReaches(index, CATCHING_UP)) {
+            // Avoids building the status of all VIPs.
+            Optional<Optional<VipStatus>> own = Views.waitFor(
+                    loop.ask(() -> residence
+                                    .cluster()
+                                    .filter(in -> in.session().confirmedAt(loop.now()))
+                                    .isPresent()
+                            ? report.ownVip(name)
+                            : Optional.<Optional<VipStatus>>empty()),
+                    Optional::empty);
+            if (own.isPresent()) {
+                return own.get();
+            }
         }
-        return Views.waitFor(loop.ask(() -> report.ownVip(name)), Optional::<Optional<VipStatus>>empty)
-                .or(() -> views.fromLeader()
-                        .map(view -> view.vips().stream()
-                                .filter(vip -> vip.name().equals(name))
-                                .findFirst()))
-                .orElseThrow(LoopControlPlane::cannotTell);
+        VipList all = vips(index, Duration.ZERO);
+        Optional<VipStatus> found =
+                all.vips().stream().filter(vip -> vip.name().equals(name)).findFirst();
+        if (found.isEmpty() && !Boolean.TRUE.equals(all.confirmed())) {
+            throw NoQuorumException.cannotDeny("virtual IP", name);
+        }
+        return found;
     }
 
     private static NoQuorumException cannotTell() {

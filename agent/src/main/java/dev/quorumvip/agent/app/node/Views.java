@@ -2,10 +2,12 @@ package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.member.ClusterStatusReport;
 import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
+import dev.quorumvip.agent.net.rest.MemberLookup;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.SharedAnswers;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.api.Json;
+import dev.quorumvip.api.VipStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,6 +30,7 @@ final class Views {
     private final AgentLoop loop;
     private Optional<View> latest = Optional.empty();
     private long latestAt;
+    private volatile boolean outdated;
 
     Views(long self, Consensus consensus, AgentLoop loop) {
         this.self = self;
@@ -56,9 +59,29 @@ final class Views {
      * The leader's view. If the leader does not answer, the last view with all states unknown; empty if there was none.
      */
     synchronized Optional<View> fromLeader() {
-        if (latest.isPresent() && loop.now() - latestAt < FRESH.toNanos()) {
-            return latest;
-        }
+        return latest.isPresent() && loop.now() - latestAt < FRESH.toNanos() ? latest : freshFromLeader();
+    }
+
+    /** The same, but a kept view is used only if it has the log up to {@code index}, and this node's own changes. */
+    synchronized Optional<View> fromLeader(long index) {
+        return outdated || latest.filter(view -> view.logIndex() < index).isPresent()
+                ? freshFromLeader()
+                : fromLeader();
+    }
+
+    /** This node has proposed a change. It does not wait for a query that is under way. */
+    void outdate() {
+        outdated = true;
+    }
+
+    /** Whether a quorum has confirmed that the view is current. */
+    static boolean isConfirmed(View view) {
+        return MemberLookup.areConfirmed(view.members()) && view.vips().stream().allMatch(VipStatus::confirmed);
+    }
+
+    /** Like {@link #fromLeader()}, but it always asks. */
+    synchronized Optional<View> freshFromLeader() {
+        outdated = false;
         try {
             View view = Json.read(askLeader(), View.class).seenBy(self);
             latest = Optional.of(view);
@@ -69,6 +92,7 @@ final class Views {
         } catch (ExecutionException | TimeoutException | IOException e) {
             // The last view is returned below, with all states unknown.
         }
+        outdated = true;
         return latest.map(ClusterStatusReport::unknown);
     }
 

@@ -127,6 +127,9 @@ public record ClusterState(
             case Command.TakeVip c -> VipRules.take(this, c);
             case Command.RenameVip c -> VipRules.rename(this, c);
             case Command.Transaction c -> allOrNone(c.commands());
+            case Command.ExpectVip c -> expect(VipRules.isMet(this, c));
+            case Command.ExpectLabels c ->
+                expect(member(c.node()).map(Member::labels).equals(Optional.of(c.labels())));
             case Command.DeleteVip c -> VipRules.delete(this, c);
             case Command.DeleteOwnedVip c -> VipRules.delete(this, c);
             case Command.DeleteTakenVip c -> VipRules.delete(this, c);
@@ -142,6 +145,10 @@ public record ClusterState(
             case Command.RecordStay c -> VipRules.recordStay(this, c);
             case Command.ReportConflict c -> VipRules.reportConflict(this, c);
         };
+    }
+
+    private Applied expect(boolean met) {
+        return met ? acceptUnchanged() : refuse(RefusalCause.NOT_AS_EXPECTED);
     }
 
     private Applied allOrNone(List<Command> commands) {

@@ -129,6 +129,44 @@ public sealed interface Command {
         }
     }
 
+    /**
+     * Changes nothing, and is refused unless the VIP is as expected. In a {@link Transaction} it guards a change that was
+     * made from a copy. A VIP that is being deleted does not exist.
+     *
+     * @param revisions it must have one of them; empty if any will do
+     */
+    record ExpectVip(String vip, boolean exists, List<Long> revisions) implements Command {
+        public ExpectVip {
+            revisions = List.copyOf(revisions);
+        }
+
+        /** @param revision 0 if the VIP must not exist */
+        public static ExpectVip at(String vip, long revision) {
+            return new ExpectVip(vip, revision != 0, revision == 0 ? List.of() : List.of(revision));
+        }
+
+        /** @param revision empty if there is no such VIP */
+        public boolean isMetBy(Optional<Long> revision) {
+            return exists
+                    ? revision.filter(now -> revisions.isEmpty() || revisions.contains(now))
+                            .isPresent()
+                    : revision.isEmpty();
+        }
+
+        @Override
+        public FeatureLevel neededLevel() {
+            return FeatureLevel.FOURTH;
+        }
+    }
+
+    /** Like {@link ExpectVip}, for all labels of a member. */
+    record ExpectLabels(NodeId node, SortedMap<String, String> labels) implements Command {
+        @Override
+        public FeatureLevel neededLevel() {
+            return FeatureLevel.FOURTH;
+        }
+    }
+
     /** Applies all commands in order, or none if one of them is refused. */
     record Transaction(List<Command> commands) implements Command {
         public Transaction {

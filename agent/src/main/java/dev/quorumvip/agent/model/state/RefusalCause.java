@@ -40,6 +40,8 @@ public enum RefusalCause {
     OWNED,
     /** The command has an older generation of the VIP's owner than the last change. */
     STALE_OWNER,
+    /** A change was made from a copy that is outdated. */
+    NOT_AS_EXPECTED,
     ALREADY_ASSIGNED,
     /** The VIP is not assigned under that grant. */
     NOT_ASSIGNED,

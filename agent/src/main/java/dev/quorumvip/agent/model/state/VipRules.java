@@ -24,6 +24,10 @@ final class VipRules {
         return guard.isPresent() ? state.refuse(guard.get()) : define(state, c.vip(), c.definition());
     }
 
+    static boolean isMet(ClusterState state, Command.ExpectVip c) {
+        return c.isMetBy(standing(state, c.vip()).map(vip -> vip.number().value()));
+    }
+
     static Applied take(ClusterState state, Command.TakeVip c) {
         return define(state, c.vip(), c.definition());
     }

@@ -5,9 +5,12 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.quorumvip.agent.model.definition.FieldProblem;
 import dev.quorumvip.agent.model.definition.ObjectFields;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.definition.VipName;
+import dev.quorumvip.agent.model.state.Command.ExpectVip;
 import dev.quorumvip.agent.model.state.VipChangeSet;
 import dev.quorumvip.api.ProblemReason;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -18,11 +21,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** The body of {@code POST /v1/apply}, {@link dev.quorumvip.api.ApplyRequest}. */
-record ApplyBody(VipChangeSet changes, boolean dryRun) {
+record ApplyBody(VipChangeSet changes, List<ExpectVip> conditions, boolean dryRun) {
     /** Reports all problems together. */
     static ApplyBody read(byte[] bytes, Set<InetAddress> nodeAddresses)
             throws InvalidRequestException, NoQuorumException {
-        JsonBody body = JsonBody.read(bytes, "set", "delete", "dryRun");
+        JsonBody body = JsonBody.read(bytes, "set", "delete", "dryRun", "ifRevisions");
         VipRequestValidator validator = new VipRequestValidator(() -> nodeAddresses);
         SortedMap<String, VipDefinition> set = new TreeMap<>();
         for (Map.Entry<String, JsonNode> vip : field(
@@ -55,12 +58,28 @@ record ApplyBody(VipChangeSet changes, boolean dryRun) {
                                 "'" + name + "' is listed under both 'set' and 'delete'"));
         boolean dryRun =
                 field(body, "dryRun", JsonNode::isBoolean, "true or false").asBoolean();
+        List<ExpectVip> conditions = field(
+                        body,
+                        "ifRevisions",
+                        all -> all.isObject() && all.propertyStream().allMatch(ApplyBody::isCondition),
+                        "an object that maps names of virtual IPs to revisions, or to 0")
+                .propertyStream()
+                .map(vip -> ExpectVip.at(vip.getKey(), vip.getValue().asLong()))
+                .toList();
         body.check();
         if (set.isEmpty() && delete.isEmpty()) {
             throw new InvalidRequestException(
                     "set", ProblemReason.MISSING_FIELD, "there is nothing to apply: specify 'set' or 'delete'");
         }
-        return new ApplyBody(new VipChangeSet(set, delete), dryRun);
+        return new ApplyBody(new VipChangeSet(set, delete), conditions, dryRun);
+    }
+
+    private static boolean isCondition(Map.Entry<String, JsonNode> vip) {
+        JsonNode revision = vip.getValue();
+        return VipName.problemOf("name", vip.getKey()).isEmpty()
+                && revision.isIntegralNumber()
+                && revision.canConvertToLong()
+                && revision.asLong() >= 0;
     }
 
     private static JsonNode field(JsonBody body, String name, Predicate<JsonNode> valid, String expected) {

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.net.rest;
 
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.events.EventLog;
+import dev.quorumvip.agent.model.state.Command.ExpectVip;
 import dev.quorumvip.agent.model.state.VipChangeSet;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.api.ClusterStanding;
@@ -11,6 +12,7 @@ import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.RebalancePolicy;
 import dev.quorumvip.api.SubnetList;
+import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipStatus;
 import java.net.InetAddress;
 import java.util.List;
@@ -22,12 +24,14 @@ import java.util.SortedMap;
  * What the REST API asks of the agent. Any number of threads may call it at once.
  *
  * <p>Reads answer from memory. They throw {@link NoQuorumException} if this node does not know the cluster's state and no
- * other node tells it.
+ * other node tells it, and instead of denying that something exists if no quorum confirms that.
  *
  * <p>Changes return when they are committed to the log. They throw {@link NoQuorumException} if no majority of the voters
  * answers, and {@link ConflictException} if the cluster's state does not allow them. After an exception nothing has changed,
  * except that a change that timed out may still be committed. After {@link HttpLimits#HANDLING} the server itself answers
  * 503, and interrupts the call.
+ *
+ * <p>A change with a condition that is not met throws {@link ConflictException} with the reason {@code PRECONDITION_FAILED}.
  *
  * <p>{@code idOrName} is a member's number in decimal, or its name. If both match, the number wins.
  */
@@ -39,7 +43,7 @@ public interface ControlPlane extends Probes {
     ClusterStanding standing();
 
     /** All VIPs, sorted by name. */
-    List<VipStatus> vips() throws NoQuorumException;
+    VipList vips() throws NoQuorumException;
 
     Optional<VipStatus> vip(String name) throws NoQuorumException;
 
@@ -51,7 +55,7 @@ public interface ControlPlane extends Probes {
      * @throws ConflictException if, for example, another VIP has one of its addresses
      * @throws InvalidRequestException if a field is wrong that only the agent can check
      */
-    List<String> putVip(String name, VipDefinition definition, boolean takeOver)
+    List<String> putVip(String name, VipDefinition definition, boolean takeOver, Optional<ExpectVip> condition)
             throws NoQuorumException, ConflictException, InvalidRequestException;
 
     /**
@@ -60,7 +64,7 @@ public interface ControlPlane extends Probes {
      * @param dryRun whether to stop after the checks
      * @return warnings for the user
      */
-    List<String> apply(VipChangeSet changes, boolean dryRun) throws ControlPlaneException;
+    List<String> apply(VipChangeSet changes, List<ExpectVip> conditions, boolean dryRun) throws ControlPlaneException;
 
     /**
      * Moves a VIP to a member.
@@ -82,7 +86,8 @@ public interface ControlPlane extends Probes {
      * @return false if there was none with this name
      * @throws ConflictException if its owner is not the one in {@code claim}
      */
-    boolean deleteVip(String name, DeleteClaim claim) throws NoQuorumException, ConflictException;
+    boolean deleteVip(String name, DeleteClaim claim, Optional<ExpectVip> condition)
+            throws NoQuorumException, ConflictException;
 
     /** All members, sorted by number. */
     List<MemberStatus> members() throws NoQuorumException;
@@ -97,8 +102,13 @@ public interface ControlPlane extends Probes {
     /** Drains a member, which then hands over its VIPs and gets no others, or ends that. */
     void drainMember(String idOrName, boolean drained) throws UnknownNameException, NoQuorumException;
 
-    /** Replaces a member's labels, also those from its own configuration. */
-    void labelMember(String idOrName, SortedMap<String, String> labels) throws UnknownNameException, NoQuorumException;
+    /**
+     * Replaces a member's labels, also those from its own configuration.
+     *
+     * @param expected the labels that it must have now
+     */
+    void labelMember(String idOrName, SortedMap<String, String> labels, Optional<SortedMap<String, String>> expected)
+            throws UnknownNameException, NoQuorumException, ConflictException;
 
     /**
      * Tells this node to found a cluster or to join one. When this returns, the instruction is on disk.

@@ -95,7 +95,8 @@ record Dispatcher(
                                         parameters,
                                         body,
                                         exchange.getRequestURI().getRawQuery(),
-                                        exchange.getRequestHeaders().getFirst("Last-Event-ID")));
+                                        exchange.getRequestHeaders().getFirst("Last-Event-ID"),
+                                        Preconditions.of(exchange.getRequestHeaders())));
             }
         };
     }

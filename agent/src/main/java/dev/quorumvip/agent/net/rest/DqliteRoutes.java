@@ -7,6 +7,7 @@ import dev.quorumvip.api.DqliteVip;
 import dev.quorumvip.api.ProblemReason;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The routes of dqlite-vip, in its format. It has a single VIP, which here is the one named {@value DqliteVip#NAME}. */
 record DqliteRoutes(ControlPlane plane, VipRequestValidator validator, SharedReads shared) {
@@ -27,11 +28,12 @@ record DqliteRoutes(ControlPlane plane, VipRequestValidator validator, SharedRea
     }
 
     private Response put(Request request) throws ControlPlaneException {
+        request.preconditions().refuse();
         String vip = wanted(request.body());
         if (vip.isEmpty()) {
             return delete(request);
         }
-        plane.putVip(DqliteVip.NAME, validator.definition(VIP, vip), false);
+        plane.putVip(DqliteVip.NAME, validator.definition(VIP, vip), false, Optional.empty());
         return Response.json(202, Accepted.OK);
     }
 
@@ -69,7 +71,8 @@ record DqliteRoutes(ControlPlane plane, VipRequestValidator validator, SharedRea
 
     /** As in dqlite-vip, this succeeds also if there is no VIP. */
     private Response delete(Request request) throws ControlPlaneException {
-        plane.deleteVip(DqliteVip.NAME, new DeleteClaim.Unowned());
+        request.preconditions().refuse();
+        plane.deleteVip(DqliteVip.NAME, new DeleteClaim.Unowned(), Optional.empty());
         return Response.json(202, Accepted.OK);
     }
 }

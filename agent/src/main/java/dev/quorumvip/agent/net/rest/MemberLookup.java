@@ -15,15 +15,20 @@ public final class MemberLookup {
     private MemberLookup() {}
 
     /** Of several members with the same name, this prefers one with a session. */
-    public static MemberStatus find(List<MemberStatus> members, String idOrName) throws UnknownNameException {
-        return all(members, idOrName).stream()
+    public static MemberStatus find(List<MemberStatus> members, String idOrName)
+            throws UnknownNameException, NoQuorumException {
+        List<MemberStatus> all = all(members, idOrName);
+        if (all.isEmpty() && !areConfirmed(members)) {
+            throw NoQuorumException.cannotDeny("member", idOrName);
+        }
+        return all.stream()
                 .min(Comparator.comparing(member -> member.session() != SessionState.OPEN))
                 .orElseThrow(() -> new UnknownNameException("member", idOrName));
     }
 
     /** Rejects a name that several members have. Use this for what cannot be undone. */
     public static MemberStatus findOnly(List<MemberStatus> members, String idOrName)
-            throws UnknownNameException, ConflictException {
+            throws UnknownNameException, NoQuorumException, ConflictException {
         List<MemberStatus> all = all(members, idOrName);
         if (all.size() > 1) {
             String numbers = all.stream()
@@ -34,7 +39,12 @@ public final class MemberLookup {
                     ProblemReason.AMBIGUOUS_NAME,
                     "several members are called '" + idOrName + "'. Specify the member by its ID: " + numbers);
         }
-        return find(all, idOrName);
+        return find(members, idOrName);
+    }
+
+    /** A node without a quorum, or whose log is behind, knows no member's session. */
+    public static boolean areConfirmed(List<MemberStatus> members) {
+        return members.stream().anyMatch(member -> member.session() != SessionState.UNKNOWN);
     }
 
     private static List<MemberStatus> all(List<MemberStatus> members, String idOrName) {

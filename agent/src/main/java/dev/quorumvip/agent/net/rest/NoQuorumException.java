@@ -8,4 +8,10 @@ public final class NoQuorumException extends ControlPlaneException {
     public NoQuorumException(String message) {
         super(ProblemReason.NO_QUORUM, message);
     }
+
+    /** Takes the place of {@link UnknownNameException} on a node whose knowledge is not confirmed. */
+    public static NoQuorumException cannotDeny(String kind, String name) {
+        return new NoQuorumException("this node cannot tell whether a " + kind + " named '" + name
+                + "' exists, because it has no quorum or its log is behind. Try again, or use another member");
+    }
 }

@@ -27,7 +27,12 @@ final class Problems {
                         invalid.field(),
                         invalid.errors().size() == 1 ? null : invalid.errors());
             case UnknownNameException unknown -> problem(404, unknown.reason(), message, null);
-            case ConflictException conflict -> problem(409, conflict.reason(), message, conflict.field());
+            case ConflictException conflict ->
+                problem(
+                        conflict.reason() == ProblemReason.PRECONDITION_FAILED ? 412 : 409,
+                        conflict.reason(),
+                        message,
+                        conflict.field());
             case NoQuorumException lost -> unavailable(lost.reason(), message);
         };
     }
@@ -101,6 +106,7 @@ final class Problems {
             case 404 -> "Not Found";
             case 405 -> "Method Not Allowed";
             case 409 -> "Conflict";
+            case 412 -> "Precondition Failed";
             case 413 -> "Content Too Large";
             case 500 -> "Internal Server Error";
             case 503 -> "Service Unavailable";

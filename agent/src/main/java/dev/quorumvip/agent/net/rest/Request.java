@@ -10,13 +10,15 @@ import org.jspecify.annotations.Nullable;
  * @param body empty for methods that have none
  * @param query what follows the question mark, with its percent-encoding, or null
  * @param lastEventId the header {@code Last-Event-ID}, which a client of an event stream sends when it reconnects, or null
+ * @param preconditions the headers that make a change conditional
  */
 @SuppressWarnings("ArrayRecordComponent") // requests are not compared
 record Request(
         Map<String, String> parameters,
         byte[] body,
         @Nullable String query,
-        @Nullable String lastEventId) {
+        @Nullable String lastEventId,
+        Preconditions preconditions) {
     String parameter(String name) {
         String value = parameters.get(name);
         if (value == null) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
 import dev.quorumvip.agent.model.definition.Gateways;
@@ -13,6 +14,7 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.NamedTiming;
 import dev.quorumvip.agent.model.events.EventLog;
 import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Command.ExpectVip;
 import dev.quorumvip.agent.model.state.RefusalCause;
 import dev.quorumvip.agent.net.rest.ConflictException;
 import dev.quorumvip.agent.net.rest.DeleteClaim;
@@ -40,12 +42,14 @@ import dev.quorumvip.api.RebalanceStatus;
 import dev.quorumvip.api.Role;
 import dev.quorumvip.api.SessionState;
 import dev.quorumvip.api.SubnetList;
+import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert;
 import org.junit.jupiter.api.AfterEach;
@@ -96,21 +100,24 @@ class AgentControlPlaneTest {
         AgentControlPlane plane =
                 planeThatSees(Optional.of(new View(List.of(), List.of(), RebalanceStatus.OFF, null, 0)));
         VipDefinition other = VipDefinition.of(VipAddress.parse("192.0.2.9/24"));
-        assertThat(conflict(() -> plane.putVip("web", other, false)).reason()).isEqualTo(ProblemReason.OWNED);
-        assertThat(conflict(() -> plane.putVip("web", owned.ownedBy(new Owner("uid-1", 4)), false))
+        assertThat(conflict(() -> plane.putVip("web", other, false, Optional.empty()))
+                        .reason())
+                .isEqualTo(ProblemReason.OWNED);
+        assertThat(conflict(() -> plane.putVip("web", owned.ownedBy(new Owner("uid-1", 4)), false, Optional.empty()))
                         .reason())
                 .isEqualTo(ProblemReason.STALE);
-        assertThat(conflict(() -> plane.deleteVip("web", new DeleteClaim.Unowned()))
+        assertThat(conflict(() -> plane.deleteVip("web", new DeleteClaim.Unowned(), Optional.empty()))
                         .field())
                 .isEqualTo("owner");
-        assertThat(conflict(() -> plane.deleteVip("web", new DeleteClaim.OwnedBy("uid-2"))))
+        assertThat(conflict(() -> plane.deleteVip("web", new DeleteClaim.OwnedBy("uid-2"), Optional.empty())))
                 .hasMessageContaining("does not belong to owner 'uid-2'");
         AgentControlPlane seeing = planeThatSees(
                 Optional.of(new View(List.of(status("web", owned)), List.of(), RebalanceStatus.OFF, null, 0)));
-        assertThat(conflict(() -> seeing.putVip("web", other, false))).hasMessageContaining("owner 'uid-1'");
-        assertThat(conflict(() -> seeing.putVip("web", owned.ownedBy(new Owner("uid-1", 4)), false)))
+        assertThat(conflict(() -> seeing.putVip("web", other, false, Optional.empty())))
+                .hasMessageContaining("owner 'uid-1'");
+        assertThat(conflict(() -> seeing.putVip("web", owned.ownedBy(new Owner("uid-1", 4)), false, Optional.empty())))
                 .hasMessageContaining("(ownerGeneration 5)");
-        assertThat(conflict(() -> seeing.deleteVip("web", new DeleteClaim.Unowned())))
+        assertThat(conflict(() -> seeing.deleteVip("web", new DeleteClaim.Unowned(), Optional.empty())))
                 .hasMessageContaining("owner 'uid-1'");
     }
 
@@ -120,14 +127,72 @@ class AgentControlPlaneTest {
                 .answeringBy(new Gateways(List.of(InetAddress.ofLiteral("192.0.2.1"))));
         ConflictException refused = conflict(() -> planeAtLevel(
                         new FeatureLevelStatus(1, 2, List.of(new LaggingMember("n3", "OLDER")), null))
-                .putVip("web", later, true));
+                .putVip("web", later, true, Optional.empty()));
         assertThat(refused.field()).isEqualTo("gateway");
         assertThat(refused.reason()).isEqualTo(ProblemReason.FEATURE_LEVEL);
         assertThat(refused).hasMessageContaining("member n3 runs an older release. Upgrade that member");
         assertThat(conflict(() -> planeAtLevel(new FeatureLevelStatus(1, 2, List.of(), 90_000L))
-                        .putVip("web", later, false)))
+                        .putVip("web", later, false, Optional.empty())))
                 .hasMessageContaining("rises in 91 s");
         assertThat(log.takeProposed()).isEmpty();
+    }
+
+    @Test
+    void theLogDecidesAConditionHoweverOldThisNodesViewIs() throws Exception {
+        log.commitAtOnce();
+        Sample.found(log);
+        log.append(
+                new Command.RaiseLevel(FeatureLevel.FOURTH),
+                new Command.SetVip("web", at(1)),
+                new Command.SetVip("web", at(2)));
+        AgentControlPlane plane = planeThatSees(Optional.of(viewAtLevel(4)));
+
+        assertThat(conflict(() -> plane.putVip("web", at(3), false, revision(1)))
+                        .reason())
+                .isEqualTo(ProblemReason.PRECONDITION_FAILED);
+        assertThat(conflict(() -> plane.deleteVip("web", new DeleteClaim.Unowned(), revision(1)))
+                        .reason())
+                .isEqualTo(ProblemReason.PRECONDITION_FAILED);
+        assertThat(log.applied().state().vip("web").orElseThrow().definition()).isEqualTo(at(2));
+
+        plane.putVip("web", at(3), false, revision(2));
+        assertThat(log.applied().state().vip("web").orElseThrow().definition()).isEqualTo(at(3));
+    }
+
+    @Test
+    void belowLevelFourTheLeadersViewDecidesAndTheLogGetsNothingNew() throws Exception {
+        log.commitAtOnce();
+        Sample.found(log);
+        log.append(new Command.SetVip("web", at(1)));
+        AgentControlPlane plane = planeThatSees(Optional.of(viewAtLevel(3)));
+
+        assertThat(conflict(() -> plane.putVip("web", at(3), false, revision(2)))
+                        .reason())
+                .isEqualTo(ProblemReason.PRECONDITION_FAILED);
+        assertThat(conflict(() -> plane.labelMember(
+                                "b", new TreeMap<>(), Optional.of(new TreeMap<>(Map.of("zone", "a")))))
+                        .field())
+                .isEqualTo("ifLabels");
+        plane.putVip("web", at(3), false, revision(1));
+
+        assertThat(log.takeProposed()).containsExactly(List.of(new Command.SetVip("web", at(3))));
+    }
+
+    private static VipDefinition at(int host) {
+        return VipDefinition.of(VipAddress.parse("192.0.2." + (100 + host) + "/24"));
+    }
+
+    private static Optional<ExpectVip> revision(long revision) {
+        return Optional.of(ExpectVip.at("web", revision));
+    }
+
+    private static View viewAtLevel(int level) {
+        return new View(
+                List.of(status("web", at(1))),
+                List.of(MEMBER),
+                RebalanceStatus.OFF,
+                new FeatureLevelStatus(level, 4, List.of(), null),
+                0);
     }
 
     @Test
@@ -196,7 +261,7 @@ class AgentControlPlaneTest {
         log.starting();
 
         planeThatSees(Optional.of(new View(List.of(), List.of(), RebalanceStatus.OFF, null, 0)))
-                .putVip("web", VipDefinition.of(VipAddress.parse("192.0.2.9/24")), false);
+                .putVip("web", VipDefinition.of(VipAddress.parse("192.0.2.9/24")), false, Optional.empty());
 
         assertThat(log.applied().state().vip("web")).isPresent();
     }
@@ -241,7 +306,12 @@ class AgentControlPlaneTest {
             }
 
             @Override
-            public List<VipStatus> vips() {
+            View freshView() throws NoQuorumException {
+                return view();
+            }
+
+            @Override
+            public VipList vips() {
                 throw new AssertionError("no change needs the status of all VIPs, which is expensive");
             }
 

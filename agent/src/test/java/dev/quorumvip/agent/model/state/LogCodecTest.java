@@ -176,6 +176,30 @@ class LogCodecTest {
                                 + "{\"type\":\"confirm-amendment\",\"vip\":\"web\",\"grant\":7,\"revision\":3,\"unbound\":[\"192.0.2.6\"]}]}");
     }
 
+    private static List<Command> conditionsAndFloor() {
+        return List.of(
+                Command.ExpectVip.at("web", 7),
+                new Command.ExpectLabels(new NodeId(1), new TreeMap<>(Map.of("zone", "a"))),
+                new Command.Found(
+                        new UUID(0, 2),
+                        new NodeId(1),
+                        "a",
+                        ClusterAddress.parse("192.0.2.1:8800"),
+                        Optional.of(900_000_000_000_000L)));
+    }
+
+    @Test
+    void namesOfConditionsAndOfTheNumberFloorStay() throws Exception {
+        byte[] entry = LogCodec.encodeEntry(conditionsAndFloor());
+
+        assertThat(new String(entry, UTF_8))
+                .contains(
+                        "{\"type\":\"expect-vip\",\"vip\":\"web\",\"exists\":true,\"revisions\":[7]}",
+                        "{\"type\":\"expect-labels\",\"node\":1,\"labels\":{\"zone\":\"a\"}}",
+                        "\"numbersAbove\":900000000000000}");
+        assertThat(LogCodec.decodeEntry(entry)).isEqualTo(conditionsAndFloor());
+    }
+
     @Test
     void batchKeepsItsOrder() throws Exception {
         assertThat(LogCodec.decodeEntry(LogCodec.encodeEntry(commands()))).isEqualTo(commands());
@@ -184,7 +208,7 @@ class LogCodecTest {
 
     @Test
     void everyCommandIsInTheseTests() {
-        List<Class<?>> tested = Stream.of(commands(), laterCommands(), transactions())
+        List<Class<?>> tested = Stream.of(commands(), laterCommands(), transactions(), conditionsAndFloor())
                 .flatMap(List::stream)
                 .<Class<?>>map(Command::getClass)
                 .distinct()

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class CallLimiterTest {
-    private static final Request REQUEST = new Request(Map.of(), new byte[0], null, null);
+    private static final Request REQUEST =
+            new Request(Map.of(), new byte[0], null, null, new Preconditions(null, null));
     private static final Response OK = Response.json(200, Accepted.OK);
 
     @Test

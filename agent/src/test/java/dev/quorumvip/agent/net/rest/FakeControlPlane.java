@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.events.EventLog;
+import dev.quorumvip.agent.model.state.Command.ExpectVip;
 import dev.quorumvip.agent.model.state.VipChangeSet;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.api.AddressConflictStatus;
@@ -38,6 +39,7 @@ import dev.quorumvip.api.SubnetList;
 import dev.quorumvip.api.TimingStatus;
 import dev.quorumvip.api.TransitionTimes;
 import dev.quorumvip.api.VipHealthStatus;
+import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.api.VipTransition;
@@ -46,8 +48,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -74,6 +78,11 @@ public final class FakeControlPlane implements ControlPlane {
 
     /** Deleted VIPs that are still being released, until they have been read so many times. */
     public final Map<String, Integer> releasing = new ConcurrentSkipListMap<>();
+
+    /** Changes by other clients. One of them comes before each write of a VIP. */
+    public final Queue<Runnable> interlopers = new ConcurrentLinkedQueue<>();
+
+    private final CopyOnWriteArrayList<VipDefinition> revisions = new CopyOnWriteArrayList<>();
 
     /** The other changes that were asked for. */
     public final List<String> asked = new CopyOnWriteArrayList<>();
@@ -169,17 +178,35 @@ public final class FakeControlPlane implements ControlPlane {
                         new FenceLayer("timer", true, "the agent removes the address"),
                         new FenceLayer("nftables", false, "no nf_tables in this kernel")),
                 new RebalanceStatus(0, 2),
-                vips(),
+                vips().vips(),
                 members,
                 List.of("no cluster secret is set; give --cluster-secret-file"),
                 levels.size() > 1 ? levels.removeFirst() : levels.getFirst());
     }
 
     @Override
-    public List<VipStatus> vips() {
-        return specs.entrySet().stream()
-                .map(vip -> held(vip.getKey(), vip.getValue()))
-                .toList();
+    public VipList vips() {
+        return new VipList(
+                specs.entrySet().stream()
+                        .map(vip -> held(vip.getKey(), vip.getValue()))
+                        .toList(),
+                mood == Mood.WELL);
+    }
+
+    /** Each different definition has a revision of its own. */
+    private long revision(VipDefinition definition) {
+        revisions.addIfAbsent(definition);
+        return revisions.indexOf(definition) + 1L;
+    }
+
+    private void check(List<ExpectVip> conditions) throws ConflictException {
+        Optional.ofNullable(interlopers.poll()).ifPresent(Runnable::run);
+        for (ExpectVip condition : conditions) {
+            if (!condition.isMetBy(
+                    Optional.ofNullable(specs.get(condition.vip())).map(this::revision))) {
+                throw new ConflictException("revision", ProblemReason.PRECONDITION_FAILED, "it has changed");
+            }
+        }
     }
 
     @Override
@@ -192,9 +219,10 @@ public final class FakeControlPlane implements ControlPlane {
     }
 
     @Override
-    public List<String> putVip(String name, VipDefinition definition, boolean takeOver)
+    public List<String> putVip(String name, VipDefinition definition, boolean takeOver, Optional<ExpectVip> condition)
             throws NoQuorumException, ConflictException, InvalidRequestException {
         commit();
+        check(condition.stream().toList());
         if (needsNewestLevel && levels.getFirst().level() < levels.getFirst().newest()) {
             throw new ConflictException("gateway", ProblemReason.FEATURE_LEVEL, "needs feature level 2");
         }
@@ -219,8 +247,10 @@ public final class FakeControlPlane implements ControlPlane {
     }
 
     @Override
-    public List<String> apply(VipChangeSet changes, boolean dryRun) throws ControlPlaneException {
+    public List<String> apply(VipChangeSet changes, List<ExpectVip> conditions, boolean dryRun)
+            throws ControlPlaneException {
         commit();
+        check(conditions);
         if (needsNewestLevel && levels.getFirst().level() < levels.getFirst().newest()) {
             throw new ConflictException("gateway", ProblemReason.FEATURE_LEVEL, "needs feature level 2");
         }
@@ -259,8 +289,10 @@ public final class FakeControlPlane implements ControlPlane {
     }
 
     @Override
-    public boolean deleteVip(String name, DeleteClaim claim) throws NoQuorumException, ConflictException {
+    public boolean deleteVip(String name, DeleteClaim claim, Optional<ExpectVip> condition)
+            throws NoQuorumException, ConflictException {
         commit();
+        check(condition.stream().toList());
         asked.add("delete " + name + " as " + claim);
         VipDefinition known = specs.get(name);
         if (claim instanceof DeleteClaim.Unowned
@@ -272,10 +304,12 @@ public final class FakeControlPlane implements ControlPlane {
     }
 
     @Override
-    public void labelMember(String idOrName, SortedMap<String, String> labels)
+    public void labelMember(
+            String idOrName, SortedMap<String, String> labels, Optional<SortedMap<String, String>> expected)
             throws UnknownNameException, NoQuorumException {
         commit();
-        asked.add("label " + MemberLookup.find(members, idOrName).name() + " " + labels);
+        asked.add("label " + MemberLookup.find(members, idOrName).name() + " " + labels
+                + expected.map(now -> " if " + now).orElse(""));
     }
 
     @Override
@@ -375,7 +409,7 @@ public final class FakeControlPlane implements ControlPlane {
         boolean known = mood == Mood.WELL;
         return new VipStatus(
                 name,
-                1,
+                revision(definition),
                 definition.addresses().stream().map(VipAddress::toString).toList(),
                 DefinitionWriter.write(definition),
                 known ? VipState.HELD : VipState.UNKNOWN,

@@ -84,9 +84,10 @@ class InstructionBodiesTest {
 
     @Test
     void readsLabels() throws Exception {
-        assertThat(V1Routes.labels(bytes("{\"labels\":{\"topology.kubernetes.io/zone\":\"a\",\"empty\":\"\"}}")))
+        assertThat(LabelsBody.read(bytes("{\"labels\":{\"topology.kubernetes.io/zone\":\"a\",\"empty\":\"\"}}"))
+                        .labels())
                 .isEqualTo(Map.of("topology.kubernetes.io/zone", "a", "empty", ""));
-        assertThat(V1Routes.labels(bytes("{\"labels\":{}}"))).isEmpty();
+        assertThat(LabelsBody.read(bytes("{\"labels\":{}}")).labels()).isEmpty();
     }
 
     @ParameterizedTest
@@ -104,16 +105,19 @@ class InstructionBodiesTest {
                 "{\"labels\":{\"a\":\"1\",\"a\":\"2\"}} | a | DUPLICATE_FIELD",
             })
     void namesWhatIsWrongWithLabels(String body, String field, ProblemReason reason) {
-        InvalidRequestException refused =
-                catchThrowableOfType(InvalidRequestException.class, () -> V1Routes.labels(bytes(body)));
+        InvalidRequestException refused = catchThrowableOfType(
+                InvalidRequestException.class,
+                () -> LabelsBody.read(bytes(body)).labels());
         assertThat(refused.field()).isEqualTo(field);
         assertThat(refused.reason()).isEqualTo(reason);
     }
 
     @Test
     void limitsTheNumberOfLabels() throws Exception {
-        assertThat(V1Routes.labels(bytes(labels(128)))).hasSize(128);
-        assertThat(catchThrowableOfType(InvalidRequestException.class, () -> V1Routes.labels(bytes(labels(129))))
+        assertThat(LabelsBody.read(bytes(labels(128))).labels()).hasSize(128);
+        assertThat(catchThrowableOfType(
+                                InvalidRequestException.class,
+                                () -> LabelsBody.read(bytes(labels(129))).labels())
                         .reason())
                 .isEqualTo(ProblemReason.OUT_OF_RANGE);
     }

@@ -108,7 +108,8 @@ function drawMachines(status) {
             .filter((place) => places.has(place))
             .map((place) => ({ key: place, name: place, state: 'none', about: '' })),
     ];
-    const drawn = cards.map((card) => drawMachine(card, places.get(card.key) ?? [], shown));
+    const none = status.quorum.state === 'CONFIRMED' ? 'no virtual IP' : '';
+    const drawn = cards.map((card) => drawMachine(card, places.get(card.key) ?? [], shown, none));
     const keys = new Set(cards.map((card) => card.key));
     [...machines.keys()].filter((key) => !keys.has(key)).forEach((key) => machines.delete(key));
     [...chips.keys()].filter((name) => !shown.has(name)).forEach((name) => chips.delete(name));
@@ -116,7 +117,7 @@ function drawMachines(status) {
     shown.forEach((name) => slide(chips.get(name), wasAt.get(name)));
 }
 
-function drawMachine({ key, name, state, about }, vips, shown) {
+function drawMachine({ key, name, state, about }, vips, shown, none) {
     if (!machines.has(key)) {
         const parts = { name: make('h3', ''), about: make('p', ''), chips: make('div', 'chips'), rest: make('p', 'rest') };
         machines.set(key, { ...parts, card: make('article', 'machine', ...Object.values(parts)) });
@@ -129,7 +130,7 @@ function drawMachine({ key, name, state, about }, vips, shown) {
     place(machine.chips, first.map(drawChip));
     first.forEach((vip) => shown.add(vip.name));
     const more = vips.length - first.length;
-    show(machine.rest, more > 0 ? `and ${more.toLocaleString('en')} more` : vips.length === 0 ? 'no virtual IP' : '');
+    show(machine.rest, more > 0 ? `and ${more.toLocaleString('en')} more` : vips.length === 0 ? none : '');
     return machine.card;
 }
 
