@@ -7,6 +7,7 @@ import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,6 +33,40 @@ class FirewallIT extends SharedClusterFixture {
         }
         awaitAllReady();
         assertThat(holder()).isEqualTo(successor);
+    }
+
+    @Test
+    void aVoterThatGetsNoLogShowsAndPatchesTheCurrentDefinition() {
+        Node lagging = holderAs("follower");
+        Node other = allBut(lagging).getFirst();
+        String rule = "table inet firewall { chain raft { type filter hook input priority 0; tcp dport %d drop; }; }";
+        assertThat(nft(lagging, rule.formatted(AgentOptions.CLUSTER_PORT)).succeeded())
+                .isTrue();
+        try {
+            succeeds(other, "vip", "set", "late", "10.77.0.70/24");
+            awaitTrue("it is shown", () -> rest(lagging).get("/v1/vips/late").status() == 200);
+            succeeds(other, "vip", "patch", "late", "10.77.0.70/24", "10.77.0.71/24");
+            succeeds(lagging, "vip", "patch", "late", "--priority", "n1=150");
+
+            awaitTrue(
+                    "it is patched",
+                    () -> rest(other)
+                            .get("/v1/vips/late")
+                            .json()
+                            .at("/spec/priorities")
+                            .has("n1"));
+            assertThat(rest(other).get("/v1/vips/late").json().path("addresses"))
+                    .hasSize(2);
+        } finally {
+            nft(lagging, "delete table inet firewall");
+        }
+        succeeds(other, "vip", "delete", "late");
+        awaitAllReady();
+    }
+
+    private void succeeds(Node node, String... command) {
+        Command.Outcome outcome = cluster.cli(node, command);
+        assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
     }
 
     /** Moves the VIP to a node with this role. */
