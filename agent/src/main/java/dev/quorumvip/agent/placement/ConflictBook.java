@@ -8,6 +8,7 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.model.state.VipConflict;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Collects, on the leader, the nodes' reports of address conflicts, and decides what the log should record.
@@ -44,9 +46,15 @@ public final class ConflictBook {
     /** Nodes whose last report said that the conflict is over. */
     private final Map<String, Set<NodeId>> ended = new HashMap<>();
 
+    private final Predicate<Vip> wasServed;
     private long leadingSince;
 
     private record Told(Claimant claimant, long atNanos) {}
+
+    /** @param wasServed whether this process has seen a VIP on an interface. If not, the VIP is probed as if it were new */
+    public ConflictBook(Predicate<Vip> wasServed) {
+        this.wasServed = wasServed;
+    }
 
     /** Call it when this node becomes leader. It does not have the reports that the former leader got. */
     public void begin(long now) {
@@ -122,7 +130,7 @@ public final class ConflictBook {
 
     private boolean isOver(Vip vip, VipConflict conflict, long now) {
         return conflict.kind() == ConflictKind.BEFORE_CLAIM
-                ? vip.hasClaimed(conflict.address())
+                ? isClaimed(vip, conflict.address())
                 : hasEnded(vip, conflict) || now - leadingSince > FORGOTTEN.toNanos();
     }
 
@@ -145,9 +153,13 @@ public final class ConflictBook {
      * Whether a report counts: the address has to belong to the VIP, and reports from before it was first bound do
      * not count afterwards.
      */
-    private static boolean counts(Vip vip, Claimant claimant) {
+    private boolean counts(Vip vip, Claimant claimant) {
         return vip.definition().addresses().stream().anyMatch(a -> a.ip().equals(claimant.address()))
-                && !(claimant.kind() == ConflictKind.BEFORE_CLAIM && vip.hasClaimed(claimant.address()));
+                && !(claimant.kind() == ConflictKind.BEFORE_CLAIM && isClaimed(vip, claimant.address()));
+    }
+
+    private boolean isClaimed(Vip vip, InetAddress address) {
+        return vip.hasClaimed(address) && wasServed.test(vip);
     }
 
     /** Whether another node says that the VIP's holder is the one that wrongly has it: it does not know of the last move. */

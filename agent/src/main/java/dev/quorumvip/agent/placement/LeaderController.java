@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,7 +67,7 @@ public final class LeaderController implements SessionExpiry.Listener {
     private final PeerView peers;
     private final Duration liveSpan;
     private final PlacementInputs inputs;
-    private final ConflictBook conflicts = new ConflictBook();
+    private final ConflictBook conflicts;
     private final FeatureLevels levels;
     private final TimingRecorder timings;
     private final ClaimRecorder claims;
@@ -89,6 +90,7 @@ public final class LeaderController implements SessionExpiry.Listener {
      * @param liveSpan a node counts as alive if it was heard within this time
      * @param eligibleSpan a node may get VIPs if it was heard within this time
      * @param restarted whether an earlier process of this node had sessions
+     * @param wasServed whether this process has seen a VIP on an interface
      */
     public LeaderController(
             NodeId self,
@@ -103,7 +105,9 @@ public final class LeaderController implements SessionExpiry.Listener {
             Duration eligibleSpan,
             VoterRules voterRules,
             Duration downgradeWindow,
-            BooleanSupplier restarted) {
+            BooleanSupplier restarted,
+            Predicate<Vip> wasServed) {
+        this.conflicts = new ConflictBook(wasServed);
         this.self = self;
         this.loop = loop;
         this.wallClock = wallClock;

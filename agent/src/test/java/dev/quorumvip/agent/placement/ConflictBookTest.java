@@ -32,7 +32,8 @@ class ConflictBookTest {
     private static final MacAddress STRANGER = MacAddress.parse("02:00:00:00:00:99");
     private static final MacAddress OTHER = MacAddress.parse("02:00:00:00:00:98");
 
-    private final ConflictBook book = new ConflictBook();
+    private boolean served = true;
+    private final ConflictBook book = new ConflictBook(vip -> served);
     private ClusterState state = ClusterState.unfounded();
     private long now = Long.MAX_VALUE - 5;
 
@@ -150,6 +151,18 @@ class ConflictBookTest {
         assertThat(state.vip("web").orElseThrow().conflict()).isEmpty();
         hear(B, STRANGER, ConflictKind.BEFORE_CLAIM);
         assertThat(commands()).as("late").isEmpty();
+    }
+
+    @Test
+    void afterARestartOfTheWholeClusterAnAnsweredProbeCountsUntilTheVipIsSeenInService() {
+        commit(new Command.RecordClaim("web", new GrantNumber(1)));
+        served = false;
+        hear(B, STRANGER, ConflictKind.BEFORE_CLAIM);
+        assertThat(commands()).containsExactly(report(conflict(STRANGER, ConflictKind.BEFORE_CLAIM, B)));
+        commitAll();
+        assertThat(commands()).isEmpty();
+        served = true;
+        assertThat(commands()).containsExactly(over());
     }
 
     @Test

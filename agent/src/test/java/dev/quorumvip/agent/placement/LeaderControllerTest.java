@@ -89,7 +89,8 @@ class LeaderControllerTest {
                 LEASE,
                 VoterRules.DEFAULT,
                 LevelWatch.DEFAULT_DOWNGRADE_WINDOW,
-                () -> false);
+                () -> false,
+                vip -> true);
     }
 
     @BeforeEach

@@ -151,7 +151,8 @@ public final class ClusterMember implements SessionClient.Events {
                 lease,
                 parts.voterRules(),
                 parts.downgradeWindow(),
-                session::restarted);
+                session::restarted,
+                session.views()::wasServed);
         this.departure = new Departure(
                 self,
                 clusterId,
@@ -255,6 +256,7 @@ public final class ClusterMember implements SessionClient.Events {
             case Message.Renew renew -> {
                 boolean eligibilityChanged =
                         peers.heard(renew, from, parts.loop().now());
+                session.views().heard(renew);
                 Optional<NodeId> leads = messenger.knownLeader();
                 session.views()
                         .partAbout(
@@ -499,6 +501,7 @@ public final class ClusterMember implements SessionClient.Events {
     @Override
     public void renewing(Message.Renew renew) {
         peers.heard(renew, parts.address(), parts.loop().now());
+        session.views().heard(renew);
     }
 
     @Override

@@ -2,10 +2,10 @@ package dev.quorumvip.agent.app.member;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.protocol.Message;
-import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Claimant;
 import dev.quorumvip.agent.model.protocol.Message.GivenBack;
 import dev.quorumvip.agent.model.protocol.Message.Inability;
@@ -19,7 +19,6 @@ import dev.quorumvip.agent.model.state.VipChanges.Changed;
 import dev.quorumvip.agent.placement.LeaderController;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
 import dev.quorumvip.agent.quorum.session.SessionClient;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -127,17 +126,21 @@ final class MemberMessenger {
 
     /** Tells new holders at once, so that they need not wait until their own replica has the committed entry. */
     void notice(ClusterState state, List<Changed> changes) {
-        Map<SessionId, List<AssignedVip>> news = new TreeMap<>(Comparator.comparing(SessionId::node));
+        Map<SessionId, Set<GrantNumber>> news = new TreeMap<>(Comparator.comparing(SessionId::node));
         for (Changed vip : changes) {
             vip.newAssignment()
-                    .ifPresent(assignment -> news.computeIfAbsent(assignment.session(), open -> new ArrayList<>())
-                            .add(AssignedVip.of(vip.after().orElseThrow(), assignment)));
+                    .ifPresent(assignment -> news.computeIfAbsent(assignment.session(), open -> new HashSet<>())
+                            .add(assignment.grant()));
         }
-        news.forEach((open, assigned) -> state.member(open.node())
+        news.forEach((open, grants) -> state.member(open.node())
                 .filter(member -> !member.id().equals(self))
                 .ifPresent(member -> {
                     knowledgeAbout(member.id())
-                            .ifPresent(known -> MessagePages.all(known, assigned)
+                            .ifPresent(known -> MessagePages.all(
+                                            known,
+                                            known.assignments().stream()
+                                                    .filter(vip -> grants.contains(vip.grant()))
+                                                    .toList())
                                     .forEach(page -> send(member.address(), new Message.Notice(clusterId, page))));
                     leader.timings().told(open);
                 }));

@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,9 @@ public final class AssignmentBook {
             AssignedVip before = assigned.get(vip.grant());
             // A revocation is final. A voter that lags behind may still report the VIP without it, or before a change.
             if (before == null || (!before.revoked() && (vip.revoked() || vip.revision() > before.revision()))) {
-                assigned.put(vip.grant(), vip);
+                // A voter that has just started asks for a probe, which would interrupt a VIP that is bound already.
+                boolean unprobed = before != null && before.probe().isEmpty();
+                assigned.put(vip.grant(), unprobed ? AssignmentIndex.withProbe(vip, Optional.empty()) : vip);
                 changed = true;
             }
         }

@@ -4,10 +4,12 @@ import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.Knowledge;
 import dev.quorumvip.agent.model.protocol.Message.MemberState;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +24,16 @@ import java.util.Set;
 public final class SessionViews {
     private final AssignmentIndex assignments = new AssignmentIndex();
     private final Map<NodeId, AssignmentPages> pages = new HashMap<>();
+
+    /** A node, which may be this one, has listed VIPs that are on its interfaces. */
+    public void heard(Message.Renew renew) {
+        renew.holding().forEach(holding -> assignments.held(holding.grant()));
+    }
+
+    /** Whether this process has seen the VIP on an interface. Until then, each new holder probes it. */
+    public boolean wasServed(Vip vip) {
+        return assignments.wasServed(vip);
+    }
 
     /**
      * Everything that {@code node} needs to know about its session.

@@ -72,6 +72,26 @@ class AssignmentIndexTest {
         assertThat(names(B)).containsExactly("db", "web");
     }
 
+    @Test
+    void asksForAProbeUntilItHasSeenTheVipInService() {
+        assign("web", 1, B);
+        log.append(new Command.RecordClaim("web", new GrantNumber(1)));
+        of(B);
+        moveWeb(1, B, C);
+        assertThat(of(C).getFirst().probe()).isPresent();
+        index.held(new GrantNumber(2));
+        moveWeb(2, C, B);
+        assertThat(of(B).getFirst().probe()).isEmpty();
+        moveWeb(3, B, C);
+        assertThat(of(C).getFirst().probe()).isEmpty();
+    }
+
+    private void moveWeb(long grant, NodeId from, NodeId to) {
+        log.append(
+                new Command.Release("web", new GrantNumber(grant), session(from, 1), TransitionReason.MOVED),
+                new Command.Assign("web", session(to, 1), TransitionReason.MOVED, 0));
+    }
+
     private void assign(String name, int host, NodeId to) {
         log.append(new Command.SetVip(name, VipDefinition.of(VipAddress.parse("192.0.2." + host + "/24"))));
         log.append(new Command.Assign(name, session(to, 1), TransitionReason.FIRST_ASSIGNMENT, 0));
