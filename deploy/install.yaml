@@ -2423,7 +2423,7 @@ spec:
             limits:
               memory: 256Mi
             requests:
-              cpu: 50m
+              cpu: 250m
               memory: 160Mi
           volumeMounts:
             - name: data

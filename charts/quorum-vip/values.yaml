@@ -59,7 +59,7 @@ agent:
   terminationGracePeriodSeconds: 20
   resources:
     requests:
-      cpu: 50m
+      cpu: 250m
       memory: 160Mi
     limits:
       memory: 256Mi

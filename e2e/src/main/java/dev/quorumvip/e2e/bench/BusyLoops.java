@@ -25,6 +25,10 @@ public final class BusyLoops implements AutoCloseable {
         return loops;
     }
 
+    public List<Long> pids() {
+        return processes.stream().map(Process::pid).toList();
+    }
+
     private void end() {
         processes.forEach(Process::destroyForcibly);
     }

@@ -87,7 +87,7 @@ containers:
         drop: [ALL]
         add: [NET_ADMIN, NET_RAW]
     resources:
-      requests: {cpu: 50m, memory: 160Mi}
+      requests: {cpu: 250m, memory: 160Mi}
       limits: {memory: 256Mi}
     volumeMounts:
       - {name: data, mountPath: ${data-dir}}

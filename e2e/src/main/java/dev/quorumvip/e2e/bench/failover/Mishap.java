@@ -31,7 +31,15 @@ enum Mishap {
     /** The link lost of a holder that leads as well. */
     LEADER_HOLDER_LINK_DOWN(Fault.UNPLUG, "link back"),
     /** kill -9 of the holder's application. The outage is that of a TCP client. */
-    APPLICATION_KILL(null, "started again");
+    APPLICATION_KILL(null, "started again"),
+    /** No fault: the holder loads a large ruleset. */
+    FIREWALL_BUSY(null, "rules deleted", Load.FIREWALL_OF_ONE),
+    /** No fault: all nodes load it. */
+    FIREWALL_BUSY_ALL(null, "rules deleted", Load.FIREWALL_OF_ALL),
+    /** The holder's link lost while all nodes load it. */
+    FIREWALL_BUSY_LINK_DOWN(Fault.UNPLUG, "link back", Load.FIREWALL_OF_ALL),
+    /** No fault: other Pods saturate the CPUs. */
+    CPU_BUSY(null, "load ended", Load.CPU);
 
     /**
      * Those that say who is fastest. The others must be asked for: {@link #CUT_OFF} leaves the holder with its clients, and a
@@ -44,12 +52,19 @@ enum Mishap {
 
     private static final Duration STARTED = Duration.ofSeconds(3);
 
-    /** Null if it befalls the application. */
+    /** Null if it befalls the application, or is only a load. */
     private final @Nullable Fault fault;
 
     private final String mendingWords;
 
+    private final @Nullable Load load;
+
     Mishap(@Nullable Fault fault, String mendingWords) {
+        this(fault, mendingWords, null);
+    }
+
+    Mishap(@Nullable Fault fault, String mendingWords, @Nullable Load load) {
+        this.load = load;
         this.fault = fault;
         this.mendingWords = mendingWords;
     }
@@ -63,29 +78,40 @@ enum Mishap {
         return Arrays.stream(values()).map(Mishap::key).collect(Collectors.joining(", "));
     }
 
-    /** What is done to the node; not for a mishap that {@link #befallsApplication}. */
+    /** What is done to the node; not for a mishap that {@link #befallsApplication}, or is only a load. */
     Fault fault() {
         return Objects.requireNonNull(fault);
     }
 
-    void inject(Stage stage, Node node) {
-        if (fault == null) {
-            stage.application().kill(node);
+    void inject(Stage stage, Node node) throws InterruptedException {
+        if (load == null) {
+            strike(stage, node);
         } else {
+            load.run(stage, node, () -> strike(stage, node));
+        }
+    }
+
+    private void strike(Stage stage, Node node) {
+        if (befallsApplication()) {
+            stage.application().kill(node);
+        } else if (fault != null) {
             fault.inject(stage.standing().services(), node);
         }
     }
 
     void mend(Stage stage, Node node) {
-        if (fault == null) {
+        if (load != null) {
+            load.end(stage);
+        }
+        if (befallsApplication()) {
             stage.application().start(node);
-        } else {
+        } else if (fault != null) {
             fault.mend(stage.standing().services(), node);
         }
     }
 
     boolean befallsApplication() {
-        return fault == null;
+        return this == APPLICATION_KILL;
     }
 
     /** How it is undone, in a few words. */
@@ -105,8 +131,17 @@ enum Mishap {
     /** How long it is looked at what mending does to the clients. */
     Duration mendingLookedAt() {
         return switch (this) {
-            case LINK_DOWN, PARTITION, CUT_OFF, LEADER_HOLDER_LINK_DOWN -> CLIENTS_HAVE_NOTICED;
-            case KILL, STOP, TERM, LEADER_KILL, LEADER_HOLDER_KILL, APPLICATION_KILL -> STARTED;
+            case LINK_DOWN, PARTITION, CUT_OFF, LEADER_HOLDER_LINK_DOWN, FIREWALL_BUSY_LINK_DOWN ->
+                CLIENTS_HAVE_NOTICED;
+            case KILL,
+                    STOP,
+                    TERM,
+                    LEADER_KILL,
+                    LEADER_HOLDER_KILL,
+                    APPLICATION_KILL,
+                    FIREWALL_BUSY,
+                    FIREWALL_BUSY_ALL,
+                    CPU_BUSY -> STARTED;
         };
     }
 }
