@@ -19,4 +19,9 @@ public interface MonotonicClock {
     default long timeoutWithin(long nanos) {
         return ClockSlew.within(nanos);
     }
+
+    /** For how long the calling thread has been ready to run without getting a CPU, in all. It stays 0 where that is unknown. */
+    default long cpuWaitNanos() {
+        return 0;
+    }
 }

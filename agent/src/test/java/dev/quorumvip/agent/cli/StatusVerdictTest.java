@@ -105,6 +105,17 @@ class StatusVerdictTest {
     }
 
     @Test
+    void anAgentWithoutCpuTimeDoesNotBlameTheNetwork() {
+        tell(
+                List.of(vip("web", PLAIN, null, null)),
+                MachineFindings.noQuorum("a", new Outage(Outage.Kind.NO_MAJORITY, List.of("a"), List.of("b", "c")))
+                        .about("a"),
+                MachineFindings.cpuStarved().about("a"));
+
+        assertThat(status().out()).contains("too little CPU time").doesNotContain("network", "quorumvip recover");
+    }
+
+    @Test
     void aFailingCheckWithAWeightIsOnlyAWarning() {
         tell(List.of(held(PLAIN, new StayStatus("UNHEALTHY", "NO_HIGHER_PRIORITY"))));
 

@@ -94,6 +94,11 @@ final class SimulatedKernel implements AddressTable {
         return new BoundAddress(ip, prefixLength, INDEX, false, Optional.empty());
     }
 
+    /** Another program flushes the ruleset, and then keeps the fence from being restored. */
+    void flushRuleset() {
+        gates.flushRuleset();
+    }
+
     boolean remove(InetAddress ip) {
         return goneAt.remove(ip) != null;
     }

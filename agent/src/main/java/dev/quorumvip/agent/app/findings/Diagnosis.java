@@ -34,6 +34,7 @@ public final class Diagnosis {
     /** The code of a finding about ports that members cannot reach. */
     public static final String PORT_BLOCKED = "PORT_BLOCKED";
 
+    private static final String MEMBER_SILENT = "MEMBER_SILENT";
     private static final String CLUSTER = "cluster";
 
     private Diagnosis() {}
@@ -59,6 +60,7 @@ public final class Diagnosis {
         findings.addAll(ofSilent(status.members()));
         findings.addAll(ofMachines);
         findings.addAll(ofCluster(status));
+        findings.replaceAll(finding -> blamingCpu(finding, reported));
         // Without a quorum, whatever else is known may be outdated.
         findings.sort(Comparator.comparing(Finding::severity)
                 .reversed()
@@ -112,7 +114,7 @@ public final class Diagnosis {
                 .filter(member -> Boolean.FALSE.equals(member.live()))
                 .map(member -> Finding.of(
                                 WARNING,
-                                "MEMBER_SILENT",
+                                MEMBER_SILENT,
                                 "member " + member.name() + " at " + member.address() + " does not answer",
                                 "start it again, or remove it with 'quorumvip members remove " + member.name() + "'")
                         .about(member.name()))
@@ -170,6 +172,25 @@ public final class Diagnosis {
             }
         }
         return findings;
+    }
+
+    /** An agent that gets no CPU time looks as if it were stopped or cut off. Advice about the network would mislead. */
+    private static Finding blamingCpu(Finding finding, List<Finding> reported) {
+        if (!Set.of(MachineFindings.NO_QUORUM, MEMBER_SILENT, PORT_BLOCKED).contains(finding.code())) {
+            return finding;
+        }
+        return reported.stream()
+                .filter(cpu -> cpu.code().equals(MachineFindings.CPU_STARVED)
+                        && cpu.subject().equals(finding.subject()))
+                .findFirst()
+                .map(cpu -> new Finding(
+                        finding.severity(),
+                        finding.code(),
+                        finding.subject(),
+                        finding.vips(),
+                        finding.cause() + ". The agent on " + cpu.subject() + " gets too little CPU time",
+                        cpu.nextStep()))
+                .orElse(finding);
     }
 
     /** A kernel setting that would silence a VIP is a risk on a standby, and an outage on the holder. */

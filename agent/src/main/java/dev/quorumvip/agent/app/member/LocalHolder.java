@@ -32,10 +32,13 @@ import dev.quorumvip.agent.serving.Advertisers;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
+import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.serving.holder.AddressKeeper;
 import dev.quorumvip.agent.serving.holder.HolderListener;
 import dev.quorumvip.agent.serving.layer2.Layer2Advertiser;
 import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
+import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.Severity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -68,6 +71,8 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     /** How long a node that stops goes on serving after it has said so. */
     private static final Duration ANNOUNCES_STOP = Duration.ofMillis(25);
 
+    private static final String FENCE_FINDING = "fence";
+
     private final AgentParts parts;
     private final SessionClient session;
     private final MemberMessenger messenger;
@@ -85,9 +90,11 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     private final ClientConnections connections;
     private final BindingLog bindings;
     private final LateRounds lateRounds;
+    private final CpuStarvation starvation;
     private final Alarm deadline;
     private final Alarm announcements;
     private final Alarm interfaces;
+    private final Alarm retry;
     private final HoldingPages holdings = new HoldingPages();
     private Map<String, Defined> definitions = Map.of();
 
@@ -98,6 +105,9 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     private boolean givesBackAll;
     private boolean usable;
     private boolean leaseWasValid;
+
+    /** Since when the fence has not been armed, as far as this class has seen. */
+    private OptionalLong unarmedSince = OptionalLong.empty();
 
     LocalHolder(AgentParts parts, SessionClient session, MemberMessenger messenger, ClusterMember.Owner owner) {
         this.parts = parts;
@@ -127,10 +137,12 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
         this.takeovers = new TakeoverReport(parts.loop(), parts.consensus(), messenger::tellTimings);
         this.amendments = new AmendmentConfirmer(parts.loop(), parts.consensus(), keeper::held);
         this.lateRounds = new LateRounds(parts.fence().plan().bindWindow());
+        this.starvation = new CpuStarvation(parts.clock(), parts.timing().leaseDuration(), parts.findings());
         this.deadline = new Alarm(parts.loop(), this::watchDeadline);
         // As a signal: a timer that is always due again would keep renewals waiting.
         this.announcements = new Alarm(parts.loop(), parts.loop().signal(this::announce)::raise);
         this.interfaces = new Alarm(parts.loop(), this::interfacesChanged);
+        this.retry = new Alarm(parts.loop(), this::bringInLine);
         this.abilities = new EligibilityReporter(
                 parts.loop(), parts.timing(), parts.checks(), keeper::withoutInterface, messenger::tellAbilities);
         this.downtimes = new DowntimeReport(parts.loop(), abilities::failingSince, messenger::tellDowntimes);
@@ -171,7 +183,10 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
             segment.watchReach(parts.address().ip());
         }
         return new SessionClient.NodeReport(
-                usable && !stopping && !lateRounds.lasting(),
+                usable
+                        && !stopping
+                        && !lateRounds.lasting()
+                        && parts.fence().gates().isArmed(),
                 owner.raftIncarnation(),
                 holdings.next(round, level, parts.loop().now()));
     }
@@ -283,13 +298,40 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
         takeovers.learned(wanted);
         boolean roundTooOld = keeper.keep(advertiser.advertisable(wanted), session.lease());
         amendments.confirm(session.wanted());
-        if (lateRounds.lasting()) {
+        if (staysUnarmed() || lateRounds.lasting()) {
             giveBackUnbound(wanted);
+        } else if (roundTooOld && unarmedSince.isPresent()) {
+            retry.within(KernelFence.REARM_POLL);
         } else if (roundTooOld) {
             session.renewUnlessJustDone();
         }
         observeLease();
         announce();
+    }
+
+    /** Whether no gate could be opened for so long that another node should get the VIPs. */
+    private boolean staysUnarmed() {
+        if (parts.fence().gates().isArmed()) {
+            if (unarmedSince.isPresent()) {
+                parts.findings().clear(FENCE_FINDING);
+            }
+            unarmedSince = OptionalLong.empty();
+            return false;
+        }
+        long now = parts.loop().now();
+        unarmedSince = OptionalLong.of(unarmedSince.orElse(now));
+        if (now - unarmedSince.getAsLong() < parts.fence().plan().bindWindow().toNanos()) {
+            return false;
+        }
+        parts.findings()
+                .raise(
+                        FENCE_FINDING,
+                        Finding.of(
+                                Severity.WARNING,
+                                "FENCE_NOT_ARMED",
+                                "this node cannot take virtual IPs: its kernel fence is not restored yet",
+                                "wait until other programs have loaded their nftables rules. Check that the interface lo is up, and read the agent's log"));
+        return true;
     }
 
     /** A paused VIP stays, because no node would get it again. */
@@ -312,6 +354,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
         if (marginLeft.isZero()) {
             observeLease(false); // the ack may have overtaken the deadline's timer
         }
+        starvation.confirmed();
         watchDeadline();
     }
 
@@ -532,10 +575,14 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
                 parts.metrics().leaseExpired();
                 LOG.atWarn()
                         .addKeyValue("epoch", session.epoch())
-                        .log("the lease has expired: no majority of voters answered in time");
+                        .log(
+                                starvation.expired()
+                                        ? "the lease has expired: this agent got too little CPU time"
+                                        : "the lease has expired: no majority of voters answered in time");
             }
         }
         parts.metrics().quorum(valid);
+        starvation.tick();
     }
 
     private void countHeld() {

@@ -3,6 +3,9 @@ package dev.quorumvip.agent.linux.clock;
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.Libc;
 import dev.quorumvip.agent.model.MonotonicClock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -21,6 +24,8 @@ public final class MonotonicRawClock implements MonotonicClock {
 
     /** If no program has slewed the clock this long after the boot, none will: they start to do so soon. */
     private static final long SETTLED_NANOS = Duration.ofMinutes(10).toNanos();
+
+    private static final Path SCHEDSTAT = Path.of("/proc/thread-self/schedstat");
 
     private final LongSupplier raw;
     private final LongSupplier boot;
@@ -63,6 +68,16 @@ public final class MonotonicRawClock implements MonotonicClock {
         return boot.getAsLong() >= SETTLED_NANOS && KernelTime.isNeverSlewed()
                 ? nanos
                 : MonotonicClock.super.timeoutWithin(nanos);
+    }
+
+    /** The second of the three numbers in {@code schedstat}. A stopped process does not count as waiting. */
+    @Override
+    public long cpuWaitNanos() {
+        try {
+            return Long.parseLong(Files.readString(SCHEDSTAT).split(" ", -1)[1]);
+        } catch (IOException e) {
+            return 0; // a kernel without CONFIG_SCHED_INFO
+        }
     }
 
     private static long read(int clock) {
