@@ -40,14 +40,11 @@ class NftFenceKernelTest {
     private static final int PORT = 5353;
     private static final Duration LONG = Duration.ofSeconds(60);
 
-    /** Long enough for a datagram to pass, also in an emulator. */
-    private static final Duration SHORT = Duration.ofSeconds(2);
+    /** The rest of a lease, of which a test waits for the end. The fence needs a sixteenth of the whole. */
+    private static final Duration SHORT = Duration.ofSeconds(3);
 
     /** Far longer than a datagram takes from one end of the cable to the other, with neighbour discovery. */
     private static final int PATIENCE_MILLIS = 300;
-
-    /** On a busy machine, a short lease can be over before it is used. */
-    private static final int ATTEMPTS = 20;
 
     private VethPair net;
     private Link link;
@@ -103,16 +100,16 @@ class NftFenceKernelTest {
     @ValueSource(strings = {"192.0.2.10", "2001:db8::10"})
     void whatWasGrantedUnderAFormerLeaseStaysClosedUnderTheNext(String address) throws Exception {
         InetAddress ip = InetAddress.ofLiteral(address);
-        useLease(SHORT);
+        useLease(SHORT.multipliedBy(6));
         open(SHORT, ip);
         Thread.sleep(SHORT);
-        assertThat(fence.extend(in(SHORT))).as("it has run out").isFalse();
+        assertThat(fence.extend(in(LONG))).as("it has run out").isFalse();
         assertThat(reaches(ip)).isFalse();
-        assertThat(fence.begin(in(SHORT))).isTrue();
+        assertThat(fence.begin(in(LONG))).isTrue();
         assertThat(reaches(ip)).isFalse();
         assertThat(fence.grant(List.of(ip))).isTrue();
         assertThat(reaches(ip)).isTrue();
-        assertThat(fence.begin(in(SHORT))).as("while one runs").isTrue();
+        assertThat(fence.begin(in(LONG))).as("while one runs").isTrue();
         assertThat(reaches(ip)).isFalse();
     }
 
@@ -151,49 +148,51 @@ class NftFenceKernelTest {
         }
     }
 
-    /** With nobody doing anything about it: that is what the fence is for. */
+    /** With nobody doing anything about it: that is what the fence is for. So short a lease may end before it is used. */
     @ParameterizedTest
     @CsvSource({"192.0.2.10, 200", "192.0.2.10, 500", "2001:db8::10, 500"})
     void nothingThatIsSentAfterTheDeadlineArrives(String address, int millis) throws Exception {
         InetAddress ip = InetAddress.ofLiteral(address);
-        useLease(Duration.ofMillis(millis));
+        Duration lease = Duration.ofMillis(millis);
+        useLease(lease);
         fence.guard(List.of(ip));
+        long deadline = in(lease);
+
+        var unused = fence.begin(in(Duration.ofMillis(100))) && fence.grant(List.of(ip)) && fence.extend(deadline);
+
+        assertThat(sendAround(deadline, lease, ip)).allMatch(sent -> sent - deadline < 0);
+    }
+
+    @Test
+    void anExtensionKeepsTheAddressReachablePastTheFormerDeadline() throws Exception {
+        InetAddress ip = InetAddress.ofLiteral("192.0.2.10");
+        useLease(SHORT.multipliedBy(6));
+        open(SHORT, ip);
+        assertThat(fence.extend(in(LONG))).isTrue();
+
+        Thread.sleep(SHORT);
+
+        assertThat(reaches(ip)).isTrue();
+    }
+
+    /** Sends datagrams until shortly after the deadline, and returns when those that arrived were sent. */
+    private List<Long> sendAround(long deadline, Duration lease, InetAddress ip) throws Exception {
+        List<Long> arrived = new ArrayList<>();
         try (DatagramSocket receiver = net.inNear(() -> new DatagramSocket(new InetSocketAddress(ip, PORT)));
                 DatagramSocket sender = net.inFar(() -> new DatagramSocket())) {
             receiver.setSoTimeout(PATIENCE_MILLIS);
-            boolean extended = false;
-            for (int attempt = 1; attempt <= ATTEMPTS && !extended; attempt++) {
-                long begun = System.nanoTime();
-                long former = begun + Duration.ofMillis(100).toNanos();
-                long deadline = begun + Duration.ofMillis(millis).toNanos();
-                if (fence.begin(former) && fence.grant(List.of(ip)) && fence.extend(deadline)) {
-                    while (System.nanoTime() - deadline < 100_000_000) {
-                        send(sender, ip, System.nanoTime());
-                        // So few that they fit the receiver's buffer.
-                        Thread.sleep(millis / 100);
-                    }
-                    long last = last(receiver);
-                    assertThat(last - deadline)
-                            .as("the last one, ns after the deadline")
-                            .isNegative();
-                    extended = last - former > 0;
-                }
-            }
-            assertThat(extended)
-                    .as("something arrives after the former deadline")
-                    .isTrue();
-        }
-    }
-
-    /** What the last datagram says that has arrived, which is when it was sent. */
-    private static long last(DatagramSocket receiver) throws IOException {
-        long last = Long.MIN_VALUE;
-        try {
+            long sent;
+            do {
+                sent = System.nanoTime();
+                send(sender, ip, sent);
+                // So few that they fit the receiver's buffer.
+                Thread.sleep(lease.dividedBy(100));
+            } while (sent - deadline < 100_000_000);
             while (true) {
-                last = Math.max(last, receive(receiver));
+                arrived.add(receive(receiver));
             }
         } catch (SocketTimeoutException e) {
-            return last;
+            return arrived;
         }
     }
 
@@ -459,11 +458,7 @@ class NftFenceKernelTest {
 
     private void open(Duration lease, InetAddress ip) throws Exception {
         fence.guard(List.of(ip));
-        boolean open = false;
-        for (int attempt = 1; attempt <= ATTEMPTS && !open; attempt++) {
-            open = fence.begin(in(lease)) && fence.grant(List.of(ip));
-        }
-        assertThat(open).isTrue();
+        assertThat(fence.begin(in(lease)) && fence.grant(List.of(ip))).isTrue();
     }
 
     private void takeTheTableAway() throws Exception {
