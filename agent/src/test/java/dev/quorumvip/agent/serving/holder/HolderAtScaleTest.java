@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.serving.holder;
 
-import java.util.Set;
-import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -23,23 +21,21 @@ import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
 import dev.quorumvip.agent.serving.layer2.announcement.ArpPacket;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
-import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
 import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
 import dev.quorumvip.agent.testkit.VethPair;
-import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
 /** A thousand VIPs on a real kernel. {@link ManyVipsTest} counts the calls that this takes, and {@code bin/bench} times it. */
