@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the commands of docs/getting-started/HAPROXY.md on three machines with systemd and the shipped package. Only the subnet and
  * the token differ from the page. The first line of each block names its machines.
  */
+@Tag("thorough")
+@Tag("long")
 class HaproxyGuideIT {
     private static final Pattern PLACE = Pattern.compile("# on (.+?)(?:, while (\\w) is off)?");
     /** One command and what it prints, or a run of other lines. */

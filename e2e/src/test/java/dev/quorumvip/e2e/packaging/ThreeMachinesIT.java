@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e.packaging;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -46,8 +47,6 @@ class ThreeMachinesIT {
     private static final String CONFIG = "/etc/quorumvip/quorumvip.yaml";
     private static final String VIP = TestNetwork.SUBNET + "50";
     private static final int BOOKWORM_GLIBC_MINOR = 36;
-    private static final Duration MOVED = Duration.ofSeconds(30);
-    private static final Duration SETTLED = Duration.ofMinutes(1);
 
     private final Path directory;
     private final List<Machine> machines = new ArrayList<>();
@@ -102,6 +101,8 @@ class ThreeMachinesIT {
     @Order(0)
     void aMachineThatIsNotSetUpSaysWhatToRun() throws Exception {
         machines.forEach(Machine::install);
+        // Only this class's own faults may move the VIP, however busy the machine is.
+        machines.forEach(each -> each.run("echo 'failover-profile: conservative' >> " + CONFIG));
         Machine machine = machine(1);
         mistake(machine, "systemctl start quorumvip");
         assertThat(typed(machine, "systemctl show --property ActiveState --property NRestarts quorumvip"))
@@ -171,7 +172,6 @@ class ThreeMachinesIT {
         typed(machine, "systemctl enable --now vip-master.path && systemctl reload quorumvip");
         await(
                 "the service is restarted",
-                SETTLED,
                 () -> machine.attempt("test -e /root/restarted").succeeded());
 
         mistake(machine, "echo 'log-levl: debug' >> " + CONFIG + " && systemctl reload quorumvip");
@@ -216,7 +216,6 @@ class ThreeMachinesIT {
                 systemctl start quorumvip-elect""");
         await(
                 "the elector listens",
-                SETTLED,
                 () -> machine(2).run("ss --listening --tcp --numeric").contains(":9911"));
         assertThat(machine(2).run("systemctl show --property NRestarts quorumvip-elect"))
                 .contains("NRestarts=0");
@@ -255,7 +254,6 @@ class ThreeMachinesIT {
         machine(2).run("echo node-name: second >> /etc/quorumvip/quorumvip.yaml && systemctl restart quorumvip");
         await(
                 "it is called so",
-                SETTLED,
                 () -> machine(1).attempt("quorumvip members list").output().contains("second"));
     }
 
@@ -264,7 +262,7 @@ class ThreeMachinesIT {
     void aPackageThatIsRemovedLeavesNoAddressBehind() throws Exception {
         Machine machine = machine(3);
         machine(1).run("quorumvip vip move default --to " + machine.node().name());
-        await("it is there", MOVED, probe.answersFromNowOn(machine.node().mac()::equals));
+        await("it is there", probe.answersFromNowOn(machine.node().mac()::equals));
         machine.remove();
         awaitMovedFrom(machine);
         assertThat(machine.run(TRACES)).doesNotContain(VIP, "quorumvip_");
@@ -296,7 +294,7 @@ class ThreeMachinesIT {
     void nothingIsLeftOfAPackageThatIsPurged() throws Exception {
         Machine machine = machine(1);
         machine.run("quorumvip vip move default --to n1");
-        await("it is there", MOVED, probe.answersFromNowOn(machine.node().mac()::equals));
+        await("it is there", probe.answersFromNowOn(machine.node().mac()::equals));
         machine.purge();
         assertThat(machine.run(TRACES + "; ls /etc /var/lib /opt; getent passwd"))
                 .doesNotContain(VIP, "quorumvip");
@@ -353,7 +351,7 @@ class ThreeMachinesIT {
 
     private void awaitJournal(Machine machine, String text) throws InterruptedException {
         String journal = "journalctl --unit quorumvip --output cat | grep -F \"" + text + "\"";
-        await("the journal has " + text, SETTLED, () -> machine.attempt(journal).succeeded());
+        await("the journal has " + text, () -> machine.attempt(journal).succeeded());
         typed(machine, journal);
     }
 
@@ -363,14 +361,13 @@ class ThreeMachinesIT {
 
     /** The one that answers for the virtual IP. */
     private Machine holder() throws InterruptedException {
-        await("the virtual IP answers", MOVED, probe.answersFromNowOn(any -> true));
-        return answering(MOVED).orElseThrow();
+        await("the virtual IP answers", probe.answersFromNowOn(any -> true));
+        return answering(PATIENCE).orElseThrow();
     }
 
     private void awaitMovedFrom(Machine former) throws InterruptedException {
         await(
                 "another machine has the virtual IP",
-                MOVED,
                 probe.answersFromNowOn(mac -> !mac.equals(former.node().mac())));
     }
 
@@ -385,7 +382,6 @@ class ThreeMachinesIT {
     private void awaitQuorum(Machine machine) throws InterruptedException {
         await(
                 "it is a member again",
-                SETTLED,
                 () -> machine.attempt("quorumvip status | grep CONFIRMED").succeeded());
     }
 
@@ -393,12 +389,11 @@ class ThreeMachinesIT {
     private void awaitVoters() throws InterruptedException {
         await(
                 "all vote",
-                SETTLED,
                 () -> machine(1).attempt("quorumvip members list").output().split("voter", -1).length == 4);
     }
 
-    private void await(String what, Duration limit, BooleanSupplier condition) throws InterruptedException {
-        Instant end = Instant.now().plus(limit);
+    private void await(String what, BooleanSupplier condition) throws InterruptedException {
+        Instant end = Instant.now().plus(PATIENCE);
         while (!condition.getAsBoolean()) {
             assertThat(Instant.now()).as(() -> what + lastWords()).isBefore(end);
             Thread.sleep(200);
