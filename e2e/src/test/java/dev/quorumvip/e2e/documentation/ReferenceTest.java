@@ -71,8 +71,11 @@ class ReferenceTest {
     /** In the code, a finding's code follows its severity, or is a constant of the package {@code findings}. */
     @Test
     void theCodesOfFindingsAreListed() throws IOException {
+        String sources = JavaSources.under(AGENT);
         List<String> codes = new ArrayList<>();
-        codes.addAll(find("(?:INFO|WARNING|CRITICAL),\\s*\"([A-Z_]+)\"", JavaSources.under(AGENT.resolve("app"))));
+        for (String argument : find("(?:INFO|WARNING|CRITICAL|severity),([^,;]*),", sources)) {
+            codes.addAll(find("\"([A-Z_]+)\"", argument));
+        }
         codes.addAll(find("String \\w+ = \"([A-Z]+_[A-Z_]+)\"", JavaSources.under(AGENT.resolve("app/findings"))));
         assertThat(find("`([A-Z_]+)`", section("machines/MONITORING.md", "codes")))
                 .hasSameElementsAs(codes);

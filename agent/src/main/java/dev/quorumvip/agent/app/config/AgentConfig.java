@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.app.config;
 
 import dev.quorumvip.agent.model.check.AllowedCommands;
-import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
@@ -94,11 +93,6 @@ public record AgentConfig(
         foundingVips = Collections.unmodifiableSortedMap(new TreeMap<>(foundingVips));
         hooks = Collections.unmodifiableSortedMap(new TreeMap<>(hooks));
         labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
-    }
-
-    /** Which health checks this node runs. */
-    public CheckPolicy checkPolicy() {
-        return new CheckPolicy(nodeName, allowedCommands);
     }
 
     /** Whether every client of the REST port may make changes. */
