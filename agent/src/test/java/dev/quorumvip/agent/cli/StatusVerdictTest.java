@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.agent.app.findings.Diagnosis;
 import dev.quorumvip.agent.app.findings.MachineFindings;
 import dev.quorumvip.agent.app.findings.Obstacle;
-import dev.quorumvip.agent.app.recovery.Outage;
+import dev.quorumvip.agent.app.findings.Outage;
 import dev.quorumvip.agent.net.rest.FakeControlPlane;
 import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
 import dev.quorumvip.agent.net.rest.RunningServer;

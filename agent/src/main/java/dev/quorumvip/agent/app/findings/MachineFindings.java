@@ -3,7 +3,6 @@ package dev.quorumvip.agent.app.findings;
 import static dev.quorumvip.api.Severity.CRITICAL;
 import static dev.quorumvip.api.Severity.WARNING;
 
-import dev.quorumvip.agent.app.recovery.Outage;
 import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.api.CheckStatus;

@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.app.lifecycle;
 
+import dev.quorumvip.agent.app.findings.Outage;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.app.recovery.Outage;
 import dev.quorumvip.agent.app.recovery.RetirementNotices;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.app.recovery;
 
+import dev.quorumvip.agent.app.findings.Outage;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;

@@ -2,7 +2,6 @@ package dev.quorumvip.agent.app.findings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.app.recovery.Outage;
 import dev.quorumvip.api.Finding;
 import java.util.List;
 import org.junit.jupiter.api.Test;

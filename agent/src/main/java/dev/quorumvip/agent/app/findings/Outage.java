@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.app.recovery;
+package dev.quorumvip.agent.app.findings;
 
 import java.util.List;
 
