@@ -1,15 +1,19 @@
 package dev.quorumvip.agent.simulation;
 
 import dev.quorumvip.agent.app.member.Journal;
+import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.storage.Membership;
+import dev.quorumvip.agent.storage.RecoveryRecord;
+import dev.quorumvip.agent.storage.SavedDefinitions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
@@ -21,6 +25,11 @@ final class SimulatedDisk implements Journal {
     static final class Contents {
         PromisedRecord promised = PromisedRecord.blank();
         long epoch;
+        Optional<Membership> membership = Optional.empty();
+        Optional<RecoveryRecord> recovery = Optional.empty();
+        Optional<NodeId> former = Optional.empty();
+        Optional<SavedDefinitions> copy = Optional.empty();
+        Optional<SimulatedPeer.Stored> log = Optional.empty();
     }
 
     private final Contents contents;
@@ -80,7 +89,7 @@ final class SimulatedDisk implements Journal {
 
     @Override
     public void membership(Membership membership, Runnable then) {
-        throw new AssertionError("not the cluster's inside");
+        write(() -> contents.membership = Optional.of(membership), then);
     }
 
     @Override
@@ -93,7 +102,7 @@ final class SimulatedDisk implements Journal {
         write(() -> contents.epoch += anew ? 1 : 0, () -> then.accept(contents.epoch));
     }
 
-    private void write(Runnable onDisk, Runnable then) {
+    void write(Runnable onDisk, Runnable then) {
         boolean slow = chance.strikes(10, Happening.DISK_SLOW);
         Duration takes = Duration.ofMillis(slow ? chance.below(800) : 1 + chance.below(5));
         freeAt = Math.max(freeAt, world.time.now()) + takes.toNanos();

@@ -19,6 +19,7 @@ import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.FindingBoard;
+import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.address.SimulatedRouteTable;
@@ -44,29 +45,24 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** One life of an agent: the real desks on simulated ports. */
-final class SimulatedLife implements ClusterMember.Owner {
+sealed class SimulatedLife implements ClusterMember.Owner permits SimulatedNode {
     /** So short that the feature level rises in the midst of trouble. */
     private static final Duration DOWNGRADE_WINDOW = Duration.ofSeconds(1);
 
-    private static final FramePort DEAF = new FramePort() {
-        @Override
-        public void send(byte[] frame) {}
-
-        @Override
-        public void close() {}
-    };
     private static final FrameListener NOBODY = new FrameListener() {
         @Override
         public void onFailure(FramePortException failure) {}
     };
 
-    private final SingleHolderSimulation world;
-    private final SimulatedMachine machine;
-    private final NodeId self;
+    final SingleHolderSimulation world;
+    final SimulatedMachine machine;
+    final NodeId self;
     private final AgentLoop loop;
     private final SimulatedReplica replica;
     private final DefinitionsQuery definitions = new DefinitionsQuery();
-    private @Nullable ClusterMember inside;
+
+    @Nullable
+    ClusterMember inside;
 
     SimulatedLife(SingleHolderSimulation world, SimulatedMachine machine) {
         this.world = world;
@@ -79,22 +75,45 @@ final class SimulatedLife implements ClusterMember.Owner {
     }
 
     void begin(VoterSet known) {
-        SimulatedDisk disk = new SimulatedDisk(machine.disk, machine, this, world);
+        AgentParts parts = parts(replica, new SimulatedDisk(machine.disk, machine, this, world));
+        ClusterMember begun = new ClusterMember(SingleHolderSimulation.CLUSTER, known, parts, this);
+        inside = begun;
+        begun.start();
+    }
+
+    /** A frame has left the interface. Nobody answers it. */
+    void sent(byte[] frame) {}
+
+    /** The process is no more. */
+    void end() {
+        replica.close();
+    }
+
+    AgentParts parts(Consensus consensus, SimulatedDisk disk) {
+        FramePort frames = new FramePort() {
+            @Override
+            public void send(byte[] frame) {
+                sent(frame);
+            }
+
+            @Override
+            public void close() {}
+        };
         LeaseVoter voter = new LeaseVoter(
                 new VoterTable(remembered(), machine.clock()),
                 disk,
                 () -> machine.readClock(Happening.HELD_UP_AS_VOTER),
                 r -> {});
         Announcer announcer =
-                new Announcer((name, listener) -> DEAF, machine::clock, RouterRole.HOST, NOBODY, kind -> {});
-        AgentParts parts = new AgentParts(
+                new Announcer((name, listener) -> frames, machine::clock, RouterRole.HOST, NOBODY, kind -> {});
+        return new AgentParts(
                 self,
                 machine.address,
                 loop,
                 () -> machine.readClock(Happening.HELD_UP_AS_HOLDER),
                 () -> Instant.ofEpochMilli(world.time.now() / 1_000_000),
                 this::send,
-                replica,
+                consensus,
                 disk,
                 voter,
                 machine.kernel,
@@ -118,9 +137,6 @@ final class SimulatedLife implements ClusterMember.Owner {
                 HookWatch.none(),
                 new FindingBoard(),
                 world.metrics);
-        ClusterMember begun = new ClusterMember(SingleHolderSimulation.CLUSTER, known, parts, this);
-        inside = begun;
-        begun.start();
     }
 
     private PromisedRecord remembered() {
@@ -156,18 +172,16 @@ final class SimulatedLife implements ClusterMember.Owner {
     }
 
     private void send(ClusterAddress to, Message message) {
-        if (!(message instanceof Message.InCluster inCluster)) {
-            throw new AssertionError(message);
-        }
+
         machine.heldUp(
-                switch (inCluster) {
+                switch (message) {
                     case Message.Renew r -> Happening.HELD_UP_BETWEEN_RENEWALS;
                     case Message.Ack a -> Happening.HELD_UP_AS_VOTER;
                     case Message.CloseReply c -> Happening.HELD_UP_AS_VOTER;
                     case Message.SettleReply s -> Happening.HELD_UP_AS_VOTER;
                     default -> Happening.HELD_UP_ELSEWHERE;
                 });
-        world.network.send(machine, self, to, inCluster);
+        world.network.send(machine, self, to, message);
     }
 
     /** Work that overtakes timers that are due. */
@@ -184,9 +198,9 @@ final class SimulatedLife implements ClusterMember.Owner {
         loop.turn(null);
     }
 
-    void received(NodeId sender, ClusterAddress from, Message.InCluster message) {
+    void received(NodeId sender, ClusterAddress from, Message message) {
         if (inside != null) {
-            inside.received(sender, from, message);
+            inside.received(sender, from, (Message.InCluster) message);
         }
     }
 
@@ -204,14 +218,19 @@ final class SimulatedLife implements ClusterMember.Owner {
 
     /** Answers a spare's query, as the leader. */
     byte[] answer(byte[] question) {
-        byte[] answer =
-                DefinitionsQuery.is(question) ? definitions.answer(replica.index(), this::view) : Json.bytes(view());
+        return answer(question, replica);
+    }
+
+    byte[] answer(byte[] question, Consensus log) {
+        byte[] answer = DefinitionsQuery.is(question)
+                ? definitions.answer(log.applied().index(), () -> view(log))
+                : Json.bytes(view(log));
         machine.load.answerBytes += answer.length;
         return answer;
     }
 
-    private ClusterStatusReport.View view() {
-        return new ClusterStatusReport(self, replica, timing().leaseDuration())
+    private ClusterStatusReport.View view(Consensus log) {
+        return new ClusterStatusReport(self, log, timing().leaseDuration())
                 .view(Objects.requireNonNull(inside), machine.clock());
     }
 

@@ -60,6 +60,7 @@ final class SimulatedMachine {
 
     private @Nullable SimulatedLife life;
     private boolean paused;
+    private boolean stopping;
     /** In the midst of a step: nothing else of this process can run until that is done. */
     private @Nullable SimulatedLife held;
     /** Whose instructions are being executed. */
@@ -170,13 +171,21 @@ final class SimulatedMachine {
 
     /** Starts a process, as after a boot: leftovers go first. */
     void start(VoterSet known) {
-        if (life != null) {
-            return;
+        if (life == null) {
+            SimulatedLife begun = new SimulatedLife(world, this);
+            start(begun, () -> begun.begin(known));
         }
+    }
+
+    void start(SimulatedLife begun, Runnable first) {
         kernel.clear();
-        SimulatedLife begun = new SimulatedLife(world, this);
         life = begun;
-        run(begun, () -> begun.begin(known));
+        run(begun, first);
+    }
+
+    /** Whether its process was told to stop, and has not ended yet. */
+    boolean stops() {
+        return stopping;
     }
 
     void kill() {
@@ -187,8 +196,9 @@ final class SimulatedMachine {
         if (held == now) {
             world.chance.happened(Happening.KILLED_WHILE_HELD_UP);
         }
-        now.replica().close();
+        now.end();
         life = null;
+        stopping = false;
         held = null;
         paused = false;
         backlog.clear();
@@ -234,11 +244,14 @@ final class SimulatedMachine {
         }
     }
 
-    void arrived(NodeId sender, ClusterAddress from, Message.InCluster message) {
+    void arrived(NodeId sender, ClusterAddress from, Message message) {
         SimulatedLife now = life;
         if (now != null) {
             load.datagrams++;
-            Runnable work = () -> now.received(sender, from, world.mail.told(this, message));
+            Runnable work = () -> now.received(
+                    sender,
+                    from,
+                    message instanceof Message.InCluster inside ? world.mail.told(this, inside) : message);
             run(now, message.keepsLease() ? (SimulatedLife.Urgent) work::run : work);
         }
     }
@@ -294,6 +307,7 @@ final class SimulatedMachine {
         if (now == null) {
             return;
         }
+        stopping = true;
         run(now, () -> {
             CompletableFuture<Void> unused = now.stop().whenComplete((done, failure) -> end(now));
         });

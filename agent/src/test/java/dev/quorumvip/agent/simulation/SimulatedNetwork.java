@@ -40,8 +40,10 @@ final class SimulatedNetwork {
         filter = next;
     }
 
-    void send(SimulatedMachine from, NodeId sender, ClusterAddress to, Message.InCluster message) {
-        mail.sent(sender, message);
+    void send(SimulatedMachine from, NodeId sender, ClusterAddress to, Message message) {
+        if (message instanceof Message.InCluster inside) {
+            mail.sent(sender, inside);
+        }
         from.load.datagrams++;
         if (message instanceof Message.Renew renew) {
             countLeftOut(lastRenewals.put(List.of(from.address, to), renew), renew);
@@ -68,13 +70,18 @@ final class SimulatedNetwork {
         }
     }
 
-    private void deliver(SimulatedMachine from, NodeId sender, SimulatedMachine to, Message.InCluster message) {
+    private void deliver(SimulatedMachine from, NodeId sender, SimulatedMachine to, Message message) {
         long delay = chance.strikes(wire.late(), Happening.MESSAGE_LATE)
                 ? chance.longTime().toNanos()
                 : 100_000 + chance.below(chance.strikes(wire.slow()) ? 60_000_000 : 2_000_000);
         time.afterNanos(delay, () -> {
-            if (cuts[from.number][to.number] == 0) {
-                filter.apply(message).ifPresent(arrived -> mail.deliver(to, sender, from.address, arrived));
+            if (cuts[from.number][to.number] > 0) {
+                return;
+            }
+            if (message instanceof Message.InCluster inside) {
+                filter.apply(inside).ifPresent(arrived -> mail.deliver(to, sender, from.address, arrived));
+            } else {
+                to.arrived(sender, from.address, message);
             }
         });
     }

@@ -69,6 +69,9 @@ final class SingleHolderSimulation {
     /** The setting of agents that start from now on. */
     boolean drainOnStop;
 
+    /** Whether the machines belong to an {@link AdministeredCluster}, which has logs of its own and starts them itself. */
+    boolean administered;
+
     private boolean within;
     private boolean touched;
     private int checkedEntry;
@@ -278,7 +281,11 @@ final class SingleHolderSimulation {
 
     /** It is soon back, at times with an empty disk. */
     void crash(SimulatedMachine machine) {
-        storm.crash(machine);
+        if (administered) {
+            machine.kill();
+        } else {
+            storm.crash(machine);
+        }
     }
 
     // What the storm and its plots ask.
@@ -340,7 +347,7 @@ final class SingleHolderSimulation {
 
     /** Many broken rules show in this at once; then it is what may come of it that is looked for. */
     private void checkRights() {
-        if (sabotage == Sabotage.NONE) {
+        if (sabotage == Sabotage.NONE && !administered) {
             places.withoutRight().ifPresent(how -> {
                 throw broken(how);
             });

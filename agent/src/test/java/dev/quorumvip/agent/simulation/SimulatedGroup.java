@@ -1,0 +1,171 @@
+package dev.quorumvip.agent.simulation;
+
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.Outcome;
+import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Raft group of one cluster, by what it needs to make progress. {@link SimulatedRaft} shows what a log may do at its
+ * worst; this class shows when it does nothing.
+ *
+ * <p>Elections and commits need a majority of the group's peers, each with the disk that it joined with. While the group
+ * changes, they need a majority of both the old and the new one, as in Ratis.
+ */
+final class SimulatedGroup {
+    private static final Duration TICK = Duration.ofMillis(20);
+
+    final SimulatedLog log = new SimulatedLog(ClusterState::apply);
+
+    private final SingleHolderSimulation world;
+    private final List<SimulatedPeer> running = new ArrayList<>();
+    private final NavigableMap<Integer, SortedMap<NodeId, RaftMember>> groups = new TreeMap<>();
+    private Optional<SortedMap<NodeId, RaftMember>> next = Optional.empty();
+    private @Nullable SimulatedPeer leader;
+    private long term;
+    private long electsAt;
+
+    SimulatedGroup(SingleHolderSimulation world, SimulatedPeer founder) {
+        this.world = world;
+        groups.put(0, new TreeMap<>());
+        append(new TreeMap<>(Map.of(founder.node(), founder.member())));
+        founder.store(log.lastIndex());
+        world.time.every(TICK, this::tick);
+    }
+
+    void connect(SimulatedPeer peer) {
+        running.add(peer);
+    }
+
+    void disconnect(SimulatedPeer peer) {
+        running.remove(peer);
+        if (leader == peer) {
+            stepDown();
+        }
+    }
+
+    Optional<SimulatedPeer> leader() {
+        return Optional.ofNullable(leader).filter(any -> hasMajority());
+    }
+
+    SortedMap<NodeId, RaftMember> membersAt(int index) {
+        return groups.floorEntry(index).getValue();
+    }
+
+    void stepDown() {
+        leader = null;
+        electsAt = world.time.now()
+                + Duration.ofMillis(300 + world.chance.below(400)).toNanos();
+    }
+
+    boolean transferTo(NodeId node) {
+        Optional<SimulatedPeer> successor =
+                peers().filter(peer -> peer.node().equals(node)).findFirst();
+        successor.ifPresent(this::elect);
+        return successor.isPresent();
+    }
+
+    /** Empty if there is no leader with a majority, or if it does not take the entry. */
+    Optional<List<Outcome>> commit(List<Command> commands) {
+        if (leader().isEmpty()
+                || commands.stream().anyMatch(c -> !log.newest().level().covers(c.neededLevel()))) {
+            return Optional.empty();
+        }
+        List<Outcome> outcomes = log.append(commands);
+        world.tell("entry " + log.lastIndex() + " " + commands + " " + outcomes);
+        peers().forEach(peer -> peer.store(log.lastIndex()));
+        return Optional.of(outcomes);
+    }
+
+    /** Begins a change of one peer, which any later leader completes. A new peer has to run; a removal is not checked. */
+    boolean beginChange(SimulatedPeer asker, SortedMap<NodeId, RaftMember> wanted) {
+        SortedMap<NodeId, RaftMember> now = membersAt(log.lastIndex());
+        boolean byOne = Math.abs(wanted.size() - now.size()) == 1
+                && (wanted.entrySet().containsAll(now.entrySet())
+                        || now.entrySet().containsAll(wanted.entrySet()));
+        boolean caughtUp = wanted.size() < now.size()
+                || running.stream().anyMatch(peer -> peer.isIn(wanted) && !peer.isIn(now) && !peer.hasLeftGroup());
+        if (!byOne || !caughtUp || next.isPresent() || !leader().equals(Optional.of(asker))) {
+            return false;
+        }
+        next = Optional.of(wanted);
+        world.tell("Raft group begins to change to " + wanted.keySet());
+        return true;
+    }
+
+    private void tick() {
+        if (!hasMajority()) {
+            stepDown();
+        } else if (leader == null && world.time.now() >= electsAt) {
+            int newest = peers().mapToInt(SimulatedPeer::stored).max().orElseThrow();
+            List<SimulatedPeer> able =
+                    peers().filter(peer -> peer.stored() == newest).toList();
+            elect(able.get(world.chance.below(able.size())));
+        } else if (leader != null && next.isPresent()) {
+            completeChange(next.get());
+        }
+        SimulatedPeer leads = leader;
+        for (SimulatedPeer peer : List.copyOf(running)) {
+            if (leads != null && isPeer(peer)) {
+                peer.store(log.lastIndex());
+                peer.follow(leads.node(), term);
+            } else {
+                peer.follow(null, term);
+            }
+        }
+    }
+
+    private void elect(SimulatedPeer peer) {
+        leader = peer;
+        term++;
+    }
+
+    private void completeChange(SortedMap<NodeId, RaftMember> wanted) {
+        List<SimulatedPeer> before = peers().toList();
+        append(wanted);
+        next = Optional.empty();
+        for (SimulatedPeer peer : before) {
+            // A peer that is removed does not always get the entry that says so.
+            if (peer.isIn(wanted) || peer == leader || world.chance.below(4) > 0) {
+                peer.store(log.lastIndex());
+            }
+        }
+        if (leader != null && !leader.isIn(wanted)) {
+            stepDown();
+        }
+    }
+
+    private void append(SortedMap<NodeId, RaftMember> members) {
+        log.append(List.of());
+        groups.put(log.lastIndex(), members);
+        world.tell("entry " + log.lastIndex() + " Raft group " + members.keySet());
+    }
+
+    private Stream<SimulatedPeer> peers() {
+        return running.stream().filter(this::isPeer);
+    }
+
+    private boolean isPeer(SimulatedPeer peer) {
+        return peer.isIn(membersAt(log.lastIndex())) || next.filter(peer::isIn).isPresent();
+    }
+
+    private boolean hasMajority() {
+        return hasMajority(membersAt(log.lastIndex()))
+                && next.map(this::hasMajority).orElse(true);
+    }
+
+    private boolean hasMajority(SortedMap<NodeId, RaftMember> group) {
+        return running.stream().filter(peer -> peer.isIn(group)).count() > group.size() / 2;
+    }
+}

@@ -1,0 +1,247 @@
+package dev.quorumvip.agent.simulation;
+
+import dev.quorumvip.agent.app.lifecycle.LifecycleMachine;
+import dev.quorumvip.agent.app.lifecycle.NodeHost;
+import dev.quorumvip.agent.app.lifecycle.NodeSettings;
+import dev.quorumvip.agent.app.member.ClusterMember;
+import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
+import dev.quorumvip.agent.app.recovery.Definitions;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.MacAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.protocol.PacketFormatException;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.quorum.founding.FoundingRecord;
+import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.raft.SwitchedConsensus;
+import dev.quorumvip.agent.runtime.log.Consensus.Applied;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
+import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourProbe;
+import dev.quorumvip.agent.storage.Membership;
+import dev.quorumvip.agent.storage.RecoveryRecord;
+import dev.quorumvip.agent.storage.SavedDefinitions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** One life of an agent that runs the real {@link LifecycleMachine}: it founds, joins, stops, recovers and rejoins by itself. */
+final class SimulatedNode extends SimulatedLife implements NodeHost {
+    private static final MacAddress STRANGER = MacAddress.parse("02:00:00:00:00:99");
+
+    private final AdministeredCluster cluster;
+    private final SimulatedDisk.Contents contents;
+    private final SimulatedDisk disk;
+    private final SwitchedConsensus consensus = new SwitchedConsensus();
+    private @Nullable LifecycleMachine lifecycle;
+    private @Nullable SimulatedPeer peer;
+    private int peerRequests;
+
+    SimulatedNode(AdministeredCluster cluster, SimulatedMachine machine) {
+        super(cluster.world, machine);
+        this.cluster = cluster;
+        this.contents = machine.disk;
+        this.disk = new SimulatedDisk(contents, machine, this, world);
+    }
+
+    void begin(NodeSettings settings) {
+        LifecycleMachine begun = new LifecycleMachine(parts(consensus, disk), settings, world.chance.random(), this);
+        lifecycle = begun;
+        begun.resume();
+        begun.begin();
+    }
+
+    boolean hasBegun() {
+        return lifecycle != null;
+    }
+
+    LifecycleMachine lifecycle() {
+        return Objects.requireNonNull(lifecycle);
+    }
+
+    void run(Runnable work) {
+        machine.run(this, work);
+    }
+
+    /** As a request to the agent. The answer never comes if the process ends. */
+    <T> CompletableFuture<T> ask(Supplier<CompletableFuture<T>> request) {
+        CompletableFuture<CompletableFuture<T>> asked = new CompletableFuture<>();
+        run(() -> asked.complete(request.get()));
+        return asked.thenCompose(answer -> answer);
+    }
+
+    CompletableFuture<Boolean> propose(Command command) {
+        return ask(() -> consensus.propose(List.of(command)))
+                .handle((outcomes, failure) ->
+                        failure == null && outcomes.getFirst().accepted());
+    }
+
+    Optional<byte[]> answerAsLeader(byte[] question) {
+        return lifecycle().cluster().map(member -> answer(question, consensus));
+    }
+
+    @Override
+    void received(NodeId sender, ClusterAddress from, Message message) {
+        lifecycle().received(sender, from, message);
+    }
+
+    @Override
+    CompletableFuture<Void> stop() {
+        return lifecycle().stop();
+    }
+
+    @Override
+    void end() {
+        super.end();
+        stopPeer();
+    }
+
+    /** A machine that serves an address answers a probe for it. */
+    @Override
+    void sent(byte[] frame) {
+        try {
+            if (NeighbourMessage.read(frame) instanceof NeighbourProbe probe
+                    && cluster.sabotage != AdministratorSabotage.NO_PROBE_AFTER_RESTART
+                    && world.machines().stream()
+                            .anyMatch(other -> other != machine && other.kernel.serves(probe.address()))) {
+                world.time.after(
+                        Duration.ofMillis(1),
+                        () -> run(() -> lifecycle()
+                                .cluster()
+                                .ifPresent(member -> member.segment()
+                                        .heard(
+                                                SimulatedKernel.INDEX,
+                                                new NeighbourClaim(
+                                                        probe.address(), STRANGER, NeighbourClaim.Kind.ANSWER)))));
+            }
+        } catch (PacketFormatException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    @Override
+    public Optional<Membership> membership() {
+        return contents.membership;
+    }
+
+    @Override
+    public Optional<RecoveryRecord> recovery() {
+        return contents.recovery;
+    }
+
+    @Override
+    public Optional<NodeId> former() {
+        return contents.former;
+    }
+
+    @Override
+    public Optional<Instruction> instruction() {
+        return Optional.empty();
+    }
+
+    @Override
+    public FoundingRecord foundingPromise() {
+        throw new AssertionError("a single machine founds the cluster");
+    }
+
+    @Override
+    public long longestPromiseNanos() {
+        return contents.promised.longestPromiseNanos();
+    }
+
+    @Override
+    public void write(RecoveryRecord record, Runnable then) {
+        disk.write(() -> contents.recovery = Optional.of(record), then);
+    }
+
+    @Override
+    public void saveDefinitions(UUID clusterId, Applied applied) {
+        if (applied.state().founded()) {
+            save(Definitions.of(clusterId, self, applied));
+        }
+    }
+
+    @Override
+    public void saveDefinitions(UUID clusterId, View view) {
+        save(Definitions.of(clusterId, self, machine.labels(), view));
+    }
+
+    private void save(SavedDefinitions definitions) {
+        disk.write(() -> contents.copy = Optional.of(definitions), () -> {});
+    }
+
+    @Override
+    public CompletableFuture<Optional<SavedDefinitions>> readDefinitions(Membership membership) {
+        return CompletableFuture.completedFuture(cluster.definitionsOn(machine));
+    }
+
+    @Override
+    public void startPeer(Membership membership, boolean founds, Runnable started) {
+        stopPeer();
+        int request = peerRequests;
+        world.time.after(
+                Duration.ofMillis(100 + world.chance.below(600)),
+                () -> run(() -> {
+                    if (request != peerRequests || !(founds || cluster.groups.containsKey(membership.clusterId()))) {
+                        return;
+                    }
+                    SimulatedPeer.Stored log = contents.log
+                            .filter(stored -> stored.incarnation == membership.raftIncarnation())
+                            .orElseGet(() ->
+                                    new SimulatedPeer.Stored(membership.clusterId(), membership.raftIncarnation()));
+                    contents.log = Optional.of(log);
+                    peer = new SimulatedPeer(world, this, log, cluster.groups);
+                    consensus.use(peer);
+                    started.run();
+                }));
+    }
+
+    @Override
+    public void stopPeer() {
+        peerRequests++;
+        consensus.use(null);
+        if (peer != null) {
+            peer.close();
+            peer = null;
+        }
+    }
+
+    @Override
+    public void useVoters(VoterSet voters) {}
+
+    @Override
+    public void admitted(ClusterMember member) {
+        inside = member;
+    }
+
+    @Override
+    public boolean raftPortsAreOpen() {
+        return cluster.sabotage != AdministratorSabotage.ANSWERS_COUNT_AS_QUORUM;
+    }
+
+    @Override
+    public void levelSeen(FeatureLevel level) {}
+
+    @Override
+    public UUID newClusterId() {
+        return new UUID(world.chance.random().nextLong(), world.chance.random().nextLong());
+    }
+
+    @Override
+    public void restart() {
+        world.time.after(Duration.ofMillis(250), () -> {
+            if (machine.life() == this) {
+                machine.kill();
+                cluster.start(machine);
+            }
+        });
+    }
+}
