@@ -1,5 +1,10 @@
 package dev.quorumvip.agent.app.member;
 
+import java.util.SortedMap;
+import dev.quorumvip.agent.model.cluster.ReconfigurationEpoch;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.VoterSet;
 import static dev.quorumvip.agent.testkit.Sample.A;
 import static dev.quorumvip.agent.testkit.Sample.B;
 import static dev.quorumvip.agent.testkit.Sample.session;
@@ -74,6 +79,35 @@ class SegmentMonitorTest {
             bench.loop.advance(Duration.ofSeconds(2));
             assertThat(stepsListeningForWeb(bench)).isZero();
         }
+    }
+
+    /** As in a new cluster, whose first VIPs are assigned before its voters are complete. */
+    @Test
+    void watchesTheVipsOfOthersOnceItBecomesAVoter() {
+        try (MemberBench bench = new MemberBench()) {
+            bench.start();
+            bench.confirm();
+            bench.log.append(new Command.OpenSession(session(B, 1)));
+            VoterSet all = bench.log.state().voters().orElseThrow();
+            SortedMap<NodeId, ClusterAddress> others = new TreeMap<>(all.members());
+            others.remove(A);
+            changeVoters(bench, others);
+            assignWeb(bench, B);
+            assertThat(stepsListeningForWeb(bench)).isZero();
+
+            changeVoters(bench, all.members());
+
+            assertThat(stepsListeningForWeb(bench)).isPositive();
+        }
+    }
+
+    private static void changeVoters(MemberBench bench, SortedMap<NodeId, ClusterAddress> voters) {
+        ClusterState before = bench.log.state();
+        bench.log.append(new Command.ChangeVoters(ReconfigurationEpoch.NONE, before.voters().orElseThrow().version(), voters));
+        VoterSet changed = bench.log.state().voters().orElseThrow();
+        assertThat(changed.members()).isEqualTo(voters);
+        bench.log.append(new Command.Settled(changed.version()));
+        bench.moved();
     }
 
     /** Of a hundred steps of 100 ms, in which a witness asks twice. */

@@ -239,6 +239,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         }
         boolean otherMembers = now.members() != state.members();
         boolean otherVips = now.vips() != state.vips();
+        boolean otherVoters = !now.voters().equals(state.voters());
         state = now;
         if (otherMembers) {
             membersAre(now.members().values().stream()
@@ -249,7 +250,7 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         if (otherVips) {
             conflicts.logMoved();
         }
-        if (otherMembers || otherVips) {
+        if (otherMembers || otherVips || otherVoters) {
             retarget.within(SETTLE_DOWN);
         }
     }
