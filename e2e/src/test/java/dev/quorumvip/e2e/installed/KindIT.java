@@ -22,7 +22,7 @@ class KindIT extends InstallationScenario {
     static void haveDocker() {
         assumeTrue(
                 DockerClientFactory.instance().isDockerAvailable(),
-                "skipped: no Docker engine answers, and Kind's nodes are containers; TestClusterIT runs the same steps");
+                "skipped: no Docker engine answers, and Kind's nodes are containers; NamespaceClusterIT runs the same steps");
     }
 
     @Override

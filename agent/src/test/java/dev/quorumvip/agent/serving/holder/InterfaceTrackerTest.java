@@ -209,7 +209,7 @@ class InterfaceTrackerTest {
                         "bind 203.0.113.10/32 for 1s on " + ETH0);
         assertThat(bench.ports.takeSent())
                 .extracting(Sent::interfaceName)
-                .containsExactly("eth0", "eth0", "eth0", "eth0", "eth1", "eth1");
+                .containsExactly("eth0", "eth0", "eth1", "eth1", "eth0", "eth0");
         bench.takeTold();
 
         Link unplugged =

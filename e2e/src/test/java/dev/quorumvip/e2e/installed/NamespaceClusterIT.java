@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The scenario in the cluster of {@code bin/test-cluster}, which needs no container engine. */
 @Tag("size")
-class TestClusterIT extends InstallationScenario {
+class NamespaceClusterIT extends InstallationScenario {
     private static final String SCRIPT = CHECKOUT.resolve("bin/test-cluster").toString();
 
     /** A machine has one such cluster, and the test must not remove a user's. */
