@@ -46,9 +46,10 @@ byte founder = NOBODY;
 /* -- The rules -- */
 
 #ifdef BREAK_RECOVER_WITH_MAJORITY
-#define majority_answers false
+#define others_are_majority(n) false
 #else
-#define majority_answers (count(old_member) >= 2)
+/* A majority that needs n is no obstacle: the agent accepts that if the majority elects no leader. */
+#define others_are_majority(n) (old_member((n + 1) % NODES) && old_member((n + 2) % NODES))
 #endif
 
 #ifdef BREAK_RECOVER_WITHOUT_WAIT
@@ -94,7 +95,7 @@ byte founder = NOBODY;
 #define may_renew(n) (newest == 0 || serves(n))
 #else
 #define silent_and_up(n) (up[n] && !old_member(n))
-#define may_recover(n) (!majority_answers && !others(silent_and_up, n))
+#define may_recover(n) (!others_are_majority(n) && !others(silent_and_up, n))
 #define may_renew(n) true
 #endif
 

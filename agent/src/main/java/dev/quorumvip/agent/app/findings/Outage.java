@@ -12,7 +12,10 @@ public record Outage(Kind kind, List<String> answering, List<String> silent) {
     public enum Kind {
         /** A member has a quorum, though this node may not. */
         QUORUM_ELSEWHERE,
-        /** A majority of the voters answers. It has not had the time to elect a leader, or a firewall prevents that. */
+        /**
+         * A majority of the voters answers. It has not had the time to elect a leader, or a firewall prevents that, or
+         * it does not need this node.
+         */
         ELECTING,
         NO_MAJORITY,
         /** A majority of the voters answers and elects no leader, because the Raft group has other members than they know. */

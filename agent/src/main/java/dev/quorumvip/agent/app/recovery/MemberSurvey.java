@@ -97,6 +97,11 @@ public final class MemberSurvey {
         return answeringVoters() > voters.size() / 2;
     }
 
+    /** Whether the voters that answer could go on renewing leases after this node has stopped voting. */
+    boolean othersAreMajority() {
+        return answeringVoters() - (voters.contains(self) ? 1 : 0) > voters.size() / 2;
+    }
+
     boolean hasNewer(ClusterAddress member, SavedDefinitions own) {
         Recovery.Answer answer = answers.get(member);
         return answer != null && answer.logIndex() > own.logIndex() && answer.digest() != own.digest();

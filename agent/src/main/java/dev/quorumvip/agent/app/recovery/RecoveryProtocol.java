@@ -221,7 +221,9 @@ public final class RecoveryProtocol {
         if (survey.anyWithQuorum(survey.voters()).isPresent()) {
             return Outage.Kind.QUORUM_ELSEWHERE;
         }
-        boolean stalled = latest.filter(before -> !hasNewcomer(survey, before)).isPresent()
+        // Leases need no leader. If the others could renew them, only a notice that may be lost would end those leases.
+        boolean stalled = !survey.othersAreMajority()
+                && latest.filter(before -> !hasNewcomer(survey, before)).isPresent()
                 && loop.now() - unchangedSince > STARTING.toNanos()
                 && host.raftPortsAreOpen();
         return stalled ? Outage.Kind.STALLED : Outage.Kind.ELECTING;
