@@ -101,6 +101,9 @@ class ArchitectureTest {
         "..agent.serving.holder..",
     };
 
+    /** The agent and the simulation are two hosts of it, so it gets time, disk and network from its host. */
+    private static final String LIFECYCLE = "..agent.app.lifecycle..";
+
     private static final Set<String> CATCHES_ALL =
             Set.of(Throwable.class.getName(), Exception.class.getName(), RuntimeException.class.getName());
 
@@ -182,6 +185,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule theCoreReadsNoClock = noClasses()
             .that()
+            .resideInAPackage(LIFECYCLE)
+            .or()
             .resideInAnyPackage(CORE)
             .or()
             .resideInAnyPackage(PORTS_AND_THEIR_USERS)
@@ -210,6 +215,8 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule theCoreDoesNoInputOrOutput = noClasses()
             .that()
+            .resideInAPackage(LIFECYCLE)
+            .or()
             .resideInAnyPackage(CORE)
             .should()
             .dependOnClassesThat()
