@@ -65,10 +65,14 @@ class DqliteVipManualIT {
                         () -> status(last, "[.leader_id, .is_leader]").equals("[0,false]"));
                 paused.resume();
 
-                // A clean stop hands the vote over, so the last machine goes on.
+                // One machine of three is no majority, even after clean stops. Any second one restores it.
                 awaitLeader(left);
                 stops(agents, next, "PWR");
-                assertThat(awaitLeader(List.of(last))).isEqualTo(last);
+                await(
+                        "the last machine does not lead alone",
+                        () -> status(last, "[.leader_id, .is_leader]").equals("[0,false]"));
+                agents.put(leader, start(leader, first, directory));
+                assertThat(awaitLeader(List.of(leader, last))).isIn(leader, last);
             } finally {
                 agents.values().forEach(AgentProcess::kill);
             }

@@ -76,6 +76,7 @@ class OperatorTroubleIT extends KubernetesFixture {
         try (OperatorReplica second = super.startOperator("operator-2")) {
             awaitTrue("the second replica is up", () -> output(second).contains("operator started"));
 
+            int logged = output(operator).length();
             way.close();
 
             awaitTrue("the second leads", () -> output(second).contains("reconciling"));
@@ -90,7 +91,7 @@ class OperatorTroubleIT extends KubernetesFixture {
             Thread.sleep(TAKEN_FOR_AN_ORPHAN.toMillis());
 
             assertThat(operator.isAlive()).isTrue();
-            assertThat(output(operator))
+            assertThat(output(operator).substring(logged))
                     .contains("the Lease was not renewed recently")
                     .doesNotContain("VIP deleted", "deleted a VIP", "member undrained");
             // Deleted and put back it would have another one.

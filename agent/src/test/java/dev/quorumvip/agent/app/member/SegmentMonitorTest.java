@@ -1,21 +1,20 @@
 package dev.quorumvip.agent.app.member;
 
-import java.util.SortedMap;
-import dev.quorumvip.agent.model.cluster.ReconfigurationEpoch;
-import dev.quorumvip.agent.model.state.ClusterState;
-import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.VoterSet;
 import static dev.quorumvip.agent.testkit.Sample.A;
 import static dev.quorumvip.agent.testkit.Sample.B;
 import static dev.quorumvip.agent.testkit.Sample.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.ReconfigurationEpoch;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.serving.layer2.announcement.Interest;
@@ -24,6 +23,7 @@ import dev.quorumvip.agent.serving.layer2.conflict.ClaimProbe;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,7 +103,8 @@ class SegmentMonitorTest {
 
     private static void changeVoters(MemberBench bench, SortedMap<NodeId, ClusterAddress> voters) {
         ClusterState before = bench.log.state();
-        bench.log.append(new Command.ChangeVoters(ReconfigurationEpoch.NONE, before.voters().orElseThrow().version(), voters));
+        bench.log.append(new Command.ChangeVoters(
+                ReconfigurationEpoch.NONE, before.voters().orElseThrow().version(), voters));
         VoterSet changed = bench.log.state().voters().orElseThrow();
         assertThat(changed.members()).isEqualTo(voters);
         bench.log.append(new Command.Settled(changed.version()));
