@@ -83,10 +83,13 @@ final class AdministeredCluster {
     void found(SimulatedMachine machine) {
         founder = machine;
         start(machine);
-        world.time.passUntil(() -> machine.disk
+        BooleanSupplier founded = () -> machine.disk
                 .membership
                 .filter(own -> groups.containsKey(own.clusterId()))
-                .isPresent());
+                .isPresent();
+        if (!await(founded, Duration.ofMillis(1), Duration.ofMinutes(1))) {
+            throw failure(machine + " founds no cluster");
+        }
         current = machine.disk.membership.map(Membership::clusterId);
         founder = null;
         world.time.passUntil(() -> state().vip("web").isPresent());

@@ -283,6 +283,8 @@ final class AdministratorStorm {
                 .toList();
         others.forEach(cluster::reset);
         cluster.reset(founder);
+        // A process takes longer to start than the last datagrams of the old cluster take to arrive.
+        world.time.pass(Duration.ofMillis(200));
         cluster.found(founder);
         others.forEach(this::start);
         expect("the new cluster works", cluster::works);

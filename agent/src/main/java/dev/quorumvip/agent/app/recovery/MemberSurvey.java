@@ -1,12 +1,12 @@
 package dev.quorumvip.agent.app.recovery;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message.Recovery;
 import dev.quorumvip.agent.storage.SavedDefinitions;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,10 +20,13 @@ public final class MemberSurvey {
     private final UUID clusterId;
     private final ClusterAddress self;
     private final SortedSet<ClusterAddress> members = new TreeSet<>();
-    private final Set<ClusterAddress> answered = new HashSet<>();
+    private final Map<ClusterAddress, NodeId> answered = new HashMap<>();
     private final Map<ClusterAddress, Recovery.Answer> answers = new HashMap<>();
     private List<ClusterAddress> voters = List.of();
     private long voterSetVersion = -1;
+
+    /** Empty if only the addresses of the voters are known. */
+    private Set<NodeId> voterIds = Set.of();
 
     MemberSurvey(UUID clusterId, ClusterAddress self) {
         this.clusterId = clusterId;
@@ -45,21 +48,25 @@ public final class MemberSurvey {
         if (version > voterSetVersion) {
             voterSetVersion = version;
             voters = List.copyOf(addresses);
+            voterIds = Set.of();
         }
     }
 
     void addVoters(VoterSet set) {
         addVoters(set.version().value(), set.members().values());
+        if (set.version().value() == voterSetVersion) {
+            voterIds = Set.copyOf(set.members().keySet());
+        }
     }
 
     /** Any datagram of the cluster shows that its sender runs. */
-    void heard(ClusterAddress from) {
+    void heard(NodeId sender, ClusterAddress from) {
         addMembers(List.of(from));
-        answered.add(from);
+        answered.put(from, sender);
     }
 
-    void heard(ClusterAddress from, Recovery.Answer answer) {
-        heard(from);
+    void heard(NodeId sender, ClusterAddress from, Recovery.Answer answer) {
+        heard(sender, from);
         answers.put(from, answer);
         answer.voters().ifPresent(this::addVoters);
     }
@@ -74,7 +81,7 @@ public final class MemberSurvey {
     }
 
     boolean answers(ClusterAddress member) {
-        return member.equals(self) || answered.contains(member);
+        return member.equals(self) || answered.containsKey(member);
     }
 
     Optional<ClusterAddress> anyThatAnswers() {
@@ -97,9 +104,16 @@ public final class MemberSurvey {
         return answeringVoters() > voters.size() / 2;
     }
 
-    /** Whether the voters that answer could go on renewing leases after this node has stopped voting. */
+    /**
+     * Whether the voters that answer could go on renewing leases after this node has stopped voting. A machine that was
+     * reset answers at a voter's address as a new node, which has no vote.
+     */
     boolean othersAreMajority() {
-        return answeringVoters() - (voters.contains(self) ? 1 : 0) > voters.size() / 2;
+        long others = voters.stream()
+                .filter(voter -> !voter.equals(self) && answered.containsKey(voter))
+                .filter(voter -> voterIds.isEmpty() || voterIds.contains(answered.get(voter)))
+                .count();
+        return others > voters.size() / 2;
     }
 
     boolean hasNewer(ClusterAddress member, SavedDefinitions own) {

@@ -258,7 +258,7 @@ public final class RecoveryProtocol {
             case Recovery.Replaced notice -> replaced(from, notice);
             case Recovery.Noted noted -> notices.acknowledged(from, noted);
             case Recovery.Ask ask -> asked(sender, from, ask.clusterId());
-            case Recovery.Answer answer -> surveysOf(answer.clusterId()).forEach(s -> s.heard(from, answer));
+            case Recovery.Answer answer -> surveysOf(answer.clusterId()).forEach(s -> s.heard(sender, from, answer));
             case Message.InCluster inside
             when retires(inside.clusterId()) -> {
                 // Two retired nodes would answer each other's removals for ever.
@@ -269,8 +269,11 @@ public final class RecoveryProtocol {
             // A restarted member asks to join its own cluster, and must not be admitted to the new one.
             case Message.Join join when notices.awaits(from) -> notices.notifyNow(from);
             default -> {
-                if (!surveys.isEmpty() && message instanceof Message.InCluster inside) {
-                    overheard(from, inside);
+                // A node that is in no cluster tells its level too.
+                if (!surveys.isEmpty()
+                        && message instanceof Message.InCluster inside
+                        && !(inside instanceof Message.LevelReply)) {
+                    overheard(sender, from, inside);
                 }
                 return false;
             }
@@ -278,9 +281,9 @@ public final class RecoveryProtocol {
         return true;
     }
 
-    private void overheard(ClusterAddress from, Message.InCluster message) {
+    private void overheard(NodeId sender, ClusterAddress from, Message.InCluster message) {
         surveysOf(message.clusterId()).forEach(survey -> {
-            survey.heard(from);
+            survey.heard(sender, from);
             if (message instanceof Message.Beacon beacon) {
                 survey.addVoters(beacon.voters());
             }
