@@ -208,8 +208,11 @@ final class AdministratorStorm {
     }
 
     private void restoreService() {
+        // A node that has not heard of its admission names the machines that it asks, and the administrator starts
+        // them.
         if (cluster.nodes().stream()
-                .noneMatch(node -> cluster.state().member(node.self).isPresent())) {
+                .noneMatch(node -> node.machine.disk.membership.isPresent()
+                        && cluster.state().member(node.self).isPresent())) {
             machines.forEach(this::start);
         }
         expect("the cluster works, or a status gives advice", () -> {
