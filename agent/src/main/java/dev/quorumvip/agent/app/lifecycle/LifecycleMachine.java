@@ -54,7 +54,7 @@ public final class LifecycleMachine implements ClusterBootstrap.Owner, ClusterMe
     /** How often to try to change the name: another node may give it up, or the feature level may rise. */
     private static final Duration NAME_AGAIN = Duration.ofSeconds(10);
 
-    /** How long the leader has to remove a peer that is no voter any more, before the peer starts anew by itself. */
+    /** How long the leader has to remove the peer of a former voter before that peer restarts by itself. */
     private static final Duration LEAVE_WITHIN = Duration.ofSeconds(3);
 
     private final AgentParts parts;

@@ -20,7 +20,7 @@ import java.util.Optional;
  *       rises by one for each recovery.
  *   <li>The remainder skips at least {@link #STEP} grants for each recovery that the founder knows of. Within a step it
  *       follows the clock too, which usually orders two founders that have not heard of each other. It is sure to
- *       rise only from a cluster of which the founder was a member.
+ *       rise only if the founder was a member of the lost cluster.
  * </ul>
  */
 public final class NumberFloor {

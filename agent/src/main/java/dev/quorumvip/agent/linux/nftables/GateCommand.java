@@ -59,7 +59,7 @@ record GateCommand(PacketFamily family, UUID secret, Verb verb, Key permit, int 
         }
     }
 
-    /** A field of the network header, by which commands differ from all that an unprivileged process can send. */
+    /** A value in the network header that marks a command. An unprivileged process cannot send it. */
     record Marker(int offset, Key value) {}
 
     static Marker marker(PacketFamily family) {

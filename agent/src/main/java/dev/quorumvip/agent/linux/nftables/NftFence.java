@@ -251,7 +251,7 @@ public final class NftFence implements KernelFence {
         }
     }
 
-    /** If that fails, the lease is not extended any more, so that the gates close with it. */
+    /** If revoking fails, the fence stops extending the lease, and the gates close when it expires. */
     private boolean revoke(Collection<InetAddress> ips) throws NetlinkException {
         boolean running = begun;
         begun = false;
