@@ -90,6 +90,14 @@ class ArchitectureTest {
             "DowntimeReport",
             "TimingRecorder",
             "LeaseVoter",
+            "LifecycleMachine",
+            "NodeHost",
+            "NodeParts",
+            "NodeRecovery",
+            "RunningMember",
+            "RecoveryProtocol",
+            "RetirementNotices",
+            "DefinitionRestorer",
             "ObserverMonitor");
 
     /** Acts through ports and asks a clock that it was given. */
@@ -100,9 +108,6 @@ class ArchitectureTest {
         "..agent.serving.fence..",
         "..agent.serving.holder..",
     };
-
-    /** The agent and the simulation are two hosts of it, so it gets time, disk and network from its host. */
-    private static final String LIFECYCLE = "..agent.app.lifecycle..";
 
     private static final Set<String> CATCHES_ALL =
             Set.of(Throwable.class.getName(), Exception.class.getName(), RuntimeException.class.getName());
@@ -185,8 +190,6 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule theCoreReadsNoClock = noClasses()
             .that()
-            .resideInAPackage(LIFECYCLE)
-            .or()
             .resideInAnyPackage(CORE)
             .or()
             .resideInAnyPackage(PORTS_AND_THEIR_USERS)
@@ -215,8 +218,6 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule theCoreDoesNoInputOrOutput = noClasses()
             .that()
-            .resideInAPackage(LIFECYCLE)
-            .or()
             .resideInAnyPackage(CORE)
             .should()
             .dependOnClassesThat()
@@ -293,6 +294,8 @@ class ArchitectureTest {
                     "..agent.placement..",
                     "..agent.quorum.membership..",
                     "..agent.quorum.founding..",
+                    "..agent.quorum.lifecycle..",
+                    "..agent.quorum.recovery..",
                     "..agent.serving.layer2.conflict..",
                     "..agent.model.events..",
                     "..agent.net.datagram..",

@@ -2,6 +2,9 @@ package dev.quorumvip.agent.storage;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.serving.hook.HookMemory;
 import dev.quorumvip.agent.storage.StorageException.What;
 import java.io.IOException;

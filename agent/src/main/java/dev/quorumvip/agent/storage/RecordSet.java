@@ -1,5 +1,8 @@
 package dev.quorumvip.agent.storage;
 
+import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;

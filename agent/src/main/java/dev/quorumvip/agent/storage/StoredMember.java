@@ -1,6 +1,8 @@
 package dev.quorumvip.agent.storage;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.net.rest.RunningServer;
+import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.MachineMarks;
-import dev.quorumvip.agent.storage.Membership;
 import dev.quorumvip.agent.testkit.Ports;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.Role;

@@ -1,28 +1,25 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.app.lifecycle.NodeSettings;
-import dev.quorumvip.agent.app.lifecycle.StoredNode;
-import dev.quorumvip.agent.app.recovery.Definitions;
-import dev.quorumvip.agent.app.recovery.MemberSurvey;
-import dev.quorumvip.agent.app.recovery.RecoveryProtocol;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.quorum.lifecycle.NodeSettings;
+import dev.quorumvip.agent.quorum.lifecycle.NodeStart;
+import dev.quorumvip.agent.quorum.recovery.MemberSurvey;
+import dev.quorumvip.agent.quorum.recovery.RecoveryProtocol;
+import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
-import dev.quorumvip.agent.storage.Membership;
-import dev.quorumvip.agent.storage.RecoveryRecord;
-import dev.quorumvip.agent.storage.SavedDefinitions;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,7 +29,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Machines that run {@link SimulatedNode}s, and the commands that an administrator has for them. */
@@ -95,18 +91,16 @@ final class AdministeredCluster {
         world.time.passUntil(() -> state().vip("web").isPresent());
     }
 
-    /** Starts the agent, unless it runs. Its data directory is opened as {@code NodeDirectory} does it. */
+    /** Starts the agent, unless it runs. If it refuses to start, the administrator resets it. */
     void start(SimulatedMachine machine) {
         if (machine.runs()) {
             return;
         }
-        StoredNode stored = stored(machine);
-        if (stored.handsOver()) {
-            succeed(machine, stored.recovery());
-        } else if (stored.isRemoved() && !stored.isReplaced()) {
+        SimulatedDirectory directory = new SimulatedDirectory(this, machine);
+        if (directory.stored().needsReset()) {
             reset(machine);
         }
-        stored(machine).asFounder(machine.address).ifPresent(own -> machine.disk.membership = Optional.of(own));
+        NodeStart.prepare(directory, machine.address, directory.stored().whyOver(false));
         List<ClusterAddress> join = world.machines().stream()
                 .filter(other -> other != machine && machine != founder)
                 .map(other -> other.address)
@@ -118,25 +112,14 @@ final class AdministeredCluster {
         machine.start(node, () -> node.begin(settings));
     }
 
-    private static StoredNode stored(SimulatedMachine machine) {
-        return new StoredNode(machine.node, machine.disk.membership, machine.disk.recovery);
-    }
-
     /** {@code quorumvip reset}, which names the definitions that it discards. */
     void reset(SimulatedMachine machine) {
         world.tell("reset " + machine);
         machine.kill();
-        name(definitionsOn(machine));
-        machine.disk.recovery.flatMap(RecoveryRecord::next).ifPresent(next -> name(Optional.of(next.definitions())));
-        succeed(machine, Optional.empty());
-    }
-
-    private void succeed(SimulatedMachine machine, Optional<RecoveryRecord> recovery) {
-        Optional<NodeId> former =
-                machine.disk.membership.map(any -> machine.node).or(() -> machine.disk.former);
-        machine.wipe(world.newNode());
-        machine.disk.former = former;
-        machine.disk.recovery = recovery;
+        SimulatedDirectory directory = new SimulatedDirectory(this, machine);
+        directory.saveFormerVips();
+        directory.replaceNode();
+        machine.disk.recovery = Optional.empty();
     }
 
     /** {@code quorumvip recover}, by an administrator who cancels it if a machine runs and does not answer. */
@@ -158,17 +141,12 @@ final class AdministeredCluster {
         return accepted;
     }
 
-    /** {@code quorumvip recover --rejoin}, which names the definitions that it discards. */
+    /** {@code quorumvip recover --rejoin}. */
     boolean rejoin(SimulatedNode node) {
         RecoveryProtocol protocol = node.lifecycle().recovery().protocol();
         Optional<MemberSurvey> survey = await(node.ask(protocol::survey));
-        Optional<SavedDefinitions> own = definitionsOn(node.machine);
-        boolean accepted = survey.isPresent()
+        return survey.isPresent()
                 && restartsAfter(node, () -> protocol.rejoin(survey.get(), definitionsOf(node, survey.get())));
-        if (accepted) {
-            name(own);
-        }
-        return accepted;
     }
 
     private boolean restartsAfter(SimulatedNode node, Supplier<Optional<RecoveryProtocol.Refusal>> request) {
@@ -188,15 +166,19 @@ final class AdministeredCluster {
         return definitionsOn(node.machine).orElseGet(() -> SavedDefinitions.none(survey.clusterId()));
     }
 
-    /** The newer of the log and the copy. */
     Optional<SavedDefinitions> definitionsOn(SimulatedMachine machine) {
-        Optional<SavedDefinitions> logged =
-                machine.disk.log.flatMap(log -> Optional.ofNullable(groups.get(log.clusterId))
-                        .map(group -> new Applied(log.index, group.log.at(log.index)))
-                        .filter(applied -> applied.state().founded())
-                        .map(applied -> Definitions.of(log.clusterId, machine.node, applied)));
-        return Stream.concat(logged.stream(), machine.disk.copy.stream())
-                .max(Comparator.comparingLong(SavedDefinitions::logIndex));
+        return machine.disk.membership.flatMap(own -> SavedDefinitions.newest(
+                own.clusterId(),
+                machine.node,
+                machine.disk
+                        .log
+                        .filter(log -> log.incarnation == own.raftIncarnation() && groups.containsKey(log.clusterId))
+                        .map(log -> new Applied(
+                                log.index,
+                                Objects.requireNonNull(groups.get(log.clusterId))
+                                        .log
+                                        .at(log.index))),
+                machine.disk.copy));
     }
 
     boolean knowsVip(SimulatedMachine machine) {
@@ -211,7 +193,7 @@ final class AdministeredCluster {
                 .orElse(false);
     }
 
-    private void name(Optional<SavedDefinitions> discarded) {
+    void name(Optional<SavedDefinitions> discarded) {
         discarded.ifPresent(saved -> saved.vips().forEach(each -> named.add(each.name())));
     }
 

@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.app.findings.Outage;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.agent.quorum.recovery.Outage;
 import dev.quorumvip.api.MembershipState;
 import java.time.Duration;
 import java.util.EnumSet;

@@ -1,8 +1,5 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.app.recovery.DefinitionRestorer;
-import dev.quorumvip.agent.app.recovery.NumberFloor;
-import dev.quorumvip.agent.app.recovery.RecoveryProtocol;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -13,10 +10,13 @@ import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
+import dev.quorumvip.agent.quorum.recovery.DefinitionRestorer;
+import dev.quorumvip.agent.quorum.recovery.NumberFloor;
+import dev.quorumvip.agent.quorum.recovery.RecoveryProtocol;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
+import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.runtime.AgentLoop;
-import dev.quorumvip.agent.storage.RecoveryRecord;
-import dev.quorumvip.agent.storage.RecoveryRecord.NextNode;
-import dev.quorumvip.agent.storage.SavedDefinitions;
 import dev.quorumvip.agent.testkit.ScriptedConsensus;
 import java.time.Duration;
 import java.time.Instant;

@@ -16,6 +16,7 @@ import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
+import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.FindingBoard;
@@ -45,7 +46,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** One life of an agent: the real desks on simulated ports. */
-sealed class SimulatedLife implements ClusterMember.Owner permits SimulatedNode {
+sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode {
     /** So short that the feature level rises in the midst of trouble. */
     private static final Duration DOWNGRADE_WINDOW = Duration.ofSeconds(1);
 

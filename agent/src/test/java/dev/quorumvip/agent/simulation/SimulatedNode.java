@@ -1,10 +1,7 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.app.lifecycle.LifecycleMachine;
-import dev.quorumvip.agent.app.lifecycle.NodeHost;
-import dev.quorumvip.agent.app.lifecycle.NodeSettings;
+import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.app.recovery.Definitions;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
@@ -16,14 +13,19 @@ import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
+import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.quorum.lifecycle.NodeHost;
+import dev.quorumvip.agent.quorum.lifecycle.NodeSettings;
+import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
+import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourProbe;
-import dev.quorumvip.agent.storage.Membership;
-import dev.quorumvip.agent.storage.RecoveryRecord;
-import dev.quorumvip.agent.storage.SavedDefinitions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -34,14 +36,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One life of an agent that runs the real {@link LifecycleMachine}: it founds, joins, stops, recovers and rejoins by itself. */
-final class SimulatedNode extends SimulatedLife implements NodeHost {
+final class SimulatedNode extends SimulatedLife implements NodeHost<ClusterMember> {
     private static final MacAddress STRANGER = MacAddress.parse("02:00:00:00:00:99");
 
     private final AdministeredCluster cluster;
     private final SimulatedDisk.Contents contents;
     private final SimulatedDisk disk;
     private final SwitchedConsensus consensus = new SwitchedConsensus();
-    private @Nullable LifecycleMachine lifecycle;
+    private @Nullable LifecycleMachine<ClusterMember> lifecycle;
+    private @Nullable AgentParts parts;
     private @Nullable SimulatedPeer peer;
     private int peerRequests;
 
@@ -53,7 +56,9 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
     }
 
     void begin(NodeSettings settings) {
-        LifecycleMachine begun = new LifecycleMachine(parts(consensus, disk), settings, world.chance.random(), this);
+        AgentParts made = parts(consensus, disk);
+        parts = made;
+        LifecycleMachine<ClusterMember> begun = new LifecycleMachine<>(made, settings, world.chance.random(), this);
         lifecycle = begun;
         begun.resume();
         begun.begin();
@@ -63,7 +68,7 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
         return lifecycle != null;
     }
 
-    LifecycleMachine lifecycle() {
+    LifecycleMachine<ClusterMember> lifecycle() {
         return Objects.requireNonNull(lifecycle);
     }
 
@@ -165,13 +170,8 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
     @Override
     public void saveDefinitions(UUID clusterId, Applied applied) {
         if (applied.state().founded()) {
-            save(Definitions.of(clusterId, self, applied));
+            save(SavedDefinitions.of(clusterId, self, applied));
         }
-    }
-
-    @Override
-    public void saveDefinitions(UUID clusterId, View view) {
-        save(Definitions.of(clusterId, self, machine.labels(), view));
     }
 
     private void save(SavedDefinitions definitions) {
@@ -218,6 +218,13 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
     public void useVoters(VoterSet voters) {}
 
     @Override
+    public ClusterMember newMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner) {
+        ClusterMember member = new ClusterMember(clusterId, voters, Objects.requireNonNull(parts), owner);
+        member.onLeaderView(view -> save(Definitions.of(clusterId, self, machine.labels(), view)));
+        return member;
+    }
+
+    @Override
     public void admitted(ClusterMember member) {
         inside = member;
     }
@@ -226,6 +233,15 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
     public boolean raftPortsAreOpen() {
         return cluster.sabotage != AdministratorSabotage.ANSWERS_COUNT_AS_QUORUM;
     }
+
+    @Override
+    public void stoppedOutside() {}
+
+    @Override
+    public void leadershipSeen(Leadership leadership) {}
+
+    @Override
+    public void otherClusterSeen() {}
 
     @Override
     public void levelSeen(FeatureLevel level) {}

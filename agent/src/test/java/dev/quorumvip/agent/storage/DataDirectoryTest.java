@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.storage.StorageException.What;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,6 +5,7 @@ import static dev.quorumvip.api.Severity.WARNING;
 
 import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.check.CheckPolicy;
+import dev.quorumvip.agent.quorum.recovery.Outage;
 import dev.quorumvip.api.CheckStatus;
 import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.HealthReport;

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
+import dev.quorumvip.agent.quorum.lifecycle.NodeParts;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.FindingBoard;
@@ -69,4 +70,10 @@ public record AgentParts(
         EligibilityReporter.Checks checks,
         HookWatch hooks,
         FindingBoard findings,
-        AgentMetrics metrics) {}
+        AgentMetrics metrics)
+        implements NodeParts {
+    @Override
+    public Duration promise() {
+        return fence.plan().promise();
+    }
+}

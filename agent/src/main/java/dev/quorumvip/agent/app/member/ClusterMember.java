@@ -17,6 +17,7 @@ import dev.quorumvip.agent.placement.LeaderController;
 import dev.quorumvip.agent.placement.eligibility.PeerEligibility;
 import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.quorum.founding.JoinHandler;
+import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.membership.Departure;
 import dev.quorumvip.agent.quorum.membership.PeerView;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
@@ -54,7 +55,7 @@ import org.slf4j.LoggerFactory;
  * The agent as a member of a cluster: ties session, voter, leader and holder together, and passes each datagram to the
  * class it concerns.
  */
-public final class ClusterMember implements SessionClient.Events {
+public final class ClusterMember implements RunningMember, SessionClient.Events {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
 
     /**
@@ -76,25 +77,6 @@ public final class ClusterMember implements SessionClient.Events {
     private static final Duration HAND_BACK = Duration.ofSeconds(2);
 
     private static final Duration COUNT_LEVEL = Duration.ofSeconds(1);
-
-    /** Events that the agent has to act on. */
-    public interface Owner {
-        long raftIncarnation();
-
-        void voterSetLearned(VoterSet voters);
-
-        /** The cluster has removed this node for good. */
-        void removed();
-
-        /**
-         * The node that the cluster knows by this id is another one. The agent has to end, and must not be started
-         * again.
-         */
-        void notThisNode(String why);
-
-        /** An internal error. The agent has to remove all addresses and to end. */
-        void fault(String what, Throwable cause);
-    }
 
     private final NodeId self;
     private final UUID clusterId;
@@ -190,6 +172,7 @@ public final class ClusterMember implements SessionClient.Events {
     }
 
     /** Begins the periodic work; from the loop's thread. */
+    @Override
     public void start() {
         holder.start();
         renewals.renew();
@@ -248,6 +231,7 @@ public final class ClusterMember implements SessionClient.Events {
     }
 
     /** A datagram of this cluster has arrived. */
+    @Override
     public void received(NodeId sender, ClusterAddress from, Message.InCluster message) {
         switch (message) {
             case Message.Renew renew
@@ -329,7 +313,7 @@ public final class ClusterMember implements SessionClient.Events {
         definitions.onLeaderView(listener);
     }
 
-    /** A node asks to become a member. */
+    @Override
     public void knock(Message.Join join) {
         joins.handle(join);
     }
@@ -349,6 +333,7 @@ public final class ClusterMember implements SessionClient.Events {
     }
 
     /** New log entries were applied, or the leader has changed. */
+    @Override
     public void consensusMoved() {
         Consensus.Applied applied = parts.consensus().applied();
         if (!lastSeen.founded()) {
@@ -391,6 +376,7 @@ public final class ClusterMember implements SessionClient.Events {
     }
 
     /** Releases all VIPs of this node, waits while the cluster needs its vote, and then transfers leadership if it leads. */
+    @Override
     public CompletableFuture<Void> stop() {
         CompletableFuture<Void> released = holder.stop();
         parts.loop().after(HAND_BACK, () -> released.completeExceptionally(new TimeoutException()));
@@ -401,6 +387,7 @@ public final class ClusterMember implements SessionClient.Events {
                 CompletableFuture.allOf(released, dispensable).thenCompose(done -> leader.handOver()));
     }
 
+    @Override
     public SessionClient session() {
         return session;
     }

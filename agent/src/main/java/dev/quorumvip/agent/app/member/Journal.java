@@ -1,10 +1,9 @@
 package dev.quorumvip.agent.app.member;
 
-import dev.quorumvip.agent.quorum.founding.FoundingStore;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter.PromiseStore;
+import dev.quorumvip.agent.quorum.lifecycle.MembershipStore;
 import dev.quorumvip.agent.quorum.session.SessionClient.EpochSource;
 import dev.quorumvip.agent.serving.HeldVip;
-import dev.quorumvip.agent.storage.Membership;
 import java.util.Collection;
 
 /**
@@ -12,10 +11,7 @@ import java.util.Collection;
  * thread, because a disk may be slow; {@code then} runs on the agent's loop once the record is on disk. If a write
  * fails, the agent ends.
  */
-public interface Journal extends PromiseStore, EpochSource, FoundingStore {
-    /** Records which cluster this node belongs to, and its members' last known addresses. */
-    void membership(Membership membership, Runnable then);
-
+public interface Journal extends PromiseStore, EpochSource, MembershipStore {
     /** Records which virtual IPs are on this node's interfaces. */
     void bound(Collection<HeldVip> held);
 }

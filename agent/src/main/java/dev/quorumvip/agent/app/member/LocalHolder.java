@@ -20,6 +20,7 @@ import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter.Defined;
 import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.session.DowntimeReport;
 import dev.quorumvip.agent.quorum.session.HoldingPages;
 import dev.quorumvip.agent.quorum.session.LateRounds;
@@ -76,7 +77,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     private final AgentParts parts;
     private final SessionClient session;
     private final MemberMessenger messenger;
-    private final ClusterMember.Owner owner;
+    private final RunningMember.Owner owner;
     private final AddressKeeper keeper;
     private final ReleaseProposer releases;
     private final EligibilityReporter abilities;
@@ -109,7 +110,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     /** Since when the fence has not been armed, as far as this class has seen. */
     private OptionalLong unarmedSince = OptionalLong.empty();
 
-    LocalHolder(AgentParts parts, SessionClient session, MemberMessenger messenger, ClusterMember.Owner owner) {
+    LocalHolder(AgentParts parts, SessionClient session, MemberMessenger messenger, RunningMember.Owner owner) {
         this.parts = parts;
         this.session = session;
         this.messenger = messenger;

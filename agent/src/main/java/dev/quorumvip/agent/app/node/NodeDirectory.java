@@ -1,18 +1,18 @@
 package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
-import dev.quorumvip.agent.app.lifecycle.StoredNode;
 import dev.quorumvip.agent.app.recovery.FormerVips;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.quorum.lifecycle.NodeStart;
+import dev.quorumvip.agent.quorum.lifecycle.StoredNode;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.storage.DataDirectory;
-import dev.quorumvip.agent.storage.DurableRecord;
 import dev.quorumvip.agent.storage.FoundingPromise;
 import dev.quorumvip.agent.storage.MachineMarks;
-import dev.quorumvip.agent.storage.Membership;
-import dev.quorumvip.agent.storage.RecoveryRecord;
 import dev.quorumvip.agent.storage.StoredInstruction;
 import java.time.InstantSource;
 import java.util.List;
@@ -23,10 +23,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Opens the data directory and decides whether its node continues or a new one starts in it. */
-final class NodeDirectory {
+final class NodeDirectory implements NodeStart.Directory {
     private static final Logger LOG = LoggerFactory.getLogger(NodeDirectory.class);
 
-    private NodeDirectory() {}
+    private final AgentConfig config;
+    private final MachineMarks here;
+    private final Supplier<DataDirectory> opener;
+    private DataDirectory data;
+
+    private NodeDirectory(AgentConfig config, MachineMarks here, Supplier<DataDirectory> opener) {
+        this.config = config;
+        this.here = here;
+        this.opener = opener;
+        this.data = opener.get();
+    }
 
     /**
      * Opens the directory. If this is the machine and the address at which its node ran before, the node continues.
@@ -47,41 +57,61 @@ final class NodeDirectory {
             RandomGenerator random,
             InstantSource clock)
             throws AgentStartException {
-        DataDirectory data = DataDirectory.open(config.dataDir(), random, clock);
+        NodeDirectory directory =
+                new NodeDirectory(config, here, () -> DataDirectory.open(config.dataDir(), random, clock));
         try {
-            Optional<String> over = whyOver(config, data, here);
-            if (over.isPresent()) {
-                LOG.atWarn()
-                        .addKeyValue("former", data.identity().nodeId())
-                        .addKeyValue("address", config.bindCluster())
-                        .log("{}: continuing as a new node", over.get());
-                FormerVips.save(data.path())
-                        .ifPresent(
-                                saved -> LOG.atWarn()
-                                        .addKeyValue("vips", String.join(",", saved.vips()))
-                                        .addKeyValue("file", saved.file())
-                                        .log(
-                                                "saved the former node's VIP definitions: if the cluster lacks any, restore them with 'quorumvip apply -f'"));
-                if (!stored(data).handsOver()) {
-                    // Only the node right after the recovery may found its cluster.
-                    DurableRecord<RecoveryRecord> recovery = data.recovery();
-                    recovery.value().ifPresent(known -> recovery.write(known.withNext(Optional.empty())));
-                }
-                data.giveUp();
-                data.close();
-                data = DataDirectory.open(config.dataDir(), random, clock);
-            } else {
-                refuseOther(config, data, here, otherOwner);
+            Optional<String> over =
+                    directory.stored().whyOver(config.awaitFounding()).or(directory::whyForeign);
+            if (over.isEmpty()) {
+                directory.refuseOther(otherOwner);
             }
-            data.settleAt(config.bindCluster());
-            data.runsOn(here, config.bindCluster());
-            stored(data).asFounder(config.bindCluster()).ifPresent(data.membership()::write);
-            checkWayIn(config, data);
-            return data;
+            NodeStart.prepare(directory, config.bindCluster(), over);
+            checkWayIn(config, directory.data);
+            return directory.data;
         } catch (RuntimeException | AgentStartException e) {
-            data.close();
+            directory.data.close();
             throw e;
         }
+    }
+
+    @Override
+    public StoredNode stored() {
+        return new StoredNode(
+                data.identity().id(), data.membership().value(), data.recovery().value());
+    }
+
+    @Override
+    public void saveFormerVips() {
+        FormerVips.save(data.path())
+                .ifPresent(
+                        saved -> LOG.atWarn()
+                                .addKeyValue("vips", String.join(",", saved.vips()))
+                                .addKeyValue("file", saved.file())
+                                .log(
+                                        "saved the former node's VIP definitions: if the cluster lacks any, restore them with 'quorumvip apply -f'"));
+    }
+
+    @Override
+    public void replaceNode() {
+        data.giveUp();
+        data.close();
+        data = opener.get();
+    }
+
+    @Override
+    public void settle() {
+        data.settleAt(config.bindCluster());
+        data.runsOn(here, config.bindCluster());
+    }
+
+    @Override
+    public void write(RecoveryRecord record) {
+        data.recovery().write(record);
+    }
+
+    @Override
+    public void write(Membership membership) {
+        data.membership().write(membership);
     }
 
     /** The instruction that the node was given before a restart. */
@@ -89,18 +119,9 @@ final class NodeDirectory {
         return data.instruction().value().map(StoredInstruction::toInstruction);
     }
 
-    /** The reason to start a new node in this directory; empty if the former one is still needed. */
-    private static Optional<String> whyOver(AgentConfig config, DataDirectory data, MachineMarks here) {
-        if (stored(data).handsOver()) {
-            return Optional.of("'quorumvip recover' is moving this node to a new cluster");
-        }
-        if (config.awaitFounding() && stored(data).isReplaced()) {
-            return Optional.of("the cluster was recovered on another machine");
-        }
-        if (config.awaitFounding() && stored(data).isRemoved()) {
-            return Optional.of("this node was removed from its cluster");
-        }
-        boolean moved = hasMoved(config, data);
+    /** The reason to start a new node because this is another machine or address; empty if the former one is still needed. */
+    private Optional<String> whyForeign() {
+        boolean moved = hasMoved();
         if (config.awaitFounding() && moved) {
             return Optional.of("this node's cluster address has changed, and a node ID is tied to one address");
         }
@@ -112,14 +133,12 @@ final class NodeDirectory {
                 : Optional.empty();
     }
 
-    private static void refuseOther(
-            AgentConfig config, DataDirectory data, MachineMarks here, Supplier<Optional<MacAddress>> otherOwner)
-            throws AgentStartException {
-        if (stored(data).isRemoved() && !stored(data).isReplaced()) {
+    private void refuseOther(Supplier<Optional<MacAddress>> otherOwner) throws AgentStartException {
+        if (stored().needsReset()) {
             throw AgentStartException.notThisNode(
                     "node " + data.identity().id() + " was removed from its cluster", data.path());
         }
-        if (hasMoved(config, data)) {
+        if (hasMoved()) {
             throw AgentStartException.notThisNode(
                     "the data directory belongs to node " + data.identity().id() + " at "
                             + data.lastAddress().or(data::birthplace).orElseThrow()
@@ -152,24 +171,19 @@ final class NodeDirectory {
      * started, and it may have joined its cluster at another. For a voter, the recorded voters' addresses decide; for
      * others, the cluster will find out.
      */
-    private static boolean hasMoved(AgentConfig config, DataDirectory data) {
-        ClusterAddress here = config.bindCluster();
+    private boolean hasMoved() {
+        ClusterAddress address = config.bindCluster();
         if (data.lastAddress().isPresent()) {
-            return !data.lastAddress().get().equals(here);
+            return !data.lastAddress().get().equals(address);
         }
         Optional<List<String>> voters = data.membership().value().map(Membership::contacts);
-        boolean voted = voters.filter(all -> all.contains(here.toString())).isPresent();
+        boolean voted = voters.filter(all -> all.contains(address.toString())).isPresent();
         boolean sure = config.awaitFounding()
                 || voters.isEmpty()
                 || data.birthplace()
                         .filter(birthplace -> voters.get().contains(birthplace.toString()))
                         .isPresent();
-        return data.hasMovedTo(here) && !voted && sure;
-    }
-
-    private static StoredNode stored(DataDirectory data) {
-        return new StoredNode(
-                data.identity().id(), data.membership().value(), data.recovery().value());
+        return data.hasMovedTo(address) && !voted && sure;
     }
 
     private static boolean hasPromised(DataDirectory data) {

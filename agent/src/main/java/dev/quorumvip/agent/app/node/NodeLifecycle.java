@@ -2,9 +2,6 @@ package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.LiveConfig;
-import dev.quorumvip.agent.app.lifecycle.LifecycleMachine;
-import dev.quorumvip.agent.app.lifecycle.NodeHost;
-import dev.quorumvip.agent.app.lifecycle.NodeSettings;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
@@ -23,7 +20,14 @@ import dev.quorumvip.agent.net.rest.ControlPlane;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler;
+import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
+import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.quorum.lifecycle.NodeHost;
+import dev.quorumvip.agent.quorum.lifecycle.NodeSettings;
+import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.AgentStartException;
@@ -31,12 +35,10 @@ import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.MemberNames;
 import dev.quorumvip.agent.runtime.MemberNames.Named;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
+import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import dev.quorumvip.agent.storage.BoundRecord;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.FoundingPromise;
-import dev.quorumvip.agent.storage.Membership;
-import dev.quorumvip.agent.storage.RecoveryRecord;
-import dev.quorumvip.agent.storage.SavedDefinitions;
 import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.agent.storage.VoterPromises;
 import dev.quorumvip.agent.storage.WaitingWrite;
@@ -55,7 +57,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /** Runs this node's {@link LifecycleMachine} on the real data directory and Raft peer. Use it on the agent's loop. */
-final class NodeLifecycle implements NodeHost {
+final class NodeLifecycle implements NodeHost<ClusterMember> {
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
     /** Lets the answer to the request that causes a restart reach its client. */
@@ -71,7 +73,7 @@ final class NodeLifecycle implements NodeHost {
     private final EventLog events = new EventLog(EventLog.CAPACITY);
     private final Executor writer = singleThread("recovery");
     private final NewestDefinitions newest;
-    private final LifecycleMachine machine;
+    private final LifecycleMachine<ClusterMember> machine;
     private final NodeStatusReport status;
     private final RaftPeerSupervisor raft;
     private final CompletableFuture<Void> restart = new CompletableFuture<>();
@@ -100,7 +102,7 @@ final class NodeLifecycle implements NodeHost {
                 singleThread("definitions"));
         NodeSettings settings = new NodeSettings(
                 config.nodeName(), config.awaitFounding(), config.initialPeers(), config.join(), config.foundingVips());
-        this.machine = new LifecycleMachine(parts, settings, random, this);
+        this.machine = new LifecycleMachine<>(parts, settings, random, this);
         this.status = new NodeStatusReport(parts, config, startedAt, this);
         this.raft = new RaftPeerSupervisor(
                 parts,
@@ -126,7 +128,7 @@ final class NodeLifecycle implements NodeHost {
                 Thread.ofPlatform().name(name).daemon().factory());
     }
 
-    LifecycleMachine machine() {
+    LifecycleMachine<ClusterMember> machine() {
         return machine;
     }
 
@@ -261,11 +263,6 @@ final class NodeLifecycle implements NodeHost {
     }
 
     @Override
-    public void saveDefinitions(UUID clusterId, View view) {
-        newest.save(clusterId, view);
-    }
-
-    @Override
     public CompletableFuture<Optional<SavedDefinitions>> readDefinitions(Membership membership) {
         return newest.read(membership);
     }
@@ -292,10 +289,32 @@ final class NodeLifecycle implements NodeHost {
     }
 
     @Override
+    public ClusterMember newMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner) {
+        ClusterMember member = new ClusterMember(clusterId, voters, parts, owner);
+        member.onLeaderView(view -> newest.save(clusterId, view));
+        return member;
+    }
+
+    @Override
     public void admitted(ClusterMember member) {
         member.onLeaderView(NodeLifecycle::learnNames);
         member.watchConnections(new LinuxConnectionTable(), data.bound().value().orElse(BoundRecord.NONE));
         member.watchPorts(new SocketConnector(parts.address().ip()), machine::raftRuns);
+    }
+
+    @Override
+    public void stoppedOutside() {
+        parts.hooks().stop();
+    }
+
+    @Override
+    public void leadershipSeen(Leadership leadership) {
+        parts.metrics().leadership(leadership.leading(), leadership.term());
+    }
+
+    @Override
+    public void otherClusterSeen() {
+        parts.metrics().datagramDropped("other_cluster");
     }
 
     @Override

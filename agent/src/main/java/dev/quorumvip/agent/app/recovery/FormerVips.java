@@ -2,8 +2,8 @@ package dev.quorumvip.agent.app.recovery;
 
 import dev.quorumvip.agent.app.config.DefinitionFiles;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.storage.DataDirectory;
-import dev.quorumvip.agent.storage.SavedDefinitions;
 import dev.quorumvip.agent.storage.StoredMember;
 import dev.quorumvip.api.SavedVips;
 import dev.quorumvip.api.VipSpec;
@@ -38,7 +38,7 @@ public final class FormerVips {
         Optional<SavedVips> saved = describe(directory, node, definitions);
         if (saved.isPresent()) {
             SortedMap<String, VipSpec> specs = new TreeMap<>();
-            definitions.vips().forEach(vip -> specs.put(vip.name(), Definitions.spec(vip)));
+            definitions.vips().forEach(vip -> specs.put(vip.name(), vip.parsed()));
             DataDirectory.saveFormerVips(
                     Path.of(saved.get().file()),
                     HEADER.formatted(definitions.clusterId(), node) + DefinitionFiles.text(specs));

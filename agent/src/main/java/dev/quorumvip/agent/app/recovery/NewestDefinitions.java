@@ -2,16 +2,15 @@ package dev.quorumvip.agent.app.recovery;
 
 import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.raft.StoredLog;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.storage.DurableRecord;
-import dev.quorumvip.agent.storage.Membership;
-import dev.quorumvip.agent.storage.SavedDefinitions;
 import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.agent.storage.StoredMember;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -19,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,7 +63,7 @@ public final class NewestDefinitions {
     /** Saves the state of a replica that is about to be deleted. */
     public void save(UUID clusterId, Applied applied) {
         if (applied.state().founded()) {
-            save(() -> Definitions.of(clusterId, self, applied));
+            save(() -> SavedDefinitions.of(clusterId, self, applied));
         }
     }
 
@@ -105,17 +103,14 @@ public final class NewestDefinitions {
 
     /** The same on the caller's thread. */
     static Optional<SavedDefinitions> read(StoredMember member) {
-        return Stream.concat(fromLog(member).stream(), fromCopy(member).stream())
-                .max(Comparator.comparingLong(SavedDefinitions::logIndex));
+        return SavedDefinitions.newest(member.membership().clusterId(), member.id(), fromLog(member), fromCopy(member));
     }
 
-    private static Optional<SavedDefinitions> fromLog(StoredMember member) {
+    private static Optional<Applied> fromLog(StoredMember member) {
         Membership membership = member.membership();
         try {
-            return Optional.of(StoredLog.read(
-                            member.raftDirectory(), membership.raftIncarnation(), membership.clusterId()))
-                    .filter(applied -> applied.state().founded())
-                    .map(applied -> Definitions.of(membership.clusterId(), member.id(), applied));
+            return Optional.of(
+                    StoredLog.read(member.raftDirectory(), membership.raftIncarnation(), membership.clusterId()));
         } catch (IOException | IllegalStateException e) {
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())
@@ -127,11 +122,7 @@ public final class NewestDefinitions {
 
     private static Optional<SavedDefinitions> fromCopy(StoredMember member) {
         try {
-            return member.copy()
-                    .get()
-                    .value()
-                    .filter(saved ->
-                            saved.clusterId().equals(member.membership().clusterId()));
+            return member.copy().get().value();
         } catch (StorageException e) {
             LOG.atWarn()
                     .addKeyValue("reason", e.getMessage())

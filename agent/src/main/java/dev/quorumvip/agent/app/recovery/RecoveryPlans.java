@@ -1,9 +1,9 @@
 package dev.quorumvip.agent.app.recovery;
 
-import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.ConflictPolicy;
-import dev.quorumvip.agent.storage.SavedDefinitions;
+import dev.quorumvip.agent.quorum.recovery.MemberSurvey;
+import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.api.RecoveryPlan;
 import dev.quorumvip.api.RecoveryPlan.Peer;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public final class RecoveryPlans {
             boolean witness) {
         List<Peer> members = survey.members().stream()
                 .map(member -> new Peer(
-                        nameOf(member, own),
+                        own.nameOf(member),
                         member.toString(),
                         survey.voters().contains(member),
                         survey.answers(member),
@@ -40,14 +40,6 @@ public final class RecoveryPlans {
                 own.vips().stream().map(SavedDefinitions.Vip::name).toList(),
                 members,
                 refusal.isPresent() ? List.of() : warnings(members, own, witness));
-    }
-
-    static String nameOf(ClusterAddress address, SavedDefinitions own) {
-        return own.members().stream()
-                .filter(member -> member.address().equals(address))
-                .map(SavedDefinitions.Member::name)
-                .findFirst()
-                .orElse(address.toString());
     }
 
     private static List<String> warnings(List<Peer> members, SavedDefinitions own, boolean witness) {
@@ -87,7 +79,7 @@ public final class RecoveryPlans {
 
     private static Optional<String> vips(SavedDefinitions own, Predicate<VipDefinition> which) {
         return Optional.of(own.vips().stream()
-                        .filter(vip -> which.test(Definitions.definition(vip)))
+                        .filter(vip -> which.test(vip.definition()))
                         .map(SavedDefinitions.Vip::name)
                         .collect(Collectors.joining(", ")))
                 .filter(names -> !names.isEmpty());

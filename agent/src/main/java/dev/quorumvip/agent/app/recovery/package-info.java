@@ -1,4 +1,4 @@
-/** Recovers a cluster that has lost the majority of its voters, and knows the newest definitions without a quorum. */
+/** Keeps the newest definitions on disk for a recovery, and shows them to users. */
 @NullMarked
 package dev.quorumvip.agent.app.recovery;
 

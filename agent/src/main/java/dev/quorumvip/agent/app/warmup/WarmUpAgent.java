@@ -16,6 +16,8 @@ import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
+import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.membership.LevelWatch;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
@@ -29,7 +31,6 @@ import dev.quorumvip.agent.serving.fence.SourceNat;
 import dev.quorumvip.agent.serving.hook.HookWatch;
 import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
 import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
-import dev.quorumvip.agent.storage.Membership;
 import dev.quorumvip.api.Json;
 import java.time.Instant;
 import java.util.Collection;
@@ -42,7 +43,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** An agent of a {@link WarmUpCluster}. It decides with the real code, but its network and disk are simulated. */
-final class WarmUpAgent implements ClusterMember.Owner {
+final class WarmUpAgent implements RunningMember.Owner {
     private static final LeaseTiming TIMING = FailoverProfile.BALANCED.timing();
 
     private final WarmUpCluster cluster;

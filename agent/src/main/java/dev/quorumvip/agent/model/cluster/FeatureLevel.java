@@ -26,6 +26,7 @@ package dev.quorumvip.agent.model.cluster;
  *       Checks may be {@code listening} or {@code process} and have a {@code retryInterval}; timings include the detection.
  *   <li>4: release 0.4.0.
  *       A recovered cluster continues the grant numbers and revisions of the lost one.
+ *       The copy of the definitions on a spare has the members' node IDs.
  *       Changes may have conditions ({@code expect-vip}, {@code expect-labels}).
  *       Agents report a failing provider program, and VIPs that follow another one in their /64.
  * </ul>

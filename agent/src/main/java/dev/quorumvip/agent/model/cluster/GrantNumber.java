@@ -6,6 +6,9 @@ package dev.quorumvip.agent.model.cluster;
  * @param value 1 or more
  */
 public record GrantNumber(long value) implements Comparable<GrantNumber> {
+    /** Routers see only a grant's remainder modulo this, in a route's metric. FRR reads the bits above the low 24 as a distance. */
+    public static final long ROUTE_METRICS = 15_000_000;
+
     public GrantNumber {
         if (value < 1) {
             throw new IllegalArgumentException("grant number " + value + " is below 1");

@@ -33,12 +33,9 @@ public sealed interface VipRoute {
         /** All metrics are above this. FRR's configuration tells them from other programs' by it. */
         public static final long METRIC_FLOOR = 1_000_000;
 
-        /** How many different metrics there are. FRR reads the bits above the low 24 as a distance. */
-        public static final long METRICS = 15_000_000;
-
         /** Falls with each grant, so that routers prefer the newest holder. After 15 million grants it starts over. */
         public static long metricOf(GrantNumber grant) {
-            return METRIC_FLOOR + METRICS - grant.value() % METRICS;
+            return METRIC_FLOOR + GrantNumber.ROUTE_METRICS - grant.value() % GrantNumber.ROUTE_METRICS;
         }
 
         @Override

@@ -18,6 +18,7 @@ import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
+import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.membership.LevelWatch;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.FindingBoard;
@@ -205,7 +206,7 @@ final class MemberBench implements AutoCloseable {
         loop.close();
     }
 
-    private final class Surroundings implements ClusterMember.Owner {
+    private final class Surroundings implements RunningMember.Owner {
         @Override
         public long raftIncarnation() {
             return 1;

@@ -16,6 +16,7 @@ import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
+import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.membership.LevelWatch;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
@@ -271,7 +272,7 @@ final class TranscribedCluster {
     }
 
     /** A machine with one interface, and the agent on it. */
-    private final class Machine implements ClusterMember.Owner {
+    private final class Machine implements RunningMember.Owner {
         private final String name;
         private final NodeId id;
         private final ClusterAddress address;

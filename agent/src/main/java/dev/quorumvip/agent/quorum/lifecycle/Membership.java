@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.storage;
+package dev.quorumvip.agent.quorum.lifecycle;
 
 import java.util.List;
 import java.util.UUID;

@@ -1,6 +1,5 @@
-package dev.quorumvip.agent.app.recovery;
+package dev.quorumvip.agent.quorum.recovery;
 
-import dev.quorumvip.agent.app.findings.Outage;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -8,12 +7,10 @@ import dev.quorumvip.agent.model.cluster.RecoveredCluster;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.Recovery;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.Retired;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Outbox;
-import dev.quorumvip.agent.storage.RecoveryRecord;
-import dev.quorumvip.agent.storage.RecoveryRecord.NextNode;
-import dev.quorumvip.agent.storage.RecoveryRecord.Retired;
-import dev.quorumvip.agent.storage.SavedDefinitions;
 import dev.quorumvip.api.ProblemReason;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -208,7 +205,7 @@ public final class RecoveryProtocol {
 
     private List<String> names(Stream<ClusterAddress> members, MemberSurvey survey) {
         SavedDefinitions own = definitions(survey.clusterId());
-        return members.map(member -> RecoveryPlans.nameOf(member, own)).sorted().toList();
+        return members.map(own::nameOf).sorted().toList();
     }
 
     private Outage.Kind kindOf(MemberSurvey survey) {
@@ -340,7 +337,7 @@ public final class RecoveryProtocol {
     }
 
     private MemberSurvey newSurvey(UUID clusterId) {
-        MemberSurvey survey = new MemberSurvey(clusterId, address);
+        MemberSurvey survey = new MemberSurvey(clusterId, self, address);
         addKnownMembers(survey);
         return survey;
     }
@@ -359,17 +356,7 @@ public final class RecoveryProtocol {
         }
         survey.addVoters(0, host.contacts());
         host.voters().ifPresent(survey::addVoters);
-        host.definitions().ifPresent(saved -> {
-            survey.addMembers(saved.members().stream()
-                    .map(SavedDefinitions.Member::address)
-                    .toList());
-            survey.addVoters(
-                    saved.voterSetVersion(),
-                    saved.members().stream()
-                            .filter(SavedDefinitions.Member::voter)
-                            .map(SavedDefinitions.Member::address)
-                            .toList());
-        });
+        host.definitions().ifPresent(survey::addMembers);
     }
 
     private void ask(
@@ -405,7 +392,7 @@ public final class RecoveryProtocol {
                     "no recovery is needed, because the cluster has just been recovered: see 'quorumvip status'");
         }
         if (replacedBy().isPresent()) {
-            return survey.anyThatAnswers()
+            return survey.anyReached()
                     .flatMap(
                             member -> refuse(
                                     ProblemReason.CONFLICT,
@@ -448,7 +435,6 @@ public final class RecoveryProtocol {
             MemberSurvey survey, SavedDefinitions definitions, UUID successor, long nowEpochMillis) {
         Optional<Refusal> refusal = refusal(survey);
         if (refusal.isEmpty()) {
-
             supersede(
                     new RecoveredCluster(successor, NumberFloor.timeOfRecovery(nowEpochMillis, record), address),
                     survey,
@@ -468,7 +454,7 @@ public final class RecoveryProtocol {
                     "this node cannot rejoin, because another recovery has just replaced the cluster. "
                             + "See 'quorumvip status'");
         }
-        if (!survey.answers(known.successor().founder())) {
+        if (!survey.reaches(known.successor().founder())) {
             return refuse(
                     ProblemReason.CONFLICT,
                     "this node cannot rejoin, because the agent that ran the recovery does not answer at "

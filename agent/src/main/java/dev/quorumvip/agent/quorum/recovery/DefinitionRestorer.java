@@ -1,14 +1,13 @@
-package dev.quorumvip.agent.app.recovery;
+package dev.quorumvip.agent.quorum.recovery;
 
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.model.state.RefusalCause;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.log.Consensus;
-import dev.quorumvip.agent.storage.RecoveryRecord.NextNode;
-import dev.quorumvip.agent.storage.SavedDefinitions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +73,7 @@ public final class DefinitionRestorer {
         for (int chars = 0; end < saved.vips().size() && chars < ENTRY_CHARS; end++) {
             SavedDefinitions.Vip vip = saved.vips().get(end);
             if (consensus.applied().state().vip(vip.name()).isEmpty()) {
-                entry.add(new Command.SetVip(vip.name(), Definitions.definition(vip)));
+                entry.add(new Command.SetVip(vip.name(), vip.definition()));
                 chars += vip.spec().length();
             }
         }

@@ -1,19 +1,16 @@
-package dev.quorumvip.agent.app.lifecycle;
+package dev.quorumvip.agent.quorum.lifecycle;
 
-import dev.quorumvip.agent.app.member.AgentParts;
-import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.app.recovery.DefinitionRestorer;
-import dev.quorumvip.agent.app.recovery.NumberFloor;
-import dev.quorumvip.agent.app.recovery.RecoveryProtocol;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.quorum.lease.ClockRate;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.quorum.recovery.DefinitionRestorer;
+import dev.quorumvip.agent.quorum.recovery.NumberFloor;
+import dev.quorumvip.agent.quorum.recovery.RecoveryProtocol;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
+import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.runtime.AgentLoop;
-import dev.quorumvip.agent.storage.Membership;
-import dev.quorumvip.agent.storage.RecoveryRecord;
-import dev.quorumvip.agent.storage.RecoveryRecord.NextNode;
-import dev.quorumvip.agent.storage.SavedDefinitions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,11 +25,11 @@ public final class NodeRecovery implements RecoveryProtocol.Host {
 
     private static final Duration STALE = Duration.ofSeconds(10);
 
-    private final AgentParts parts;
+    private final NodeParts parts;
     private final AgentLoop loop;
     private final NodeSettings config;
-    private final NodeHost host;
-    private final LifecycleMachine node;
+    private final NodeHost<?> host;
+    private final LifecycleMachine<?> node;
     private final RecoveryProtocol protocol;
 
     private final long startedAt;
@@ -42,7 +39,7 @@ public final class NodeRecovery implements RecoveryProtocol.Host {
     private long readIndex;
     private Optional<SavedDefinitions> lastRead = Optional.empty();
 
-    NodeRecovery(AgentParts parts, NodeSettings config, NodeHost host, LifecycleMachine node) {
+    NodeRecovery(NodeParts parts, NodeSettings config, NodeHost<?> host, LifecycleMachine<?> node) {
         this.parts = parts;
         this.loop = parts.loop();
         this.config = config;
@@ -77,8 +74,7 @@ public final class NodeRecovery implements RecoveryProtocol.Host {
     }
 
     /** This node has become a member. */
-    void joined(UUID clusterId, ClusterMember member) {
-        member.onLeaderView(view -> host.saveDefinitions(clusterId, view));
+    void joined() {
         pending()
                 .ifPresent(next -> new DefinitionRestorer(
                                 parts.self(),
@@ -179,7 +175,7 @@ public final class NodeRecovery implements RecoveryProtocol.Host {
     public Duration longestLease() {
         long given = host.longestPromiseNanos();
         return Duration.ofNanos(
-                ClockRate.stretch(Math.max(given, parts.fence().plan().promise().toNanos())));
+                ClockRate.stretch(Math.max(given, parts.promise().toNanos())));
     }
 
     @Override

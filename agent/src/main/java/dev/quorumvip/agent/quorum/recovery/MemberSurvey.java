@@ -1,16 +1,15 @@
-package dev.quorumvip.agent.app.recovery;
+package dev.quorumvip.agent.quorum.recovery;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message.Recovery;
-import dev.quorumvip.agent.storage.SavedDefinitions;
+import dev.quorumvip.agent.quorum.recovery.SavedDefinitions.Member;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -25,12 +24,13 @@ public final class MemberSurvey {
     private List<ClusterAddress> voters = List.of();
     private long voterSetVersion = -1;
 
-    /** Empty if only the addresses of the voters are known. */
-    private Set<NodeId> voterIds = Set.of();
+    /** As far as they are known. */
+    private final Map<ClusterAddress, NodeId> voterIds = new HashMap<>();
 
-    MemberSurvey(UUID clusterId, ClusterAddress self) {
+    MemberSurvey(UUID clusterId, NodeId node, ClusterAddress self) {
         this.clusterId = clusterId;
         this.self = self;
+        answered.put(self, node);
     }
 
     public UUID clusterId() {
@@ -48,14 +48,26 @@ public final class MemberSurvey {
         if (version > voterSetVersion) {
             voterSetVersion = version;
             voters = List.copyOf(addresses);
-            voterIds = Set.of();
+            voterIds.clear();
         }
     }
 
     void addVoters(VoterSet set) {
         addVoters(set.version().value(), set.members().values());
-        if (set.version().value() == voterSetVersion) {
-            voterIds = Set.copyOf(set.members().keySet());
+        set.members().forEach((id, address) -> addVoterId(set.version().value(), address, id));
+    }
+
+    void addMembers(SavedDefinitions saved) {
+        addMembers(saved.members().stream().map(Member::address).toList());
+        List<Member> voting = saved.members().stream().filter(Member::voter).toList();
+        addVoters(saved.voterSetVersion(), voting.stream().map(Member::address).toList());
+        voting.forEach(voter ->
+                voter.nodeId().ifPresent(id -> addVoterId(saved.voterSetVersion(), voter.address(), new NodeId(id))));
+    }
+
+    private void addVoterId(long version, ClusterAddress address, NodeId id) {
+        if (version == voterSetVersion) {
+            voterIds.put(address, id);
         }
     }
 
@@ -72,20 +84,27 @@ public final class MemberSurvey {
     }
 
     /** All but this node. */
-    List<ClusterAddress> members() {
+    public List<ClusterAddress> members() {
         return List.copyOf(members);
     }
 
-    List<ClusterAddress> voters() {
+    public List<ClusterAddress> voters() {
         return voters;
     }
 
-    boolean answers(ClusterAddress member) {
-        return member.equals(self) || answered.containsKey(member);
+    /** A machine that was reset answers at a voter's address as a new node, which is not that voter. */
+    public boolean answers(ClusterAddress member) {
+        NodeId sender = answered.get(member);
+        return sender != null && voterIds.getOrDefault(member, sender).equals(sender);
     }
 
-    Optional<ClusterAddress> anyThatAnswers() {
-        return members.stream().filter(this::answers).findFirst();
+    /** Whether any node of the cluster answers at that address. */
+    boolean reaches(ClusterAddress address) {
+        return answered.containsKey(address);
+    }
+
+    Optional<ClusterAddress> anyReached() {
+        return members.stream().filter(this::reaches).findFirst();
     }
 
     /** A member with a valid lease: a majority answers that one, though perhaps not this node. */
@@ -104,19 +123,15 @@ public final class MemberSurvey {
         return answeringVoters() > voters.size() / 2;
     }
 
-    /**
-     * Whether the voters that answer could go on renewing leases after this node has stopped voting. A machine that was
-     * reset answers at a voter's address as a new node, which has no vote.
-     */
+    /** Whether the voters that answer could go on renewing leases after this node has stopped voting. */
     boolean othersAreMajority() {
         long others = voters.stream()
-                .filter(voter -> !voter.equals(self) && answered.containsKey(voter))
-                .filter(voter -> voterIds.isEmpty() || voterIds.contains(answered.get(voter)))
+                .filter(voter -> !voter.equals(self) && answers(voter))
                 .count();
         return others > voters.size() / 2;
     }
 
-    boolean hasNewer(ClusterAddress member, SavedDefinitions own) {
+    public boolean hasNewer(ClusterAddress member, SavedDefinitions own) {
         Recovery.Answer answer = answers.get(member);
         return answer != null && answer.logIndex() > own.logIndex() && answer.digest() != own.digest();
     }

@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.app.recovery;
+package dev.quorumvip.agent.quorum.recovery;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -6,10 +6,9 @@ import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.Recovery;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.Retired;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Outbox;
-import dev.quorumvip.agent.storage.RecoveryRecord;
-import dev.quorumvip.agent.storage.RecoveryRecord.Retired;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

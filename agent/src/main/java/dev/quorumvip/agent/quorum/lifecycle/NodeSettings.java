@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.app.lifecycle;
+package dev.quorumvip.agent.quorum.lifecycle;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;

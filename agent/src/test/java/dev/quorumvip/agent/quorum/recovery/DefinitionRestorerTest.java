@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.app.recovery;
+package dev.quorumvip.agent.quorum.recovery;
 
 import static dev.quorumvip.agent.testkit.Sample.A;
 import static dev.quorumvip.agent.testkit.Sample.CLUSTER;
@@ -9,8 +9,7 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.LogCodec;
-import dev.quorumvip.agent.storage.RecoveryRecord.NextNode;
-import dev.quorumvip.agent.storage.SavedDefinitions;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
 import dev.quorumvip.agent.testkit.LoopBench;
 import dev.quorumvip.agent.testkit.Sample;
 import dev.quorumvip.agent.testkit.ScriptedConsensus;
@@ -35,8 +34,7 @@ class DefinitionRestorerTest {
     }
 
     private static VipDefinition definition(int number) {
-        return Definitions.definition(
-                new SavedDefinitions.Vip("any", 1, SPEC.formatted(number / 200, 1 + number % 200)));
+        return new SavedDefinitions.Vip("any", 1, SPEC.formatted(number / 200, 1 + number % 200)).definition();
     }
 
     private void define(int vips) {
@@ -52,7 +50,7 @@ class DefinitionRestorerTest {
 
     /** The first proposal fails. */
     private ClusterState restore(boolean founds) throws Exception {
-        NextNode next = new NextNode(9, founds, 0, Definitions.of(CLUSTER, A, lost.applied()));
+        NextNode next = new NextNode(9, founds, 0, SavedDefinitions.of(CLUSTER, A, lost.applied()));
         CompletableFuture<Void> done = new CompletableFuture<>();
         try (LoopBench bench = new LoopBench()) {
             bench.run(

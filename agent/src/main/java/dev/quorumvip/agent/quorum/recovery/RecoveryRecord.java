@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.storage;
+package dev.quorumvip.agent.quorum.recovery;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.RecoveredCluster;

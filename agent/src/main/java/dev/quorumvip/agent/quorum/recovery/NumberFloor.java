@@ -1,9 +1,7 @@
-package dev.quorumvip.agent.app.recovery;
+package dev.quorumvip.agent.quorum.recovery;
 
-import dev.quorumvip.agent.serving.address.VipRoute.Advertised;
-import dev.quorumvip.agent.storage.RecoveryRecord;
-import dev.quorumvip.agent.storage.RecoveryRecord.NextNode;
-import dev.quorumvip.agent.storage.SavedDefinitions;
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,7 +11,7 @@ import java.util.Optional;
  * number of grants, and even whole recoveries.
  *
  * <p>Fencing tokens and revisions are compared whole, but routers see only a grant's remainder modulo {@link
- * Advertised#METRICS}. So the quotient and the remainder both have to rise:
+ * GrantNumber#ROUTE_METRICS}. So the quotient and the remainder both have to rise:
  *
  * <ul>
  *   <li>The quotient follows the wall clock, which covers all that the founder has missed. If the clock is behind, it still
@@ -53,8 +51,8 @@ public final class NumberFloor {
                 .count();
         long ticks = Math.max(0, record.successor().atEpochMillis() - EPOCH.toEpochMilli()) / TICK.toMillis();
 
-        long quotient = Math.max(ticks, known / Advertised.METRICS + recoveries);
-        long steps = known % Advertised.METRICS / STEP + 2 * recoveries;
-        return quotient * Advertised.METRICS + steps * STEP + ticks % STEP;
+        long quotient = Math.max(ticks, known / GrantNumber.ROUTE_METRICS + recoveries);
+        long steps = known % GrantNumber.ROUTE_METRICS / STEP + 2 * recoveries;
+        return quotient * GrantNumber.ROUTE_METRICS + steps * STEP + ticks % STEP;
     }
 }

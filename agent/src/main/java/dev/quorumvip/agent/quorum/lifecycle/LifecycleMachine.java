@@ -1,9 +1,5 @@
-package dev.quorumvip.agent.app.lifecycle;
+package dev.quorumvip.agent.quorum.lifecycle;
 
-import dev.quorumvip.agent.app.findings.Outage;
-import dev.quorumvip.agent.app.member.AgentParts;
-import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.app.recovery.RetirementNotices;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -16,10 +12,11 @@ import dev.quorumvip.agent.quorum.founding.FoundingMachine;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler.Standing;
+import dev.quorumvip.agent.quorum.recovery.Outage;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
+import dev.quorumvip.agent.quorum.recovery.RetirementNotices;
 import dev.quorumvip.agent.runtime.AgentLoop;
-import dev.quorumvip.agent.storage.Membership;
-import dev.quorumvip.agent.storage.RecoveryRecord;
-import dev.quorumvip.agent.storage.RecoveryRecord.NextNode;
 import dev.quorumvip.api.MembershipState;
 import java.time.Duration;
 import java.util.List;
@@ -39,14 +36,14 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>Without a record of a cluster, {@link ClusterBootstrap} looks for one or founds one.
  *   <li>When the cluster is known, that is recorded on disk and the Raft peer starts.
- *   <li>When the voters are known too, {@link ClusterMember} takes over.
+ *   <li>When the voters are known too, the {@link RunningMember} takes over.
  *   <li>When the cluster removes this node, it gives up all VIPs and records that it was removed.
  *   <li>When a recovery replaces the cluster, it does the same; {@link NodeRecovery} keeps the record.
  * </ol>
  *
  * <p>All methods but {@link #resume} run on the agent's loop.
  */
-public final class LifecycleMachine implements ClusterBootstrap.Owner, ClusterMember.Owner {
+public final class LifecycleMachine<M extends RunningMember> implements ClusterBootstrap.Owner, RunningMember.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(LifecycleMachine.class);
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
@@ -57,9 +54,9 @@ public final class LifecycleMachine implements ClusterBootstrap.Owner, ClusterMe
     /** How long the leader has to remove the peer of a former voter before that peer restarts by itself. */
     private static final Duration LEAVE_WITHIN = Duration.ofSeconds(3);
 
-    private final AgentParts parts;
+    private final NodeParts parts;
     private final NodeSettings config;
-    private final NodeHost host;
+    private final NodeHost<M> host;
     private final RandomGenerator random;
     private final ClusterAddress address;
     private final AgentLoop loop;
@@ -68,7 +65,7 @@ public final class LifecycleMachine implements ClusterBootstrap.Owner, ClusterMe
     private final NodeRecovery recovery;
 
     private @Nullable Membership membership;
-    private volatile @Nullable ClusterMember cluster;
+    private volatile @Nullable M cluster;
     private Optional<VoterSet> votersHeard = Optional.empty();
     private boolean removed;
     private boolean stopping;
@@ -76,7 +73,7 @@ public final class LifecycleMachine implements ClusterBootstrap.Owner, ClusterMe
     private boolean watchesOwnVote;
     private boolean warnedOfOtherCluster;
 
-    public LifecycleMachine(AgentParts parts, NodeSettings config, RandomGenerator random, NodeHost host) {
+    public LifecycleMachine(NodeParts parts, NodeSettings config, RandomGenerator random, NodeHost<M> host) {
         this.parts = parts;
         this.config = config;
         this.host = host;
@@ -223,7 +220,7 @@ public final class LifecycleMachine implements ClusterBootstrap.Owner, ClusterMe
             joining.received(sender, from, message);
             return;
         }
-        ClusterMember member = cluster;
+        M member = cluster;
         switch (message) {
             case Message.InCluster other
             when !other.clusterId().equals(known.clusterId()) -> strangeCluster(sender, from);
@@ -249,7 +246,7 @@ public final class LifecycleMachine implements ClusterBootstrap.Owner, ClusterMe
         stopping = true;
         joining.stop();
         if (cluster == null) {
-            parts.hooks().stop();
+            host.stoppedOutside();
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -300,7 +297,7 @@ public final class LifecycleMachine implements ClusterBootstrap.Owner, ClusterMe
 
     /** A recovery has replaced this node's cluster: removes all VIPs, and stops voting. */
     void retire() {
-        ClusterMember member = cluster;
+        M member = cluster;
         Membership known = membership;
         if (member != null && known != null) {
             member.received(parts.self(), address, RetirementNotices.removal(known.clusterId(), parts.self(), address));
@@ -351,7 +348,7 @@ public final class LifecycleMachine implements ClusterBootstrap.Owner, ClusterMe
         return foundingDelay().isPresent();
     }
 
-    public Optional<ClusterMember> cluster() {
+    public Optional<M> cluster() {
         return Optional.ofNullable(cluster);
     }
 
@@ -417,10 +414,10 @@ public final class LifecycleMachine implements ClusterBootstrap.Owner, ClusterMe
             return;
         }
         joining.stop();
-        ClusterMember inside = new ClusterMember(known.clusterId(), voters, parts, this);
+        M inside = host.newMember(known.clusterId(), voters, this);
         cluster = inside;
         voterSetLearned(voters);
-        recovery.joined(known.clusterId(), inside);
+        recovery.joined();
 
         inside.start();
         host.admitted(inside);
@@ -465,7 +462,7 @@ public final class LifecycleMachine implements ClusterBootstrap.Owner, ClusterMe
     }
 
     private void strangeCluster(NodeId sender, ClusterAddress from) {
-        parts.metrics().datagramDropped("other_cluster");
+        host.otherClusterSeen();
         if (!warnedOfOtherCluster) {
             warnedOfOtherCluster = true;
             LOG.atWarn()
@@ -478,11 +475,7 @@ public final class LifecycleMachine implements ClusterBootstrap.Owner, ClusterMe
 
     /** New log entries were applied, or the leader has changed. */
     public void consensusMoved() {
-        parts.metrics()
-                .leadership(
-                        parts.consensus().leadership().leading(),
-                        parts.consensus().leadership().term());
-
+        host.leadershipSeen(parts.consensus().leadership());
         if (cluster != null) {
             cluster.consensusMoved();
         }

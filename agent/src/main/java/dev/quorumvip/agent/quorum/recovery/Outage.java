@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.app.findings;
+package dev.quorumvip.agent.quorum.recovery;
 
 import java.util.List;
 

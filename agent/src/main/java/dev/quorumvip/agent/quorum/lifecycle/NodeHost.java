@@ -1,22 +1,20 @@
-package dev.quorumvip.agent.app.lifecycle;
+package dev.quorumvip.agent.quorum.lifecycle;
 
-import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
-import dev.quorumvip.agent.storage.Membership;
-import dev.quorumvip.agent.storage.RecoveryRecord;
-import dev.quorumvip.agent.storage.SavedDefinitions;
+import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** The disk, the Raft peer and the process of a {@link LifecycleMachine}. Calls and callbacks run on the agent's loop. */
-public interface NodeHost {
+public interface NodeHost<M extends RunningMember> {
     /** As on disk when the agent started. */
     Optional<Membership> membership();
 
@@ -40,9 +38,6 @@ public interface NodeHost {
     /** Saves the state of a replica that is about to be deleted. */
     void saveDefinitions(UUID clusterId, Applied applied);
 
-    /** Saves what the leader has sent. Any thread may call it. */
-    void saveDefinitions(UUID clusterId, View view);
-
     /** Reads the newest definitions on disk, after all that were saved before. */
     CompletableFuture<Optional<SavedDefinitions>> readDefinitions(Membership membership);
 
@@ -61,8 +56,19 @@ public interface NodeHost {
     /** False if a running member's Raft port is known to be blocked. */
     boolean raftPortsAreOpen();
 
+    /** Creates the member without starting it. While it has no replica, it saves the definitions that the leader sends. */
+    M newMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner);
+
     /** This node has begun to act as a member. */
-    void admitted(ClusterMember member);
+    void admitted(M member);
+
+    /** The agent stops without having been a member. */
+    void stoppedOutside();
+
+    void leadershipSeen(Leadership leadership);
+
+    /** A datagram of another cluster was dropped. */
+    void otherClusterSeen();
 
     /** The cluster has at least this level. */
     void levelSeen(FeatureLevel level);
@@ -72,9 +78,9 @@ public interface NodeHost {
     /** Starts the agent again, once the peer has stopped and all writes have ended. */
     void restart();
 
-    /** See {@link ClusterMember.Owner#notThisNode}. */
+    /** See {@link RunningMember.Owner#notThisNode}. */
     void notThisNode(String why);
 
-    /** See {@link ClusterMember.Owner#fault}. */
+    /** See {@link RunningMember.Owner#fault}. */
     void fault(String what, Throwable cause);
 }

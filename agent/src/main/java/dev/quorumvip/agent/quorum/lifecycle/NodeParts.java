@@ -1,0 +1,29 @@
+package dev.quorumvip.agent.quorum.lifecycle;
+
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.quorum.lease.LeaseVoter;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Outbox;
+import dev.quorumvip.agent.runtime.log.Consensus;
+import java.time.Duration;
+
+/** The parts of an agent that its {@link LifecycleMachine} uses. */
+public interface NodeParts {
+    NodeId self();
+
+    ClusterAddress address();
+
+    AgentLoop loop();
+
+    Outbox outbox();
+
+    Consensus consensus();
+
+    MembershipStore journal();
+
+    LeaseVoter leaseVoter();
+
+    /** The promise that this node asks of the voters with each renewal. */
+    Duration promise();
+}

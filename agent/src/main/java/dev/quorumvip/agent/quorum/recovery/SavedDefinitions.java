@@ -1,0 +1,167 @@
+package dev.quorumvip.agent.quorum.recovery;
+
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.definition.DefinitionReader;
+import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
+import dev.quorumvip.agent.model.definition.DefinitionWriter;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.json.LeftOutWhenEmpty;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.runtime.log.Consensus.Applied;
+import dev.quorumvip.api.Json;
+import dev.quorumvip.api.VipSpec;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What users have set in a cluster, as one node knew it. No quorum confirms that it is current.
+ *
+ * @param logIndex the last entry of the log that it contains
+ * @param level the cluster's feature level
+ * @param keptEven how many VIPs may move at once to keep them spread evenly; 0 if that is off
+ * @param vips sorted by name
+ * @param voterSetVersion the version of the voters among {@code members}; 0 if it is not known
+ * @param labels this node's labels, if they were set from outside its configuration
+ * @param drained whether this node is drained
+ * @param lastNumber the highest grant number or revision that this node has seen; empty if it is not known
+ */
+public record SavedDefinitions(
+        UUID clusterId,
+        long logIndex,
+        int level,
+        int keptEven,
+        List<Vip> vips,
+        long voterSetVersion,
+        List<Member> members,
+        Optional<Map<String, String>> labels,
+        boolean drained,
+        @LeftOutWhenEmpty Optional<Long> lastNumber) {
+    /** A copy is not written again for each grant, so its {@code lastNumber} may be behind by so much. */
+    private static final long NUMBER_LAG = 1_000;
+
+    public SavedDefinitions {
+        vips = List.copyOf(vips);
+        members = List.copyOf(members);
+    }
+
+    /** @param spec the definition, as the JSON of the REST API */
+    public record Vip(String name, long revision, String spec) {
+        public static Vip of(String name, long revision, VipSpec spec) {
+            return new Vip(name, revision, new String(Json.bytes(spec), StandardCharsets.UTF_8));
+        }
+
+        public VipSpec parsed() {
+            try {
+                return Json.read(spec.getBytes(StandardCharsets.UTF_8), VipSpec.class);
+            } catch (IOException e) {
+                throw new UncheckedIOException("the saved virtual IP " + name + " cannot be read", e);
+            }
+        }
+
+        public VipDefinition definition() {
+            return switch (DefinitionReader.read(Json.tree(parsed()))) {
+                case Reading.Read(VipDefinition definition) -> definition;
+                case Reading.Wrong(var problems) ->
+                    throw new IllegalStateException("the saved virtual IP " + name + " is invalid: "
+                            + problems.stream().map(Object::toString).collect(Collectors.joining("; ")));
+            };
+        }
+    }
+
+    /** @param nodeId empty in a copy that was saved below feature level 4 */
+    public record Member(
+            String name,
+            ClusterAddress address,
+            boolean voter,
+            @LeftOutWhenEmpty Optional<Long> nodeId) {}
+
+    /** From a replica of the log. */
+    public static SavedDefinitions of(UUID clusterId, NodeId self, Applied applied) {
+        ClusterState state = applied.state();
+        var own = state.member(self);
+        return new SavedDefinitions(
+                clusterId,
+                applied.index(),
+                state.level().value(),
+                state.keptEven(),
+                state.vips().values().stream()
+                        .filter(vip -> !vip.deleted())
+                        .map(vip -> Vip.of(vip.name(), vip.number().value(), DefinitionWriter.write(vip.definition())))
+                        .toList(),
+                state.voters().map(voters -> voters.version().value()).orElse(0L),
+                state.members().values().stream()
+                        .map(m -> new Member(m.name(), m.address(), state.isVoter(m.id()), Optional.of(m.id().value())))
+                        .toList(),
+                own.filter(m -> m.labelled()).map(m -> m.labels()),
+                own.filter(m -> m.drained()).isPresent(),
+                Optional.of(Math.max(state.lastGrant(), state.lastDefinition())));
+    }
+
+    /** The newer of what a node's log and its copy have of that cluster; empty if neither has anything. */
+    public static Optional<SavedDefinitions> newest(
+            UUID clusterId, NodeId self, Optional<Applied> log, Optional<SavedDefinitions> copy) {
+        return Stream.concat(
+                        log
+                                .filter(applied -> applied.state().founded())
+                                .map(applied -> of(clusterId, self, applied))
+                                .stream(),
+                        copy.filter(saved -> saved.clusterId.equals(clusterId)).stream())
+                .max(Comparator.comparingLong(SavedDefinitions::logIndex));
+    }
+
+    /** For a node that knows nothing of its cluster. */
+    public static SavedDefinitions none(UUID clusterId) {
+        return new SavedDefinitions(
+                clusterId, 0, 1, 0, List.of(), 0, List.of(), Optional.empty(), false, Optional.empty());
+    }
+
+    /** Without what 0.3.0 cannot read, as long as the cluster may go back to that release. */
+    public SavedDefinitions forItsLevel() {
+        if (level >= FeatureLevel.FOURTH.value()) {
+            return this;
+        }
+        List<Member> withoutIds = members.stream()
+                .map(m -> new Member(m.name, m.address, m.voter, Optional.empty()))
+                .toList();
+        return with(logIndex, withoutIds, Optional.empty());
+    }
+
+    /** Whether this has nothing that is worth replacing {@code other} on disk for. */
+    public boolean hasSameContent(SavedDefinitions other) {
+        return other.equals(with(other.logIndex, members, other.lastNumber))
+                && lastNumber.orElse(0L) - other.lastNumber.orElse(0L) < NUMBER_LAG;
+    }
+
+    private SavedDefinitions with(long index, List<Member> known, Optional<Long> number) {
+        return new SavedDefinitions(
+                clusterId, index, level, keptEven, vips, voterSetVersion, known, labels, drained, number);
+    }
+
+    /** Equal on two nodes that have the same definitions, also with different releases. */
+    public long digest() {
+        long digest = 0;
+        for (Vip vip : vips) {
+            digest = (digest * 1_000_003 + vip.name().hashCode()) * 1_000_003 + vip.revision();
+        }
+        return digest;
+    }
+
+    /** The name of the member at that address; failing that, the address. */
+    public String nameOf(ClusterAddress address) {
+        return members.stream()
+                .filter(member -> member.address.equals(address))
+                .map(Member::name)
+                .findFirst()
+                .orElse(address.toString());
+    }
+}
