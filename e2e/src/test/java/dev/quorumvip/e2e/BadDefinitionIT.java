@@ -36,6 +36,13 @@ class BadDefinitionIT extends SharedClusterFixture {
         }
     }
 
+    /** The first definition that an agent refuses may take longer than a request may. */
+    @Override
+    void serve() throws Exception {
+        super.serve();
+        awaitReply(node(2), "PUT", "/v1/vips/default", "{\"colour\":\"red\"}");
+    }
+
     static List<Bad> table() throws IOException {
         List<Bad> table = new ArrayList<>();
         try (InputStream in = requireNonNull(BadDefinitionIT.class.getResourceAsStream(TABLE))) {
@@ -183,7 +190,7 @@ class BadDefinitionIT extends SharedClusterFixture {
     /** What another node says of all VIPs' definitions. */
     private String kept() {
         StringBuilder kept = new StringBuilder();
-        for (JsonNode vip : rest(node(3)).get("/v1/vips").json().path("vips")) {
+        for (JsonNode vip : awaitReply(node(3), "GET", "/v1/vips", "").json().path("vips")) {
             kept.append(((ObjectNode) vip).retain("name", "revision", "addresses", "spec"))
                     .append('\n');
         }

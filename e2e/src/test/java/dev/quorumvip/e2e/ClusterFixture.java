@@ -306,6 +306,38 @@ abstract class ClusterFixture {
         return rest(node(1)).request("PUT", "/v1/vips/default", definition);
     }
 
+    /**
+     * For what a test reads or prepares, not for the change that it is about. An agent answers 503 while it is cold or the leader
+     * changes, so this waits for another answer. The request must do no harm if it arrives twice.
+     */
+    HttpReply awaitReply(Node node, String method, String path, String body) {
+        List<HttpReply> replies = new ArrayList<>();
+        awaitTrue(node + " answers " + method + " " + path, () -> {
+            replies.add(rest(node).request(method, path, body));
+            return replies.getLast().status() != 503;
+        });
+        return replies.getLast();
+    }
+
+    /** As {@link #define}, for a definition that a test begins with or leaves behind. */
+    void awaitDefined(String definition) {
+        HttpReply reply = awaitReply(node(1), "PUT", "/v1/vips/default", definition);
+        assertThat(reply.status()).as(reply.body()).isEqualTo(202);
+    }
+
+    /** Waits until all agents, which must be voters, show the same definition of a VIP as held after the same move. */
+    void awaitAtRest(String vip) {
+        awaitTrue("all agree on the definition and the holder of " + vip, () -> {
+            List<JsonNode> views = nodes().stream()
+                    .map(node -> rest(node).get("/v1/vips/" + vip).json())
+                    .toList();
+            return views.stream()
+                    .allMatch(view -> view.path("state").asText().equals("HELD")
+                            && view.path("revision").equals(views.getFirst().path("revision"))
+                            && view.path("transitions").equals(views.getFirst().path("transitions")));
+        });
+    }
+
     /** The VIP that is watched as the first node's agent shows it. */
     JsonNode shown() {
         return rest(node(1)).get("/v1/vips/default").json();

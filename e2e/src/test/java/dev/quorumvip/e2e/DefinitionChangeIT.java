@@ -2,7 +2,6 @@ package dev.quorumvip.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.probe.Answer;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +38,12 @@ class DefinitionChangeIT extends SharedClusterFixture {
         other.close();
     }
 
+    /** The last change of the test before may still be on its way. */
+    @BeforeEach
+    void beginAtRest() {
+        awaitAtRest("default");
+    }
+
     @AfterEach
     void neverTwoOfTheOtherEither() {
         Verdict verdict = new Verdict(other.recording(testStart, Instant.now()));
@@ -55,6 +61,7 @@ class DefinitionChangeIT extends SharedClusterFixture {
     @Test
     void anotherAddressIsAnsweredOnceTheFormerIsNot() {
         Instant at = Instant.now();
+        awaitServed(at);
         set("", OTHER);
         awaitTrue("the other address answers", other.answersFromNowOn(any -> true));
         awaitSilence();
@@ -91,33 +98,20 @@ class DefinitionChangeIT extends SharedClusterFixture {
     @Test
     void whatDoesNotConcernTheInterfaceIsChangedUnderTheHolder() throws Exception {
         Node holder = holder();
-        awaitTrue("all replicas of the log know its holder", () -> agreeOn(holder));
         long before = shown().path("transitions").asLong();
         Instant at = Instant.now();
         set(
                 ",\"lockDelay\":\"2s\",\"priorities\":{\"n1\":150,\"n2\":140,\"n3\":130},\"onQuorumLoss\":\"release\"",
                 VIP);
         Thread.sleep(500);
+        awaitAtRest("default");
         Instant until = Instant.now();
-        Thread.sleep(WireProbe.ECHO_PATIENCE);
+        awaitServed(until.plus(WireProbe.ECHO_PATIENCE));
         Verdict verdict = new Verdict(probe.recording(at, until));
         assertThat(verdict.holdings()).extracting(Verdict.Holding::mac).containsExactly(holder.mac());
         assertThat(verdict.lostEchoes()).isZero();
         assertThat(shown().path("transitions").asLong()).isEqualTo(before);
         set("", VIP);
-    }
-
-    /** A replica may lag behind the wire for a moment, and tell of the transition or the definition before. */
-    private boolean agreeOn(Node holder) {
-        List<JsonNode> vips = nodes().stream()
-                .map(node -> rest(node).get("/v1/vips/default").json())
-                .toList();
-        return vips.stream().allMatch(vip -> vip.at("/holder/name").asText().equals(holder.name()))
-                && vips.stream()
-                                .map(vip -> List.of(vip.path("revision"), vip.path("transitions")))
-                                .distinct()
-                                .count()
-                        == 1;
     }
 
     /** Only the second node has a spare interface, which leads nowhere. */
@@ -162,7 +156,7 @@ class DefinitionChangeIT extends SharedClusterFixture {
         try (WireProbe fine = WireProbe.startAsking(network, VIP, ASKING)) {
             for (Node asked : nodes()) {
                 awaitTrue("it answers", fine.answersFromNowOn(any -> true));
-                awaitTrue("all know it", () -> agreeOn(holder()));
+                awaitAtRest("default");
                 assertThat(rest(asked).request("DELETE", DEFAULT, "").status()).isEqualTo(202);
                 while (rest(asked).get(DEFAULT).status() != 404) {
                     Thread.sleep(1);
@@ -171,7 +165,7 @@ class DefinitionChangeIT extends SharedClusterFixture {
                 set("", VIP);
             }
             awaitTrue("it answers", fine.answersFromNowOn(any -> true));
-            awaitTrue("all know it", () -> agreeOn(holder()));
+            awaitAtRest("default");
             Command.Outcome deleted = cluster.cli(node(2), "vip", "delete", "default");
             assertThat(deleted.exitCode()).as(deleted.output()).isZero();
             assertNoAnswerAfter(Instant.now(), fine);
@@ -194,9 +188,10 @@ class DefinitionChangeIT extends SharedClusterFixture {
         Node holder = holder();
         awaitTrue(
                 "leadership leaves the holder " + holder,
-                () -> leaderSeenBy(holder)
-                        .filter(leader -> !leader.equals(holder))
-                        .isPresent());
+                () -> nodes().stream()
+                        .allMatch(node -> leaderSeenBy(node)
+                                .filter(leader -> !leader.equals(holder))
+                                .isPresent()));
         Node one = allBut(holder).getFirst();
         cluster.pause(holder);
         assertThat(rest(one).request("DELETE", DEFAULT, "").status()).isEqualTo(202);
@@ -231,7 +226,7 @@ class DefinitionChangeIT extends SharedClusterFixture {
                 () -> rest(one).get(DEFAULT).json().path("state").asText().equals("UNASSIGNED"));
         cluster.restart(holder);
         awaitAllReady();
-        set("", VIP);
+        awaitDefined("{\"address\":\"" + CIDR + "\"}");
         awaitServed(Instant.now());
     }
 

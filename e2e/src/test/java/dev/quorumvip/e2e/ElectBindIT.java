@@ -95,7 +95,7 @@ class ElectBindIT extends ElectFixture {
     @Test
     @Tag("thorough")
     void aKilledLeadersContainerServesNothingAfterItsSuccessor() throws Exception {
-        startElectors();
+        startElectors(SHORT_LIVENESS);
         Node former = awaitOneHolder();
         try (PublishedService service = PublishedService.watch(network, VIP)) {
             ServedRequests served = service.served();
@@ -123,7 +123,7 @@ class ElectBindIT extends ElectFixture {
     /** Goes on with the electors of the last fault: starting two takes longer than the test. */
     private void moves(Fault fault) throws Exception {
         if (!recovered) {
-            startElectors();
+            startElectors(SHORT_LIVENESS);
         }
         recovered = false;
         Node holder = awaitOneHolder();
@@ -237,11 +237,11 @@ class ElectBindIT extends ElectFixture {
     @Test
     void nobodyHasItWhileConsulIsGone() throws Exception {
         startElectors();
-        long led = electors.count(first(), "LOCK ACQUIRED");
         consul.servers().forEach(consul::kill);
         Instant gone = Instant.now();
         awaitTrue("the leader knows that it leads no more", () -> !leads(first()));
         ElectIT.report("--bind, all servers killed, LOCK LOST", gone);
+        long led = electors.count(first(), "LOCK ACQUIRED");
         assertThat(probe.awaitAnswer(Instant.now().plusMillis(50), OUTAGE_OF_CONSUL))
                 .as("an answer for the VIP")
                 .isEmpty();

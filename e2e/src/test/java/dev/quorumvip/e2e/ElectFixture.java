@@ -17,6 +17,7 @@ import dev.quorumvip.e2e.net.TestNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,9 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 @SuppressWarnings("NullAway.Init") // the fields are set before each test
 abstract class ElectFixture {
     static final String VIP = "10.77.0.50";
+
+    /** For a test that waits for the liveness check to fail. It still outlasts a pause of 3 s. */
+    static final String SHORT_LIVENESS = "--liveness-ttl=5s";
 
     private static final int APPLICATION_PORT = 9000;
     private static final Path RESULTS = Path.of("target", "e2e").toAbsolutePath();
@@ -108,10 +112,10 @@ abstract class ElectFixture {
         return false;
     }
 
-    /** As the agent reads it from the file that is printed. */
+    /** As the agent reads it from the file that is printed, with a timeout that outlasts the pauses of a busy machine. */
     private void registerCheck(Node node) throws IOException {
         Path file = consul.certificate("web-" + node.name() + ".hcl");
-        Files.writeString(file, Snippet.named("check"));
+        Files.writeString(file, Snippet.named("check", "timeout  = \"1s\"", "timeout  = \"10s\""));
         var registered = consul.cli(node, "services", "register", file.toString());
         assertThat(registered.exitCode()).as(registered.output()).isZero();
         awaitTrue(
@@ -142,8 +146,11 @@ abstract class ElectFixture {
 
     /** Returns when another server of Consul leads; {@link ConsulCluster#restore} brings this one back. */
     void killConsulsLeader() {
-        awaitTrue("Consul has a leader", () -> consul.leaderSeenBy(first()).isPresent());
-        Node leader = consul.leaderSeenBy(first()).orElseThrow();
+        List<Node> seen = new ArrayList<>();
+        awaitTrue(
+                "Consul has a leader",
+                () -> consul.leaderSeenBy(first()).map(seen::add).isPresent());
+        Node leader = seen.getFirst();
         consul.kill(leader);
         awaitTrue(
                 "Consul has another leader",
@@ -186,10 +193,11 @@ abstract class ElectFixture {
         }
     }
 
+    /** By the key, which may be left from an earlier elector, and by its own word, which follows all that it logged before. */
     void awaitLeader(Node node) {
         awaitTrue(
                 node + " is the leader",
-                () -> Optional.of(Electors.hostName(node)).equals(value()));
+                () -> leads(node) && Optional.of(Electors.hostName(node)).equals(value()));
     }
 
     void awaitLogged(Node node, String text) {

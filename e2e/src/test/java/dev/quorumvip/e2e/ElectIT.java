@@ -13,6 +13,7 @@ import dev.quorumvip.e2e.consul.VipManagerStandIn.Claim;
 import dev.quorumvip.e2e.fault.Fault;
 import dev.quorumvip.e2e.net.Node;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -59,12 +60,14 @@ class ElectIT extends ElectFixture {
     }
 
     @Test
-    void aStoppedElectorReleasesTheLockAndLeavesNothingBehind() throws IOException {
+    void aStoppedElectorReleasesTheLockAndLeavesNothingBehind() {
         startBoth();
         awaitFollowed(first());
-        assertThat(shown(first(), "/readyz").status()).isEqualTo(200);
-        assertThat(shown(first(), "/metrics").body()).contains("quorumvip_elect_leader 1.0");
-        assertThat(shown(other(first()), "/metrics").body()).contains("quorumvip_elect_leader 0.0");
+        awaitTrue("the leader is ready", () -> shown(first(), "/readyz").status() == 200);
+        awaitTrue(
+                "the metrics tell who leads",
+                () -> shown(first(), "/metrics").body().contains("quorumvip_elect_leader 1.0")
+                        && shown(other(first()), "/metrics").body().contains("quorumvip_elect_leader 0.0"));
         Instant stopped = Instant.now();
         electors.terminate(first());
         Node next = other(first());
@@ -88,15 +91,16 @@ class ElectIT extends ElectFixture {
     @Test
     void aFailingCheckReleasesTheLock() {
         startBoth();
+        long led = timesLed();
         Instant failed = Instant.now();
         application(first()).answers(Manner.status(503));
         Node next = other(first());
         awaitLeader(next);
         report("check 503", failed);
         awaitFollowed(next);
-        awaitLogged(first(), "LOCK LOST");
+        awaitLost();
         awaitLogged(first(), "Health check verification failed");
-        assertThat(electors.count(first(), "LOCK ACQUIRED")).isEqualTo(1);
+        assertThat(electors.count(first(), "LOCK ACQUIRED")).isEqualTo(led);
 
         application(first()).answers(Manner.well());
         awaitTrue("the elector takes part again", () -> electors.count(first(), "another node leads") > 0);
@@ -118,11 +122,11 @@ class ElectIT extends ElectFixture {
     @Test
     @Tag("thorough")
     void aKilledElectorLosesTheLockWhenItsLivenessCheckFails() {
-        startBoth();
+        startBoth(SHORT_LIVENESS);
         Instant killed = Instant.now();
         electors.kill(first());
         awaitLeader(other(first()));
-        report("kill -9, --liveness-ttl=2s", killed);
+        report("kill -9, " + SHORT_LIVENESS, killed);
         assertThat(consul.done(first(), "GET", "/v1/agent/checks", "").findValuesAsText("Status"))
                 .contains("critical");
     }
@@ -130,7 +134,7 @@ class ElectIT extends ElectFixture {
     @Test
     @Tag("thorough")
     void aHaltedElectorLosesTheLockAndKnowsItWhenItGoesOn() {
-        startBoth();
+        startBoth(SHORT_LIVENESS);
         Instant halted = Instant.now();
         electors.pause(first());
         Node next = other(first());
@@ -140,7 +144,7 @@ class ElectIT extends ElectFixture {
         } finally {
             electors.resume(first());
         }
-        awaitLogged(first(), "LOCK LOST");
+        awaitLost();
         assertThat(value()).contains(Electors.hostName(next));
     }
 
@@ -160,16 +164,17 @@ class ElectIT extends ElectFixture {
 
     private void losesTheLockAndKnowsIt(Fault fault) {
         startBoth();
+        long led = timesLed();
         Instant cut = Instant.now();
         fault.inject(electors, first());
         Node next = other(first());
         try {
-            awaitLogged(first(), "LOCK LOST");
+            awaitLost();
             report(fault.words() + ", LOCK LOST on that machine", cut);
             awaitLeader(next);
             report(fault.words(), cut);
             awaitFollowed(next);
-            assertThat(electors.count(first(), "LOCK ACQUIRED")).isEqualTo(1);
+            assertThat(electors.count(first(), "LOCK ACQUIRED")).isEqualTo(led);
         } finally {
             fault.mend(electors, first());
         }
@@ -198,7 +203,7 @@ class ElectIT extends ElectFixture {
         awaitFollowed(first());
         consul.servers().forEach(consul::kill);
         Instant gone = Instant.now();
-        awaitLogged(first(), "LOCK LOST");
+        awaitLost();
         report("all servers killed, LOCK LOST", gone);
         awaitTrue("no vip-manager has the VIP", this::nobodyHasIt);
         boolean claimed = Cluster.await(
@@ -236,16 +241,30 @@ class ElectIT extends ElectFixture {
         awaitLeader(first());
     }
 
+    /** How often the first one has begun to lead. It stops for a moment when Consul answers late, as while the other starts. */
+    private long timesLed() {
+        awaitLeader(first());
+        return electors.count(first(), "LOCK ACQUIRED");
+    }
+
+    private void awaitLost() {
+        awaitTrue(first() + " says last that it has lost the lock", () -> !leads(first()));
+    }
+
     /** What is served where the printed unit says so. */
-    private static HttpReply shown(Node node, String path) throws IOException {
-        return HttpExchange.send(
-                node.namespace(),
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 9911),
-                Optional.empty(),
-                "GET",
-                path,
-                "",
-                PATIENCE);
+    private static HttpReply shown(Node node, String path) {
+        try {
+            return HttpExchange.send(
+                    node.namespace(),
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 9911),
+                    Optional.empty(),
+                    "GET",
+                    path,
+                    "",
+                    PATIENCE);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void awaitFollowed(Node leader) {

@@ -21,6 +21,9 @@ class ElectLimitsIT extends ElectFixture {
 
     private static final List<Manner> MANNERS = List.of(Manner.TOLD, Manner.KEPT, Manner.TOLD, Manner.KEPT);
 
+    /** What the manual advises under heavy limits. The lease is as long, so a pause of a busy machine does not end it. */
+    private static final String LOCK_DELAY = "--lock-delay=5s";
+
     private WireProbe probe;
     private LimitedConsul limited;
 
@@ -42,9 +45,9 @@ class ElectLimitsIT extends ElectFixture {
 
     @Test
     void theVipStaysUnderRequestLimits() throws Exception {
-        electors.start(first(), "--bind", "--addr=" + limited.address());
+        electors.start(first(), "--bind", LOCK_DELAY, "--addr=" + limited.address());
         awaitLeader(first());
-        electors.start(other(first()), "--bind");
+        electors.start(other(first()), "--bind", LOCK_DELAY);
         awaitLogged(other(first()), "another node leads");
         awaitTrue(first() + " answers for the VIP", probe.answersFromNowOn(first().mac()::equals));
         int refused = limited.refused();

@@ -148,7 +148,10 @@ class EventsIT extends SharedClusterFixture {
 
     private List<JsonNode> kept(Node node) {
         List<JsonNode> kept = new ArrayList<>();
-        rest(node).get("/v1/events?follow=false").json().path("events").forEach(kept::add);
+        awaitReply(node, "GET", "/v1/events?follow=false", "")
+                .json()
+                .path("events")
+                .forEach(kept::add);
         return kept;
     }
 

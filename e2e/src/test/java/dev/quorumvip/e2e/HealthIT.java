@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorumvip.e2e.agent.HttpReply;
 import dev.quorumvip.e2e.app.HttpApplication;
 import dev.quorumvip.e2e.app.HttpApplication.Manner;
 import dev.quorumvip.e2e.net.Node;
@@ -26,9 +25,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HealthIT extends SharedClusterFixture {
     private static final int PORT = 8008;
     /** Three timeouts in a row take longer than the pauses of a busy machine. */
-    private static final Duration INTERVAL = Duration.ofMillis(600);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    private static final Duration TIMEOUT = Duration.ofMillis(550);
+    private static final Duration TIMEOUT = Duration.ofMillis(950);
     private static final Duration LOCK_DELAY = Duration.ofSeconds(1);
 
     private final Map<Node, HttpApplication> applications = new LinkedHashMap<>();
@@ -38,7 +37,7 @@ class HealthIT extends SharedClusterFixture {
         for (Node node : nodes()) {
             applications.put(node, HttpApplication.start(node.namespace(), PORT));
         }
-        assertThat(defineWith("").status()).isEqualTo(202);
+        defineWith("");
         awaitServed(Instant.now());
     }
 
@@ -50,14 +49,29 @@ class HealthIT extends SharedClusterFixture {
         applications.clear();
     }
 
-    /** What a test wants otherwise, it says itself. */
+    /** What a test wants otherwise, it says itself. Nothing that the last one did moves the VIP any more. */
     @BeforeEach
     void plain() {
-        assertThat(defineWith("").status()).isEqualTo(202);
+        defineWith("");
+        nodes().forEach(this::awaitPassing);
+        awaitAtRest("default");
     }
 
-    private HttpReply defineWith(String more) {
-        return define("{\"address\":\"" + CIDR + "\",\"healthChecks\":[" + check("/primary") + "],\"lockDelay\":\""
+    private void awaitPassing(Node node) {
+        awaitTrue(
+                "the check passes on " + node,
+                () -> rest(node)
+                        .get("/v1/health")
+                        .json()
+                        .path("vips")
+                        .valueStream()
+                        .anyMatch(vip -> vip.path("vip").asText().equals("default")
+                                && vip.path("health").asText().equals("PASSING")
+                                && vip.at("/checks/0/name").asText().equals("primary")));
+    }
+
+    private void defineWith(String more) {
+        awaitDefined("{\"address\":\"" + CIDR + "\",\"healthChecks\":[" + check("/primary") + "],\"lockDelay\":\""
                 + LOCK_DELAY.toSeconds() + "s\"" + more + "}");
     }
 
@@ -69,10 +83,10 @@ class HealthIT extends SharedClusterFixture {
 
     /** Deleted and set again, so that nobody remembers which node has failed it. */
     private void defineAnew(String more) {
-        assertThat(rest(node(1)).request("DELETE", "/v1/vips/default", "").status())
-                .isEqualTo(202);
+        assertThat(awaitReply(node(1), "DELETE", "/v1/vips/default", "").status())
+                .isIn(202, 404);
         awaitTrue("it is gone", () -> rest(node(1)).get("/v1/vips/default").status() == 404);
-        assertThat(defineWith(more).status()).isEqualTo(202);
+        defineWith(more);
     }
 
     /** Everybody can have it: what a test has healed late must move nothing in the next one. */
@@ -152,7 +166,7 @@ class HealthIT extends SharedClusterFixture {
                 {"address":"%s","healthChecks":[
                   {"name":"port","listening":{"port":%d,"address":"127.0.0.1"},"interval":"1s","retryInterval":"200ms","failures":3},
                   {"name":"jvm","process":{"name":"java"}}]}""".formatted(CIDR, PORT);
-        assertThat(define(definition).status()).isEqualTo(202);
+        awaitDefined(definition);
         awaitTrue(
                 "both checks pass everywhere",
                 () -> nodes().stream()
@@ -209,7 +223,7 @@ class HealthIT extends SharedClusterFixture {
         heal(only);
         assertThat(awaitServed(Instant.now())).isEqualTo(only);
 
-        assertThat(defineWith(",\"ifNoneHealthy\":\"stay\"").status()).isEqualTo(202);
+        defineWith(",\"ifNoneHealthy\":\"stay\"");
         awaitTrue(
                 "the leader and the holder know that",
                 () -> nodes().stream()
@@ -223,24 +237,31 @@ class HealthIT extends SharedClusterFixture {
         awaitTrue("no node is healthy", () -> shown().path("unable").size() == nodeCount());
         Thread.sleep(1_000);
         assertThat(holder()).isEqualTo(only);
-        for (Node node : nodes()) {
+        // The holder first, so that no move is under way when the next test begins.
+        heal(only);
+        awaitPassing(only);
+        for (Node node : allBut(only)) {
             heal(node);
         }
-        assertThat(defineWith("").status()).isEqualTo(202);
+        defineWith("");
         awaitServed(Instant.now());
     }
 
     @Test
     @Tag("thorough")
     void aVipWithoutAPassingCheckIsGivenToNobodyAtFirst() throws Exception {
-        applications.values().forEach(application -> application.answers(Manner.status(500)));
+        applications
+                .values()
+                .forEach(application -> application.answers(asked -> Manner.status(asked.equals("/new") ? 500 : 200)));
         String path = "/v1/vips/new";
         assertThat(rest(node(2))
                         .request(
                                 "PUT", path, "{\"address\":\"10.77.0.61/24\",\"healthChecks\":[" + check("/new") + "]}")
                         .status())
                 .isEqualTo(202);
-        Thread.sleep(1_500);
+        awaitTrue(
+                "its check fails everywhere",
+                () -> rest(node(1)).get(path).json().path("unable").size() == nodeCount());
         assertThat(rest(node(1)).get(path).json().path("state").asText()).isEqualTo("UNASSIGNED");
         for (Node node : nodes()) {
             heal(node);

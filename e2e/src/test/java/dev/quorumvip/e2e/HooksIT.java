@@ -58,6 +58,8 @@ class HooksIT extends ClusterFixture {
         awaitAllReady();
         network.unplug(third);
         awaitLast(third, "FAULT");
+        // Otherwise it could get the VIP again.
+        awaitMovedFrom(third);
         network.replug(third);
         awaitLast(third, "BACKUP");
     }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.HttpReply;
 import dev.quorumvip.e2e.fault.Fault;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.probe.Answer;
@@ -47,17 +46,18 @@ class KeepIT extends SharedClusterFixture {
     /** Both VIPs are on one node. */
     @BeforeEach
     void prepare() {
-        HttpReply put = rest(node(1))
-                .request("PUT", "/v1/vips/kept", "{\"address\":\"" + KEPT + "/24\",\"onQuorumLoss\":\"keep\"}");
+        HttpReply put = awaitReply(
+                node(1), "PUT", "/v1/vips/kept", "{\"address\":\"" + KEPT + "/24\",\"onQuorumLoss\":\"keep\"}");
         assertThat(put.status()).isEqualTo(202);
         assertThat(put.json().at("/warnings/0").asText()).contains("two machines may answer");
         Node holder = holder();
         awaitTrue("the VIP kept is somewhere", () -> withKept().size() == 1);
         if (!withKept().contains(holder)) {
-            Command.Outcome move = cluster.cli(holder, "vip", "move", "kept", "--to", holder.name());
-            assertThat(move.exitCode()).as(move.output()).isZero();
+            move("kept", holder);
         }
         awaitTrue("both are on " + holder, () -> withKept().equals(List.of(holder)));
+        // A node binds a VIP on the leader's notice, and may learn only later that it is to be kept.
+        awaitAtRest("kept");
         testStart = Instant.now();
     }
 
@@ -94,6 +94,7 @@ class KeepIT extends SharedClusterFixture {
         assertThat(withKept()).as("the node that the cluster gave it to").doesNotContain(holder);
         awaitAllReady();
         Thread.sleep(Duration.ofSeconds(1));
+        awaitTrue("it is answered for", () -> !answeringSince(healed).isEmpty());
         assertThat(answeringSince(healed)).hasSize(1);
         assertThat(keptIn(rest(holder).status()).path("keptWithoutQuorum").asBoolean())
                 .isFalse();

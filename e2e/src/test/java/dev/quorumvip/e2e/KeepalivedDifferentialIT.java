@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Test;
 class KeepalivedDifferentialIT extends ClusterFixture {
     private static final String THEIRS = "10.78";
     private static final String OURS = "10.79";
-    private static final Duration SETTLED = Duration.ofSeconds(60);
 
     /** Longer than a backup of keepalived waits, so that a holder that should not be one would show. */
     private static final Duration STEADY = Duration.ofSeconds(4);
@@ -106,7 +105,7 @@ class KeepalivedDifferentialIT extends ClusterFixture {
             run("apply", "-f", vips);
             awaitTrue(
                     "keepalived begins with n1",
-                    () -> "1".equals(holders(THEIRS).get("nopreempt")));
+                    () -> "1".equals(holders(addresses(THEIRS)).get("nopreempt")));
             awaitTrue("the import begins with n1", this::beginsWithFirst);
             for (Node node : allBut(node(1))) {
                 keepalived.add(startKeepalived(node));
@@ -128,7 +127,7 @@ class KeepalivedDifferentialIT extends ClusterFixture {
     }
 
     private boolean beginsWithFirst() {
-        String holder = holders(OURS).get("nopreempt");
+        String holder = holders(addresses(OURS)).get("nopreempt");
         if ("2".equals(holder)) {
             rest(node(1)).request("POST", "/v1/vips/staying/move", "{\"to\":\"n1\"}");
         }
@@ -138,11 +137,13 @@ class KeepalivedDifferentialIT extends ClusterFixture {
     private void agree(int step, String what) {
         Map<String, String> expected = new LinkedHashMap<>();
         cases.forEach(each -> expected.put(each.name(), each.holders().get(step)));
-        long deadline = System.nanoTime() + SETTLED.toNanos();
+        long deadline = System.nanoTime() + PATIENCE.toNanos();
         long since = System.nanoTime();
-        while (System.nanoTime() - since < STEADY.toNanos()) {
-            Map<String, String> theirs = holders(THEIRS);
-            Map<String, String> ours = holders(OURS);
+        while (true) {
+            List<List<String>> theirAddresses = addresses(THEIRS);
+            List<List<String>> ourAddresses = addresses(OURS);
+            Map<String, String> theirs = holders(theirAddresses);
+            Map<String, String> ours = holders(ourAddresses);
             if (System.nanoTime() - deadline > 0) {
                 assertThat(cases)
                         .filteredOn(each -> !each.holders().get(step).equals(theirs.get(each.name()))
@@ -152,18 +153,19 @@ class KeepalivedDifferentialIT extends ClusterFixture {
                                         + theirs.get(each.name()) + ", imported " + ours.get(each.name()))
                         .as(what)
                         .isEmpty();
+                assertThat(ourAddresses).as(what).isEqualTo(theirAddresses);
             }
-            if (!theirs.equals(expected) || !ours.equals(expected)) {
+            if (!theirs.equals(expected) || !ours.equals(expected) || !ourAddresses.equals(theirAddresses)) {
                 since = System.nanoTime();
+            } else if (System.nanoTime() - since >= STEADY.toNanos()) {
+                return;
             }
             LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
         }
-        assertThat(addresses(OURS)).as(what).isEqualTo(addresses(THEIRS));
     }
 
     /** By case, the numbers of all machines that have one of its addresses. */
-    private Map<String, String> holders(String network) {
-        List<List<String>> addresses = addresses(network);
+    private Map<String, String> holders(List<List<String>> addresses) {
         Map<String, String> holders = new LinkedHashMap<>();
         for (Case each : cases) {
             String numbers = nodes().stream()

@@ -74,12 +74,14 @@ class KeepalivedIT extends ClusterFixture {
                     vrrp_script chk_app {
                         script "/usr/bin/test -e /sys/class/net/app0"
                         interval 0.5
+                        timeout 10
                         fall 2
                         rise 2
                     }
                     vrrp_script chk_cache {
                         script "test -e /sys/class/net/cache0"
                         interval 0.5
+                        timeout 10
                         weight -50
                     }
                     vrrp_instance VI_1 {
@@ -151,7 +153,7 @@ class KeepalivedIT extends ClusterFixture {
         assertThat(rest(node(1))
                         .request("PUT", "/v1/vips/other", """
                         {"address": "10.77.0.52/24", "healthChecks": [
-                          {"name": "unlisted", "exec": {"command": ["/bin/sh", "-c", "%s"]}, "timeout": "1s"}]}
+                          {"name": "unlisted", "exec": {"command": ["/bin/sh", "-c", "%s"]}, "timeout": "10s"}]}
                         """.formatted(command))
                         .status())
                 .isEqualTo(202);

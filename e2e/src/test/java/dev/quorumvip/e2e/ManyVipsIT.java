@@ -48,6 +48,16 @@ class ManyVipsIT {
             assertThat(cluster.awaitFounded(PATIENCE))
                     .as("all agents are ready")
                     .isTrue();
+            cluster.awaitTrue(
+                    "each knows that all others can hold VIPs",
+                    () -> cluster.nodes().stream()
+                            .allMatch(node -> cluster.rest(node)
+                                            .members()
+                                            .filter(member -> !member.path("self")
+                                                            .asBoolean()
+                                                    && member.path("eligible").asBoolean())
+                                            .count()
+                                    == NODES - 1));
             watching(network, () -> defineAndKill(cluster, probe));
         }
         neverTwo();
@@ -84,7 +94,10 @@ class ManyVipsIT {
     }
 
     private static Node killOne(Cluster cluster, FleetProbe probe) {
-        Node leader = cluster.leader().orElseThrow();
+        List<Node> leaders = new ArrayList<>();
+        cluster.awaitTrue(
+                "there is a leader", () -> cluster.leader().map(leaders::add).isPresent());
+        Node leader = leaders.getFirst();
         Node victim = cluster.nodes().stream()
                 .filter(node -> !node.equals(leader))
                 .max(Comparator.comparing(Node::name))

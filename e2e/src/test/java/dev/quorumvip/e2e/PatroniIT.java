@@ -85,13 +85,13 @@ class PatroniIT extends SharedClusterFixture {
 
     @Test
     void itIsNowhereWhileNoServerIsThePrimary() throws Exception {
+        Instant begun = Instant.now();
         Node former = holder();
-        Instant demoted = Instant.now();
         primary = null;
         awaitSilence();
         assertNobodyAnswersFor(Duration.ofSeconds(1));
         assertThat(nodes()).noneMatch(this::hasAddress);
-        assertThat(probe.recording(demoted, Instant.now()).answers())
+        assertThat(probe.recording(begun, Instant.now()).answers())
                 .extracting(Answer::mac)
                 .as("no replica had it meanwhile")
                 .containsOnly(former.mac());

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** VIPs that go where they are told to. */
 class PlacementIT extends ClusterFixture {
+    private static final String PLAIN = "{\"address\":\"" + CIDR + "\"}";
 
     @Override
     void form() throws Exception {
@@ -23,8 +24,9 @@ class PlacementIT extends ClusterFixture {
                             .with("--labels", "zone=z" + node.number() + ",rack=r"));
         }
         awaitFounded();
-        assertThat(defineWith("").status()).isEqualTo(202);
+        awaitDefined(PLAIN);
         awaitServed(Instant.now());
+        awaitKnown();
     }
 
     private HttpReply defineWith(String more) {
@@ -91,7 +93,8 @@ class PlacementIT extends ClusterFixture {
         cluster.restart(node(1));
         awaitAllReady();
         awaitTrue("n1 takes it back", () -> holder().equals(node(1)));
-        assertThat(defineWith("").status()).isEqualTo(202);
+        awaitDefined(PLAIN);
+        awaitAtRest("default");
     }
 
     @Test

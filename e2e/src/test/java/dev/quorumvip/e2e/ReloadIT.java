@@ -45,13 +45,17 @@ class ReloadIT extends ClusterFixture {
         awaitTrue("the new hook has run", () -> state.toFile().length() > 0);
 
         // The other machine lacks both the label and the command.
-        assertThat(define("""
+        awaitDefined("""
                         {"address": "%s", "nodeSelector": {"zone": "a"}, "ifNoneHealthy": "stay",
-                         "healthChecks": [{"name": "up", "exec": {"command": ["/bin/true"]}}]}""".formatted(cidr())).status()).isEqualTo(202);
+                         "healthChecks": [{"name": "up", "exec": {"command": ["/bin/true"]}, "timeout": "10s"}]}""".formatted(cidr()));
         reload(other, LABEL, "changed=\"labels\"");
         awaitHealth(other, "not allowed");
         reload(other, LABEL + COMMAND, "changed=\"allowed-check-commands\"");
         awaitHealth(other, "PASSING");
+        // A reload goes by the status, which a spare has from the leader.
+        awaitTrue(
+                holder + " knows the definition",
+                () -> !rest(holder).status().at("/vips/0/spec/healthChecks").isEmpty());
 
         reload(holder, "labels: {zone: b}\nlog-level: loud\n", "not reloaded: log-level");
         reload(holder, COMMAND, "this node holds virtual IP default, whose nodeSelector");

@@ -40,7 +40,8 @@ class RestAccessIT {
             NetworkNamespace machine = guarded.namespace();
             String web = LOCAL + "/v1/vips/web";
 
-            assertThat(curl(machine, ROOT, "-XPUT", "-d", DEFINITION, web)).endsWith("202");
+            assertThat(firstChange(cluster, machine, ROOT, "-XPUT", "-d", DEFINITION, web))
+                    .endsWith("202");
             assertThat(curl(machine, NOBODY, "-XDELETE", web))
                     .contains("uid 65534", "sudo")
                     .endsWith("403");
@@ -73,7 +74,7 @@ class RestAccessIT {
             assertLogged(cluster, guarded, "uid 0");
             assertThat(curl(machine, ROOT, LOCAL + "/v1/status")).doesNotContain("http-access");
 
-            assertThat(curl(open.namespace(), NOBODY, "-XPOST", LOCAL + "/v1/rebalance"))
+            assertThat(firstChange(cluster, open.namespace(), NOBODY, "-XPOST", LOCAL + "/v1/rebalance"))
                     .endsWith("202");
             assertLogged(cluster, open, "uid 65534");
             assertThat(cluster.cli(open, "status").output()).contains("http-access: admins");
@@ -89,6 +90,16 @@ class RestAccessIT {
                                 .anyMatch(line -> line.contains("change requested") && line.contains(who))))
                 .as(cluster::condition)
                 .isTrue();
+    }
+
+    /** A cold agent may take too long and answer 503, which neither admits nor refuses the caller. */
+    private static String firstChange(Cluster cluster, NetworkNamespace machine, int uid, String... arguments) {
+        List<String> replies = new ArrayList<>();
+        cluster.awaitTrue("the agent answers in time", () -> {
+            replies.add(curl(machine, uid, arguments));
+            return !replies.getLast().endsWith("503");
+        });
+        return replies.getLast();
     }
 
     /** The response's body, followed by its status. */

@@ -16,6 +16,13 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("thorough")
 class RestContractIT extends SharedClusterFixture {
+    /** The first change that an agent refuses may take longer than a request may. */
+    @Override
+    void serve() throws Exception {
+        super.serve();
+        awaitReply(node(2), "PUT", "/vip", "[]");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {"vip":                       | ''
@@ -69,13 +76,20 @@ class RestContractIT extends SharedClusterFixture {
     void deleteUnsetsAndPutSetsAgain() {
         assertThat(rest(node(1)).request("DELETE", "/vip", "").status()).isEqualTo(202);
         awaitSilence();
-        assertThat(rest(node(2)).get("/vip").json().path("vip").asText("missing"))
-                .isEmpty();
+        awaitTrue(
+                "n2 shows none",
+                () -> rest(node(2))
+                        .get("/vip")
+                        .json()
+                        .path("vip")
+                        .asText("missing")
+                        .isEmpty());
         Instant put = Instant.now();
         HttpReply accepted = rest(node(2)).putVip(CIDR);
         assertThat(accepted.status()).isEqualTo(202);
         assertThat(accepted.json().path("message").asText()).isEqualTo("OK");
         awaitServed(put);
+        awaitKnown();
     }
 
     @Test

@@ -1,19 +1,17 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.Launcher;
 import dev.quorumvip.e2e.net.Command;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Definitions as people write them, through the command line to real agents. */
 class TypedValuesIT extends SharedClusterFixture {
-    private static final Duration HELD = Duration.ofSeconds(30);
-
     @Test
     void appliesDocumentsFromStandardInput() {
         String documents = """
@@ -65,12 +63,13 @@ class TypedValuesIT extends SharedClusterFixture {
                                 "printf %s \"$1\" | \"$0\" apply -f -",
                                 Launcher.path().toString(),
                                 text),
-                        HELD);
+                        PATIENCE);
         assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
         return outcome.output();
     }
 
     private JsonNode spec(String vip) {
-        return rest(node(1)).get("/v1/vips/" + vip).json().path("spec");
+        awaitTrue("n1 knows " + vip, () -> rest(node(1)).get("/v1/vips/" + vip).status() == 200);
+        return awaitReply(node(1), "GET", "/v1/vips/" + vip, "").json().path("spec");
     }
 }

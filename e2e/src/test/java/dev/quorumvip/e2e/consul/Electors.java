@@ -24,6 +24,9 @@ import java.util.Map;
 public final class Electors implements Services, AutoCloseable {
     public static final String KEY = "network/web/vip";
 
+    /** The printed liveness TTL ends a session after a pause of 1.3 s. This one is the default, and outlasts a busy machine's. */
+    private static final String LONG_LIVENESS = "--liveness-ttl=10s";
+
     private final TestNetwork network;
     private final ConsulCluster consul;
     private final Path directory;
@@ -81,7 +84,7 @@ public final class Electors implements Services, AutoCloseable {
     }
 
     /**
-     * Starts one as printed, with more options, which win over those.
+     * Starts one as printed but for {@link #LONG_LIVENESS}, with more options, which win over those.
      *
      * @param more each an option with its value, such as {@code --ttl=20s}; one that ends in a minus takes it out
      */
@@ -114,6 +117,7 @@ public final class Electors implements Services, AutoCloseable {
         String program = words.removeFirst()
                 .replace("/opt/quorumvip", installation.directory().toString());
         String command = words.removeFirst();
+        words.add(LONG_LIVENESS);
         words.addAll(Arrays.asList(more));
         for (String word : words) {
             String name = word.contains("=") ? word.substring(0, word.indexOf('=')) : word;
