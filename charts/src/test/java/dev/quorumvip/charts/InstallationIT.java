@@ -33,6 +33,10 @@ class InstallationIT {
         assertThat(outcome.exitCode()).as(outcome.output()).isZero();
     }
 
+    private static void awaitCrds() {
+        KUBE.server().kubectl().awaitServed("virtualips.quorumvip.io", "virtualippools.quorumvip.io");
+    }
+
     @BeforeEach
     void deleteCrds() {
         kubectl("delete --ignore-not-found " + CRDS);
@@ -50,13 +54,14 @@ class InstallationIT {
         apply("{apiVersion: v1, kind: Namespace, metadata: {name: quorum-vip}}");
         apply(Chart.template());
 
+        awaitCrds();
         assertThat(kubectl("wait --for=condition=Established " + CRDS).lines()).hasSize(2);
     }
 
     @Test
     void installYamlNeedsNothingElseAndLetsASingleNodeBeDrained() {
         kubectl("apply -f " + InstallManifestTest.DIRECTORY.resolve("install.yaml"));
-        kubectl("wait --for=condition=Established " + CRDS);
+        awaitCrds();
         assertThat(kubectl("apply -k " + InstallManifestTest.DIRECTORY))
                 .contains("daemonset.apps/quorum-vip-agent")
                 .doesNotContain("created");

@@ -32,7 +32,7 @@ final class Definition {
         String said = server.kubectl()
                 .attempt(yaml, "apply", "--server-side", "--force-conflicts", "-f", "-")
                 .output();
-        server.kubectl().run("wait", "--for=condition=Established", "--timeout=30s", "crd/" + plural + ".quorumvip.io");
+        server.kubectl().awaitServed(plural + ".quorumvip.io");
         return said;
     }
 

@@ -55,9 +55,13 @@ class VirtualIPIT {
 
     /** As people do it, so that nothing but the server fills in defaults. */
     private static String patch(String spec) {
+        return patch(spec, "--dry-run=none");
+    }
+
+    private static String patch(String spec, String dryRun) {
         return KUBE.server()
                 .kubectl()
-                .attempt("", "patch", "vip", "web", "--type=merge", "-p", "{\"spec\":" + spec + "}")
+                .attempt("", "patch", "vip", "web", dryRun, "--type=merge", "-p", "{\"spec\":" + spec + "}")
                 .output();
     }
 
@@ -212,7 +216,9 @@ class VirtualIPIT {
         Definition.install(KUBE.server(), lenient);
         awaitRule(() -> create("{addresses: [192.0.2.5/24], lockDelay: 2h}"));
         Definition.install(KUBE.server());
-        awaitRule(() -> assertThat(patch("{\"lockDelay\":\"3h\"}")).contains("must be a duration from 0s to 1h"));
+        // A dry run, because the lenient rule would still store the value.
+        awaitRule(() -> assertThat(patch("{\"lockDelay\":\"3h\"}", "--dry-run=server"))
+                .contains("must be a duration from 0s to 1h"));
 
         // The server warns before it.
         assertThat(patch("{\"paused\":true}")).endsWith("virtualip.quorumvip.io/web patched\n");
@@ -228,7 +234,7 @@ class VirtualIPIT {
                 attempt.run();
                 return;
             } catch (KubernetesClientException | AssertionError e) {
-                if (System.nanoTime() - begun > 20_000_000_000L) {
+                if (System.nanoTime() - begun > 90_000_000_000L) {
                     throw e;
                 }
             }

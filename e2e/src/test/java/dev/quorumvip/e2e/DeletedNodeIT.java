@@ -49,6 +49,7 @@ class DeletedNodeIT extends KubernetesFixture {
                 .filter(node -> members(witness).getOrDefault(node.name(), false))
                 .findFirst()
                 .orElseThrow();
+        awaitMarked(gone);
 
         cluster.kill(gone);
         kubernetes.remove(gone);

@@ -16,12 +16,13 @@ import dev.quorumvip.kubetesting.KubeAssets;
 import dev.quorumvip.tls.TlsRole;
 import io.fabric8.kubernetes.api.model.Condition;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -36,9 +37,6 @@ import org.junit.jupiter.api.Tag;
 @SuppressWarnings("NullAway.Init") // the fields are set before each test
 abstract class KubernetesFixture extends ClusterFixture {
     static final String NAME = "web";
-
-    /** From a change of what the agents know to the resource's status, which takes a moment unless the machine is busy. */
-    static final Duration SOON = Duration.ofSeconds(20);
 
     /** Three voters and a spare. */
     private static final int MOST_NODES = 4;
@@ -168,34 +166,42 @@ abstract class KubernetesFixture extends ClusterFixture {
 
     /** {@code STATUS REASON} of a condition. */
     String condition(String name, String type) {
-        return status(name).stream()
-                .flatMap(status -> status.conditions().stream())
-                .filter(condition -> type.equals(condition.getType()))
-                .findFirst()
+        return status(name).map(status -> condition(status, type)).orElse("");
+    }
+
+    static String condition(VirtualIPStatus status, String type) {
+        return find(status, type)
                 .map(condition -> condition.getStatus() + " " + condition.getReason())
                 .orElse("");
     }
 
     String message(String name, String type) {
-        return status(name).stream()
-                .flatMap(status -> status.conditions().stream())
-                .filter(condition -> type.equals(condition.getType()))
-                .findFirst()
-                .map(Condition::getMessage)
-                .orElse("");
+        return status(name).map(status -> message(status, type)).orElse("");
     }
 
-    /** Waits until status names this node, and says that it is ready; returns when that was seen. */
-    Instant awaitReadyOn(String name, Node node) {
-        awaitStatus(name, "names " + node, status -> names(status, node));
-        awaitCondition(name, ConditionType.READY, "True Held");
-        return Instant.now();
+    static String message(VirtualIPStatus status, String type) {
+        return find(status, type).map(Condition::getMessage).orElse("");
+    }
+
+    private static Optional<Condition> find(VirtualIPStatus status, String type) {
+        return status.conditions().stream()
+                .filter(condition -> type.equals(condition.getType()))
+                .findFirst();
+    }
+
+    static boolean isReady(VirtualIPStatus status) {
+        return condition(status, ConditionType.READY).equals("True Held");
+    }
+
+    /** Waits until status names this node, and says that it is ready. */
+    VirtualIPStatus awaitReadyOn(String name, Node node) {
+        return awaitStatus(name, "is ready on " + node, status -> isReady(status) && names(status, node));
     }
 
     /** Waits until status names the node that answers. While programs start on a busy machine, the VIP may move again. */
-    void awaitReadyOnHolder(String name) {
-        awaitStatus(name, "names the node that answers", status -> names(status, holder()));
-        awaitCondition(name, ConditionType.READY, "True Held");
+    VirtualIPStatus awaitReadyOnHolder(String name) {
+        return awaitStatus(
+                name, "is ready on the node that answers", status -> isReady(status) && names(status, holder()));
     }
 
     private static boolean names(VirtualIPStatus status, Node node) {
@@ -205,14 +211,34 @@ abstract class KubernetesFixture extends ClusterFixture {
                 .isPresent();
     }
 
-    void awaitStatus(String name, String what, Predicate<VirtualIPStatus> expected) {
-        awaitTrue(
-                "status of " + name + " " + what,
-                () -> status(name).filter(expected).isPresent());
+    /**
+     * Returns the status that was as expected. Assert on that one: if an agent is slow to answer the operator, the next one
+     * may say that nothing is known.
+     */
+    VirtualIPStatus awaitStatus(String name, String what, Predicate<VirtualIPStatus> expected) {
+        AtomicReference<VirtualIPStatus> seen = new AtomicReference<>();
+        awaitTrue("status of " + name + " " + what, () -> {
+            status(name).filter(expected).ifPresent(seen::set);
+            return seen.get() != null;
+        });
+        return Objects.requireNonNull(seen.get());
     }
 
-    void awaitCondition(String name, String type, String expected) {
-        awaitTrue(type + " is " + expected, () -> condition(name, type).equals(expected));
+    VirtualIPStatus awaitCondition(String name, String type, String expected) {
+        return awaitStatus(
+                name,
+                "has " + type + " " + expected,
+                status -> condition(status, type).equals(expected));
+    }
+
+    /** The operator drains and removes only members that it has seen on a node. */
+    void awaitMarked(Node node) {
+        awaitTrue(
+                "the operator has marked " + node,
+                () -> rest(node)
+                        .members()
+                        .anyMatch(member -> member.path("name").asText().equals(node.name())
+                                && member.path("labels").has("quorumvip.io/node")));
     }
 
     /** The notes of a VirtualIP's Events of one reason. */

@@ -14,6 +14,7 @@ import dev.quorumvip.e2e.net.TestNetwork;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -42,14 +43,13 @@ class KubernetesIT extends KubernetesFixture {
     void aVirtualIpIsAppliedShownAndDeleted() throws Exception {
         Instant applied = Instant.now();
         apply("second", "{addresses: [10.77.0.51/24]}");
-        awaitCondition("second", ConditionType.READY, "True Held");
-        awaitStatus(
+        VirtualIPStatus status = awaitStatus(
                 "second",
-                "tells how long it took, and who else can have it",
-                status -> status.lastTransition() != null
-                        && status.lastTransition().durationMillis() != null
-                        && status.eligibleNodes().size() == nodeCount());
-        VirtualIPStatus status = status("second").orElseThrow();
+                "is ready, and tells how long it took and who else can have it",
+                now -> isReady(now)
+                        && now.lastTransition() != null
+                        && now.lastTransition().durationMillis() != null
+                        && now.eligibleNodes().size() == nodeCount());
         HolderStatus told = Objects.requireNonNull(status.holder());
         Node holder = nodes().stream()
                 .filter(node -> node.name().equals(told.node()))
@@ -63,11 +63,13 @@ class KubernetesIT extends KubernetesFixture {
         assertThat(transition(status).boundAt()).isAfter(applied.minusSeconds(5));
         for (String type :
                 new String[] {ConditionType.ACCEPTED, ConditionType.PROGRAMMED, ConditionType.QUORUM_AVAILABLE}) {
-            assertThat(condition("second", type)).startsWith("True ");
+            assertThat(condition(status, type)).startsWith("True ");
         }
-        assertThat(condition("second", ConditionType.ADDRESS_CONFLICT)).startsWith("False ");
-        assertThat(kubernetes.kubectl().run("get", "virtualips", "second"))
-                .contains("10.77.0.51/24", holder.name(), "True");
+        assertThat(condition(status, ConditionType.ADDRESS_CONFLICT)).startsWith("False ");
+        awaitTrue("kubectl shows its address, its holder and that it is ready", () -> {
+            String table = kubernetes.kubectl().run("get", "virtualips", "second");
+            return Stream.of("10.77.0.51/24", holder.name(), "True").allMatch(table::contains);
+        });
 
         kubernetes.kubectl().run("delete", "virtualip", "second", "--timeout=30s");
 
@@ -107,9 +109,9 @@ class KubernetesIT extends KubernetesFixture {
         Node former = holder();
         kubernetes.stop();
         cluster.kill(former);
-        Node next = awaitMovedFrom(former);
+        awaitMovedFrom(former);
         kubernetes.restart();
-        awaitReadyOn(NAME, next);
+        awaitReadyOnHolder(NAME);
         assertThat(operator.isAlive()).isTrue();
         heal(former);
     }
@@ -119,10 +121,10 @@ class KubernetesIT extends KubernetesFixture {
         Node former = holder();
         operator.kill();
         cluster.kill(former);
-        Node next = awaitMovedFrom(former);
+        awaitMovedFrom(former);
         // The Lease of one that was killed has to run out, unless the next one has its name.
         operator = startOperator("operator-1");
-        awaitReadyOn(NAME, next);
+        awaitReadyOnHolder(NAME);
         heal(former);
     }
 
@@ -132,10 +134,10 @@ class KubernetesIT extends KubernetesFixture {
         kubernetes.stop();
         operator.kill();
         cluster.kill(former);
-        Node next = awaitMovedFrom(former);
+        awaitMovedFrom(former);
         kubernetes.restart();
         operator = startOperator("operator-1");
-        awaitReadyOn(NAME, next);
+        awaitReadyOnHolder(NAME);
         heal(former);
     }
 
@@ -159,6 +161,11 @@ class KubernetesIT extends KubernetesFixture {
     void anAnnotationMovesIt() {
         Node former = holder();
         Node to = allBut(former).getFirst();
+        // The operator asks only once, and the test before may just have restarted this node.
+        awaitStatus(
+                NAME,
+                "has " + to + " eligible",
+                status -> status.eligibleNodes().contains(to.name()));
         kubernetes.kubectl().run("annotate", "virtualip", NAME, "quorumvip.io/move-to=" + to);
         assertThat(awaitMovedFrom(former)).isEqualTo(to);
         awaitReadyOn(NAME, to);
@@ -191,9 +198,9 @@ class KubernetesIT extends KubernetesFixture {
         awaitTrue("an Event", () -> !events("nowhere", "NoEligibleNode").isEmpty());
 
         apply("taken", "{addresses: [" + CIDR + "]}");
-        awaitCondition("taken", ConditionType.ACCEPTED, "False AddressInUse");
+        VirtualIPStatus taken = awaitCondition("taken", ConditionType.ACCEPTED, "False AddressInUse");
         awaitTrue("an Event", () -> !events("taken", "AddressInUse").isEmpty());
-        assertThat(message("taken", ConditionType.ACCEPTED)).contains(VIP);
+        assertThat(message(taken, ConditionType.ACCEPTED)).contains(VIP);
 
         apply("faster", "{addresses: [10.77.0.53/24], failover: {profile: Fast}}");
         awaitCondition("faster", ConditionType.ACCEPTED, "False TimingMismatch");
@@ -265,6 +272,7 @@ class KubernetesIT extends KubernetesFixture {
         }
         operator = startOperator("operator-1");
         awaitTrue("the first leads again", () -> output(operator).contains("reconciling"));
+        awaitReadyOnHolder(NAME);
     }
 
     @Test
@@ -288,8 +296,7 @@ class KubernetesIT extends KubernetesFixture {
                                 .normalize()
                                 .toString());
         operator = startOperator("operator-1");
-        awaitReadyOnHolder(NAME);
-        assertThat(status(NAME).orElseThrow().lastSeen()).isNull();
+        assertThat(awaitReadyOnHolder(NAME).lastSeen()).isNull();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,8 +31,8 @@ class KubernetesQuorumIT extends KubernetesFixture {
     void nodesAreDeletedDownToOneWhichIsThenReplaced() throws IOException {
         deleteNode(node(3), node(1), node(2));
         deleteNode(node(2), node(1));
-        awaitCondition(NAME, ConditionType.FAULT_TOLERANT, "False SurvivesNoFailure");
-        assertThat(message(NAME, ConditionType.FAULT_TOLERANT)).startsWith("survives 0 failures: ");
+        var alone = awaitCondition(NAME, ConditionType.FAULT_TOLERANT, "False SurvivesNoFailure");
+        assertThat(message(alone, ConditionType.FAULT_TOLERANT)).startsWith("survives 0 failures: ");
 
         addNode(node(2));
         awaitTrue("n2 is a spare", () -> "n2".equals(published().get("spares")));
@@ -45,17 +46,18 @@ class KubernetesQuorumIT extends KubernetesFixture {
 
     /** {@code kubectl delete node}; its machine is switched off once the cluster is prepared for that. */
     private void deleteNode(Node node, Node... staying) {
+        awaitMarked(node);
         kubernetes.kubectl().run("delete", "node", node.name());
         Set<String> names = List.of(staying).stream().map(Node::name).collect(Collectors.toSet());
         awaitTrue(names + " have the VIP and a majority of the votes", () -> {
+            // One answer for both: a whole change of voters may lie between two.
             var status = rest(staying[0]).status();
-            Set<Long> voters = rest(staying[0]).voters();
-            long theirs = status.path("members")
+            List<String> voters = status.path("members")
                     .valueStream()
-                    .filter(member -> names.contains(member.path("name").asText()))
-                    .filter(member -> voters.contains(member.path("id").asLong()))
-                    .count();
-            return 2 * theirs > voters.size()
+                    .filter(member -> member.path("role").asText().equals("voter"))
+                    .map(member -> member.path("name").asText())
+                    .toList();
+            return 2 * voters.stream().filter(names::contains).count() > voters.size()
                     && !status.at("/failureTolerance/changing").asBoolean(true)
                     && !hasAddress(node);
         });
@@ -101,7 +103,8 @@ class KubernetesQuorumIT extends KubernetesFixture {
         narrow.run();
         awaitReadyOn(NAME, node(1));
         allBut(node(1)).forEach(cluster::terminate);
-        allBut(node(1)).forEach(node -> assertThat(cluster.awaitEnd(node, SOON)).hasValue(0));
+        allBut(node(1))
+                .forEach(node -> assertThat(cluster.awaitEnd(node, PATIENCE)).hasValue(0));
 
         assertThat(awaitServed(Instant.now().plusSeconds(2))).isEqualTo(node(1));
         kubernetes.kubectl().run("annotate", "node", "n2", "n3", "quorumvip.io/drain-");
@@ -111,6 +114,7 @@ class KubernetesQuorumIT extends KubernetesFixture {
 
     @Test
     void anAnnotationRecoversFromALostMajorityAndIsRefusedBefore() {
+        awaitTrue("the cluster is recorded", () -> published().containsKey("clusterId"));
         String lost = published().get("clusterId");
         requestRecovery(lost);
         awaitEvent("RecoveryRefused", "a majority of the voters is still reachable");
@@ -164,11 +168,11 @@ class KubernetesQuorumIT extends KubernetesFixture {
     private void awaitSurvivesAFailure() {
         awaitAllReady();
         awaitAllVote();
-        awaitCondition(NAME, ConditionType.FAULT_TOLERANT, "True SurvivesFailures");
+        var whole = awaitCondition(NAME, ConditionType.FAULT_TOLERANT, "True SurvivesFailures");
         awaitTrue(
                 "the ConfigMap names three voters",
                 () -> "n1,n2,n3".equals(published().get("voters")));
-        assertThat(message(NAME, ConditionType.FAULT_TOLERANT)).isEqualTo("survives 1 failure");
+        assertThat(message(whole, ConditionType.FAULT_TOLERANT)).isEqualTo("survives 1 failure");
     }
 
     private ConfigMap configMap() {

@@ -39,18 +39,20 @@ class MadeSecretsIT extends KubernetesFixture {
                 () -> secret(CLUSTER).isPresent() && secret(AGENT).isPresent());
         cluster.askAs(asOperator());
         Path secrets = files(CLUSTER);
+        TlsFiles certificate = Issued.filesIn(files(AGENT));
         for (Node node : nodes()) {
             cluster.start(
                     node,
                     cluster.optionsAlone(node)
                             .withSecret(secrets.resolve("secret"))
                             .servingOn("0.0.0.0:" + AgentOptions.HTTP_PORT)
-                            .with(Certificates.options(Issued.filesIn(files(AGENT))))
+                            .with(Certificates.options(certificate))
                             .with("--await-founding", "true"));
             kubernetes.register(node);
         }
         apply(NAME, "{addresses: [" + CIDR + "]}");
         awaitServed(Instant.now());
+        awaitAllReady();
     }
 
     /** The kubelet has not mounted its Secret yet. */

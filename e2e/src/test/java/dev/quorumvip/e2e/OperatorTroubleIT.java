@@ -81,8 +81,8 @@ class OperatorTroubleIT extends KubernetesFixture {
 
             awaitTrue("the second leads", () -> output(second).contains("reconciling"));
             apply("made-since", "{addresses: [10.77.0.60/24]}");
-            awaitCondition("made-since", ConditionType.READY, "True Held");
-            Long defined = status("made-since").orElseThrow().revision();
+            Long defined = awaitCondition("made-since", ConditionType.READY, "True Held")
+                    .revision();
             Node left = holder();
             kubernetes.kubectl().run("annotate", "node", left.name(), "quorumvip.io/drain=true");
             kubernetes.kubectl().run("cordon", left.name());
@@ -95,8 +95,9 @@ class OperatorTroubleIT extends KubernetesFixture {
                     .contains("the Lease was not renewed recently")
                     .doesNotContain("VIP deleted", "deleted a VIP", "member undrained");
             // Deleted and put back it would have another one.
-            awaitCondition("made-since", ConditionType.READY, "True Held");
-            assertThat(status("made-since").orElseThrow().revision()).isEqualTo(defined);
+            assertThat(awaitCondition("made-since", ConditionType.READY, "True Held")
+                            .revision())
+                    .isEqualTo(defined);
             assertThat(status(NAME).orElseThrow().eligibleNodes()).doesNotContain(left.name());
         }
     }

@@ -3,9 +3,11 @@ package dev.quorumvip.e2e;
 import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.crd.Egress;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPPool;
+import dev.quorumvip.crd.VirtualIPPoolStatus;
 import dev.quorumvip.e2e.app.HttpApplication;
 import dev.quorumvip.e2e.app.HttpApplication.Manner;
 import dev.quorumvip.e2e.kube.ControlPlane;
@@ -290,7 +292,13 @@ class ServiceIT extends KubernetesFixture {
         service("dns-tcp", shared, ours + "[{port: 53, protocol: TCP}]");
         awaitIngress("dns", FIRST);
         awaitIngress("dns-tcp", FIRST);
-        awaitRecorded("dns-tcp", FIRST);
+        awaitTrue(
+                "the VirtualIP records that dns-tcp shares it",
+                () -> sharedVip()
+                        .getMetadata()
+                        .getAnnotations()
+                        .getOrDefault("quorumvip.io/shared-by", "")
+                        .contains("dns-tcp:"));
 
         // The older one, which would win by age.
         for (String change : List.of(
@@ -298,10 +306,12 @@ class ServiceIT extends KubernetesFixture {
                 ours + "[{port: 53, protocol: TCP}]")) {
             changeSpec("dns", change);
             awaitTrue("the changed Service is pending", () -> ingress("dns").isEmpty());
+            awaitTrue(
+                    "only the other's port is left",
+                    () -> sharedVip().getSpec().ports().equals(List.of("53/TCP")));
             assertThat(ingress("dns-tcp"))
                     .extracting(LoadBalancerIngress::getIp)
                     .containsExactly(FIRST);
-            assertThat(sharedVip().getSpec().ports()).containsExactly("53/TCP");
             assertThat(sharedVip().getSpec().healthChecks()).isEmpty();
             answering();
             changeSpec("dns", ours + "[{port: 53, protocol: UDP}]");
@@ -419,9 +429,8 @@ class ServiceIT extends KubernetesFixture {
                 metadata: {name: reserved}
                 spec: {addresses: [%s/32], autoAssign: false}
                 """.formatted(FIRST));
-        kubernetes
-                .kubectl()
-                .run("wait", "--for=condition=Overlapping", "vippool/lan", "vippool/reserved", "--timeout=20s");
+        awaitPool("lan", ConditionType.OVERLAPPING, "True");
+        awaitPool("reserved", ConditionType.OVERLAPPING, "True");
 
         service("anybody", OURS);
         awaitIngress("anybody", SECOND);
@@ -431,6 +440,25 @@ class ServiceIT extends KubernetesFixture {
         delete("anybody");
         delete("chosen");
         kubernetes.kubectl().run("delete", "vippool", "reserved");
+        awaitPool("lan", ConditionType.OVERLAPPING, "False");
+    }
+
+    private Optional<VirtualIPPoolStatus> poolStatus(String name) {
+        return Optional.ofNullable(kubernetes
+                .client()
+                .resources(VirtualIPPool.class)
+                .withName(name)
+                .require()
+                .getStatus());
+    }
+
+    private void awaitPool(String name, String type, String expected) {
+        awaitTrue(
+                type + " of the pool " + name + " is " + expected,
+                () -> poolStatus(name).stream()
+                        .flatMap(status -> status.conditions().stream())
+                        .anyMatch(condition ->
+                                type.equals(condition.getType()) && expected.equals(condition.getStatus())));
     }
 
     @Test
@@ -498,9 +526,11 @@ class ServiceIT extends KubernetesFixture {
                 kind: VirtualIPPool
                 metadata: {name: contested}
                 spec: {addresses: [%s-10.77.0.63], serviceSelector: {pool: contested}}
-                ---
-                {apiVersion: v1, kind: Service, metadata: {name: late, labels: {pool: contested}}, spec: {%s}}
-                """.formatted(taken, OURS));
+                """.formatted(taken));
+        // A Service that the operator sees before this pool would get an address of another, and keep it.
+        awaitPool("contested", ConditionType.ACCEPTED, "True");
+        applyAll("{apiVersion: v1, kind: Service, metadata: {name: late, labels: {pool: contested}}, spec: {%s}}"
+                .formatted(OURS));
         awaitTrue("a warning", () -> events("late", "AddressConflict").stream().anyMatch(note -> note.contains(taken)));
         // By now it may show the next one.
         assertThat(ingress("late")).extracting(LoadBalancerIngress::getIp).doesNotContain(taken);
@@ -558,12 +588,7 @@ class ServiceIT extends KubernetesFixture {
                         .anyMatch(note -> note.equals("no IPv4 address is left in the VirtualIPPool 'lan'")));
         awaitTrue(
                 "the pool says so",
-                () -> Optional.ofNullable(kubernetes
-                                .client()
-                                .resources(VirtualIPPool.class)
-                                .withName("lan")
-                                .get()
-                                .getStatus())
+                () -> poolStatus("lan")
                         .filter(status ->
                                 Objects.equals(status.assigned(), 2L) && Objects.equals(status.availableIPv4(), 0L))
                         .isPresent());

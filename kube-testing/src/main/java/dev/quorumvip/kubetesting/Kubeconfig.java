@@ -42,6 +42,8 @@ record Kubeconfig(String url, String ca, String token) {
                 .withOauthToken(token)
                 .withNamespace("default")
                 .withRequestRetryBackoffLimit(0)
+                // As long as the server itself allows. The client's ten seconds are too few on a busy machine.
+                .withRequestTimeout(60_000)
                 .build();
     }
 

@@ -9,10 +9,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** The program {@code kubectl}, as somebody on an API server. */
 public final class Kubectl {
     private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration PAUSE = Duration.ofMillis(200);
 
     private final List<String> command;
     private final Path home;
@@ -33,6 +35,25 @@ public final class Kubectl {
                     + outcome.exitCode() + ": " + outcome.output().strip());
         }
         return outcome.output();
+    }
+
+    /**
+     * Waits until kubectl can list these resources, whose definitions are new. {@code kubectl wait} would not do: it fails
+     * on a definition that has no conditions yet, and discovery lists a resource only some time after it is established.
+     */
+    public void awaitServed(String... resources) {
+        long begun = System.nanoTime();
+        for (String resource : resources) {
+            Outcome outcome = attempt("", "get", resource);
+            while (outcome.exitCode() != 0) {
+                if (System.nanoTime() - begun > LIMIT.toNanos()) {
+                    throw new IllegalStateException(
+                            resource + " is not served after " + LIMIT + ": " + outcome.output());
+                }
+                LockSupport.parkNanos(PAUSE.toNanos());
+                outcome = attempt("", "get", resource);
+            }
+        }
     }
 
     /** Runs it, with an input, where it may fail. One that is still running after a minute is killed and throws. */

@@ -107,13 +107,7 @@ public final class ControlPlane implements AutoCloseable {
                         "create",
                         "--filename=" + home.resolve("charts/quorum-vip/crds"),
                         "--filename=" + home.resolve("e2e/src/main/resources/kube/rbac.yaml"));
-        kubectl()
-                .run(
-                        "wait",
-                        "--for=condition=Established",
-                        "crd/virtualips.quorumvip.io",
-                        "crd/virtualippools.quorumvip.io",
-                        "--timeout=30s");
+        kubectl().awaitServed("virtualips.quorumvip.io", "virtualippools.quorumvip.io");
     }
 
     /** Where operators that are started from now on write their logs. */

@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e.kube;
 
+import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import java.io.IOException;
@@ -68,7 +69,7 @@ public final class OperatorReplica implements AutoCloseable {
     /** SIGTERM, and its exit code; kills it if it does not end. */
     public int terminate() {
         process.destroy();
-        int code = Command.awaitEnd(process, Duration.ofSeconds(20)).orElse(-1);
+        int code = Command.awaitEnd(process, Cluster.PATIENCE).orElse(-1);
         close();
         return code;
     }

@@ -43,7 +43,7 @@ final class Operators {
                     node,
                     cluster.optionsAlone(node)
                             .servingOn("0.0.0.0:" + AgentOptions.HTTP_PORT)
-                            .with("--await-founding", "true"));
+                            .with("--await-founding", "true", "--failover-profile", "conservative"));
             kubernetes.register(node);
             try (OperatorReplica operator = kubernetes.operatorOf(operators.home(), "operator")) {
                 kubernetes.apply(NAME, "{addresses: [" + ADDRESS + "]}");

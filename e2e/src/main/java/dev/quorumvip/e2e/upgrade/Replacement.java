@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -43,7 +44,7 @@ final class Replacement {
     private static final Duration CATCHING_UP = Duration.ofSeconds(10);
 
     private static final int MOST_MOVES = 2;
-    private static final Duration READY = Duration.ofSeconds(60);
+    private static final Duration READY = Cluster.PATIENCE;
     private static final Duration FAULT = Duration.ofSeconds(1);
 
     /** Who is replaced first; the others follow in the order of their names. */
@@ -228,11 +229,20 @@ final class Replacement {
         List<String> vips = watch.vips();
         for (String vip : vips) {
             Node to = vip.equals(vips.getFirst()) ? holders.getFirst() : holders.getLast();
-            HttpReply reply =
-                    cluster.rest(to).request("POST", "/v1/vips/" + vip + "/move", "{\"to\":\"" + to.name() + "\"}");
-            if (reply.status() != 202) {
-                report.trouble("moving " + vip + " to " + to + " was answered " + reply);
-            }
+            change(to, "POST", "/v1/vips/" + vip + "/move", "{\"to\":\"" + to.name() + "\"}");
+        }
+    }
+
+    /** Asks until the change is accepted. An agent that has just started may time out, or have no session yet. */
+    void change(Node asked, String method, String path, String body) {
+        AtomicReference<HttpReply> last = new AtomicReference<>();
+        boolean accepted = await(READY, () -> {
+            HttpReply reply = cluster.rest(asked).request(method, path, body);
+            last.set(reply);
+            return reply.status() == 202;
+        });
+        if (!accepted) {
+            report.trouble(method + " " + path + " " + body + " was answered " + last.get());
         }
     }
 

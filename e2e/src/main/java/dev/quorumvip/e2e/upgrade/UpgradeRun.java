@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorumvip.e2e.agent.AgentProcess;
 import dev.quorumvip.e2e.agent.AgentRest;
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.agent.HttpReply;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.upgrade.Replacement.First;
 import java.time.Duration;
@@ -24,7 +23,7 @@ final class UpgradeRun {
     /** Each with the address that clients ping. */
     static final Map<String, String> VIPS = Map.of("web", "10.77.0.50", "db", "10.77.0.60", "mail", "10.77.0.61");
 
-    private static final Duration READY = Duration.ofSeconds(60);
+    private static final Duration READY = Cluster.PATIENCE;
 
     /** Only the last time: until then one goes back. */
     private static final Duration DOWNGRADE_WINDOW = Duration.ofSeconds(3);
@@ -136,8 +135,7 @@ final class UpgradeRun {
     }
 
     private void put(String path, String body) {
-        HttpReply reply = door().request("PUT", path, body);
-        expect(reply.status() == 202, "PUT " + path + " was answered " + reply);
+        replacement.change(first(), "PUT", path, body);
     }
 
     private AgentRest door() {

@@ -207,9 +207,10 @@ class ImageIT {
         try {
             await().atMost(START).until(() -> http(namespace, "/readyz").succeeded());
             assertThat(capabilities(agent.pid())).containsOnly("0000000000003000");
-            assertThat(http(namespace, "/v1/vips/web", "-X", "PUT", "-d", "{\"address\":\"192.0.2.5/24\"}")
-                            .succeeded())
-                    .isTrue();
+            // The first write may time out in an agent that has just started.
+            await().atMost(START)
+                    .until(() -> http(namespace, "/v1/vips/web", "-X", "PUT", "-d", "{\"address\":\"192.0.2.5/24\"}")
+                            .succeeded());
             await().atMost(START)
                     .until(() -> namespace.ip("addr", "show", "dev", "eth0").contains("192.0.2.5/32"));
         } finally {
@@ -245,9 +246,10 @@ class ImageIT {
         try {
             await().atMost(START)
                     .until(() -> !operator.isAlive() || Files.readString(log).contains("Connection refused"));
-            assertThat(http(namespace, "/metrics").succeeded())
-                    .as(Files.readString(log))
-                    .isTrue();
+            await().atMost(START)
+                    .until(() ->
+                            !operator.isAlive() || http(namespace, "/metrics").succeeded());
+            assertThat(operator.isAlive()).as(Files.readString(log)).isTrue();
         } finally {
             operator.destroy();
             Command.awaitEnd(operator, START);
