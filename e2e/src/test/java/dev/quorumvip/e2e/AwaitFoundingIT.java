@@ -59,7 +59,7 @@ class AwaitFoundingIT extends ClusterFixture {
         awaitAllReady();
         // Two of them may have been the first voters, and until three are, both are needed.
         awaitTrue("the three vote, and nothing of that is open", () -> haveSettled(3));
-        assertThat(define(OWNED.formatted(cidr(), 5)).status()).isEqualTo(202);
+        awaitDefined(OWNED.formatted(cidr(), 5));
         awaitServed(Instant.now());
         awaitKnown();
     }
@@ -88,12 +88,12 @@ class AwaitFoundingIT extends ClusterFixture {
     @Order(2)
     void aVipIsChangedByItsOwnerAloneAndNotByAnOlderVersionOfIt() {
         Node before = holder();
-        refused(define(OWNED.formatted(cidr(), 4)), "STALE");
-        refused(define("{\"address\":\"" + cidr() + "\"}"), "OWNED");
-        refused(rest(node(2)).putVip("10.77.0.51/24"), "OWNED");
-        refused(rest(node(2)).putVip(""), "OWNED");
-        refused(rest(node(3)).request("DELETE", "/v1/vips/default", ""), "OWNED");
-        HttpReply others = rest(node(3)).request("DELETE", "/v1/vips/default?owner=uid-2", "");
+        refused(awaitReply(node(1), "PUT", "/v1/vips/default", OWNED.formatted(cidr(), 4)), "STALE");
+        refused(awaitReply(node(1), "PUT", "/v1/vips/default", "{\"address\":\"" + cidr() + "\"}"), "OWNED");
+        refused(awaitReply(node(2), "PUT", "/vip", "{\"vip\":\"10.77.0.51/24\"}"), "OWNED");
+        refused(awaitReply(node(2), "PUT", "/vip", "{\"vip\":\"\"}"), "OWNED");
+        refused(awaitReply(node(3), "DELETE", "/v1/vips/default", ""), "OWNED");
+        HttpReply others = awaitReply(node(3), "DELETE", "/v1/vips/default?owner=uid-2", "");
         refused(others, "OWNED");
         assertThat(others.json().path("detail").asText()).contains("'uid-1'");
         assertThat(cluster.cli(node(1), "vip", "delete", "default").exitCode()).isNotZero();
@@ -111,19 +111,13 @@ class AwaitFoundingIT extends ClusterFixture {
         Node chosen = allBut(holder()).getFirst();
         for (Node node : nodes()) {
             String labels = node.equals(chosen) ? "{\"example.org/edge\":\"\"}" : "{}";
-            assertThat(rest(node(1))
-                            .request("PUT", "/v1/members/" + node + "/labels", "{\"labels\":" + labels + "}")
-                            .status())
-                    .isEqualTo(202);
+            awaitAccepted(node(1), "PUT", "/v1/members/" + node + "/labels", "{\"labels\":" + labels + "}");
         }
-        assertThat(define("{\"address\":\"" + cidr() + "\",\"owner\":\"uid-1\",\"ownerGeneration\":7,"
-                                + "\"nodeSelector\":{\"example.org/edge\":\"\"}}")
-                        .status())
-                .isEqualTo(202);
+        awaitDefined("{\"address\":\"" + cidr() + "\",\"owner\":\"uid-1\",\"ownerGeneration\":7,"
+                + "\"nodeSelector\":{\"example.org/edge\":\"\"}}");
         awaitTrue("the VIP is on " + chosen, () -> holder().equals(chosen));
-        assertThat(define(OWNED.formatted(cidr(), 8)).status()).isEqualTo(202);
-        assertThat(rest(node(1))
-                        .request("PUT", "/v1/members/none/labels", "{\"labels\":{}}")
+        awaitDefined(OWNED.formatted(cidr(), 8));
+        assertThat(awaitReply(node(1), "PUT", "/v1/members/none/labels", "{\"labels\":{}}")
                         .status())
                 .isEqualTo(404);
     }
@@ -172,7 +166,7 @@ class AwaitFoundingIT extends ClusterFixture {
     }
 
     private HttpReply told(Node node, String body, int status, String reason) {
-        HttpReply reply = rest(node).request("POST", "/v1/cluster", body);
+        HttpReply reply = awaitReply(node, "POST", "/v1/cluster", body);
         assertThat(reply.status())
                 .as("%s told to %s: %s", node, body, reply.body())
                 .isEqualTo(status);

@@ -23,6 +23,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -290,6 +292,15 @@ abstract class ClusterFixture {
         cluster.awaitTrue(what, condition);
     }
 
+    /** Waits until assertions hold that change nothing, and fails with the last one that did not. */
+    static void awaitAsserted(ThrowingRunnable assertions) {
+        Awaitility.await()
+                .dontCatchUncaughtExceptions()
+                .pollInSameThread()
+                .atMost(PATIENCE)
+                .untilAsserted(assertions);
+    }
+
     /** What the probe saw since then. */
     Verdict verdictSince(Instant from) {
         return new Verdict(probe.recording(from, Instant.now()));
@@ -321,8 +332,18 @@ abstract class ClusterFixture {
 
     /** As {@link #define}, for a definition that a test begins with or leaves behind. */
     void awaitDefined(String definition) {
-        HttpReply reply = awaitReply(node(1), "PUT", "/v1/vips/default", definition);
+        awaitAccepted(node(1), "PUT", "/v1/vips/default", definition);
+    }
+
+    /** Fails unless the answer of {@link #awaitReply} is 202. */
+    void awaitAccepted(Node node, String method, String path, String body) {
+        HttpReply reply = awaitReply(node, method, path, body);
         assertThat(reply.status()).as(reply.body()).isEqualTo(202);
+    }
+
+    /** The same for {@code PUT /vip}. */
+    void awaitVipSet(Node node, String cidr) {
+        awaitAccepted(node, "PUT", "/vip", "{\"vip\":\"" + cidr + "\"}");
     }
 
     /** Waits until all agents, which must be voters, show the same definition of a VIP as held after the same move. */

@@ -14,9 +14,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** With a secret and no certificates, Raft's connections are TLS. */
@@ -29,19 +31,15 @@ class ClusterSecretIT extends SharedClusterFixture {
 
     @Test
     void aCaptureOfTheClusterPortDoesNotContainAVipsName() throws Exception {
-        Node follower = allBut(cluster.leader().orElseThrow()).getFirst();
+        Node follower = allBut(awaitLeader("a node leads", any -> true)).getFirst();
         List<String> frames = new CopyOnWriteArrayList<>();
         try (FrameTap _ = FrameTap.open(
                 network.hub(),
                 follower.port(),
                 "tcp port " + AgentOptions.CLUSTER_PORT + " and greater 200",
                 (frame, at) -> frames.add(new String(frame, StandardCharsets.ISO_8859_1)))) {
-            assertThat(rest(follower)
-                            .request("PUT", "/v1/vips/" + NAME, DEFINITION)
-                            .status())
-                    .isEqualTo(202);
-            assertThat(rest(follower).request("DELETE", "/v1/vips/" + NAME, "").status())
-                    .isEqualTo(202);
+            awaitAccepted(follower, "PUT", "/v1/vips/" + NAME, DEFINITION);
+            awaitAccepted(follower, "DELETE", "/v1/vips/" + NAME, "");
             awaitTrue("the requests and the entries are captured", () -> frames.size() >= 4);
         }
         assertThat(frames).noneMatch(frame -> frame.contains(NAME));
@@ -57,7 +55,7 @@ class ClusterSecretIT extends SharedClusterFixture {
     /** The node hears nobody, so it also shows that a restarted agent is closed before it has learnt the feature level. */
     @Test
     void anAgentWithAnotherSecretGetsNothingThroughAndBothSidesSayWhy() throws Exception {
-        Node leader = cluster.leader().orElseThrow();
+        Node leader = awaitLeader("a node leads", any -> true);
         Node odd = allBut(leader, holder()).getFirst();
         AgentOptions usual = cluster.optionsAlone(odd).foundedBy(nodes());
         Path other = Files.writeString(cluster.directory().resolve("other.secret"), "the secret of another cluster");
@@ -68,7 +66,7 @@ class ClusterSecretIT extends SharedClusterFixture {
         awaitTrue(odd + " says why", () -> warnsOfSecret(odd, leader));
         assertThat(rest(odd).request("PUT", "/v1/vips/" + NAME, DEFINITION).status())
                 .isEqualTo(503);
-        assertThat(rest(leader).get("/v1/vips/" + NAME).status()).isEqualTo(404);
+        assertThat(awaitReply(leader, "GET", "/v1/vips/" + NAME, "").status()).isEqualTo(404);
         assertThat(answersPlaintext(odd)).isFalse();
 
         cluster.agent(odd).kill();
@@ -80,19 +78,13 @@ class ClusterSecretIT extends SharedClusterFixture {
     /** A leader that holds a VIP hands leadership over. */
     @Test
     void aStoppedFollowerDoesNotHoldUpALeadershipTransfer() throws Exception {
-        awaitTrue(
-                "the leader holds no VIP",
-                () -> cluster.leader().filter(n -> !n.equals(holder())).isPresent());
+        Node leader = awaitLeader("the leader holds no VIP", node -> !node.equals(holder()));
         Node successor = holder();
-        Node leader = cluster.leader().orElseThrow();
         Node stopped = allBut(leader, successor).getFirst();
         cluster.agent(stopped).pause();
         try {
             Thread.sleep(RECONNECTED);
-            assertThat(rest(leader)
-                            .request("POST", "/v1/vips/default/move", "{\"to\":\"" + leader + "\"}")
-                            .status())
-                    .isEqualTo(202);
+            awaitAccepted(leader, "POST", "/v1/vips/default/move", "{\"to\":\"" + leader + "\"}");
             Instant end = Instant.now().plus(PATIENCE);
             boolean transferred;
             do {
@@ -105,6 +97,16 @@ class ClusterSecretIT extends SharedClusterFixture {
             cluster.agent(stopped).resume();
         }
         awaitAllReady();
+    }
+
+    /** During an election or a transfer there is none. */
+    private Node awaitLeader(String what, Predicate<Node> wanted) {
+        List<Node> found = new ArrayList<>();
+        awaitTrue(what, () -> {
+            cluster.leader().filter(wanted).ifPresent(found::add);
+            return !found.isEmpty();
+        });
+        return found.getFirst();
     }
 
     private boolean warnsOfSecret(Node node, Node peer) {

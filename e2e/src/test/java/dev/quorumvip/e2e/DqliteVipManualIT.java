@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,10 +43,12 @@ class DqliteVipManualIT {
                 await(
                         "there are three voters",
                         () -> status(first, "[.cluster_members[].role]").equals("[\"voter\",\"voter\",\"voter\"]"));
-                assertThat(status(first, ".cluster_members[0].address")).contains(":8800");
+                await(
+                        "a member's address is shown",
+                        () -> status(first, ".cluster_members[0].address").contains(":8800"));
 
-                String set = shell(first, "curl -sS -XPUT -d '{\"vip\":\"" + VIP + "/24\"}' http://localhost:9900/vip");
-                assertThat(set).isEqualTo("{\"message\":\"OK\"}");
+                String set = "curl -sS -XPUT -d '{\"vip\":\"" + VIP + "/24\"}' http://localhost:9900/vip";
+                await("a leader takes the VIP", () -> shell(first, set).equals("{\"message\":\"OK\"}"));
                 await(
                         "it is shown",
                         () -> shell(first, "curl -sS http://localhost:9900/vip | jq -r .vip")
@@ -131,10 +134,12 @@ class DqliteVipManualIT {
 
     /** Who has the address, by his own word and by that of the others. */
     private static Node awaitLeader(List<Node> nodes) {
+        AtomicReference<List<Node>> found = new AtomicReference<>(List.of());
         await("one leads and has the VIP, and all say so", () -> {
             List<Node> leaders = nodes.stream()
                     .filter(node -> status(node, ".is_leader").equals("true"))
                     .toList();
+            found.set(leaders);
             return leaders.size() == 1
                     && shell(leaders.getFirst(), "ip -o address show to " + VIP).contains(VIP)
                     && nodes.stream()
@@ -143,10 +148,7 @@ class DqliteVipManualIT {
                                     .count()
                             == 1;
         });
-        return nodes.stream()
-                .filter(node -> status(node, ".is_leader").equals("true"))
-                .findFirst()
-                .orElseThrow();
+        return requireNonNull(found.get()).getFirst();
     }
 
     private static void stops(Map<Node, AgentProcess> agents, Node node, String signal) {

@@ -65,8 +65,8 @@ class FoundingVipsIT extends ClusterFixture {
     void meanNothingToAClusterThatExists() throws IOException {
         awaitAllReady();
         write("vips: {control-plane: {address: 10.77.0.59/24}, late: {address: 10.77.0.58/24}}\n");
-        assertThat(rest(node(1)).request("DELETE", "/v1/vips/pair", "").status())
-                .isEqualTo(202);
+        awaitTrue("all vote", () -> haveSettled(nodeCount()));
+        awaitAccepted(node(1), "DELETE", "/v1/vips/pair", "");
         for (Node node : nodes()) {
             cluster.kill(node);
         }

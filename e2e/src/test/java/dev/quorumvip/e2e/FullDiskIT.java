@@ -22,8 +22,6 @@ import org.junit.jupiter.api.Test;
 /** Disks fill up while the cluster serves. An agent ends only if the cluster goes on without it. */
 @Tag("thorough")
 class FullDiskIT extends DiskFixture {
-    private static final Duration WRITING = Duration.ofMinutes(1);
-
     /** Longer than an agent waits for its disk when the cluster goes on. */
     private static final Duration FULL = Duration.ofSeconds(15);
 
@@ -43,8 +41,9 @@ class FullDiskIT extends DiskFixture {
         for (Node node : allBut(node(1))) {
             agents.put(node, startAfter(node, "mount -t tmpfs -o size=32m tmpfs " + disk, disk.toString()));
         }
-        assertThat(cluster.awaitFounded(PATIENCE)).isTrue();
-        assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
+        awaitFounded();
+        awaitTrue("all vote", () -> haveSettled(nodeCount()));
+        awaitVipSet(node(1), CIDR);
         awaitServed(Instant.now());
         move("default", node(3));
         awaitTrue("it is on " + node(3), () -> holder().equals(node(3)));
@@ -56,7 +55,7 @@ class FullDiskIT extends DiskFixture {
         AgentProcess agent = Objects.requireNonNull(agents.get(victim));
 
         fill(filler(agent));
-        boolean ended = Cluster.await(WRITING, () -> {
+        boolean ended = Cluster.await(PATIENCE, () -> {
             // Each is an entry in everybody's log.
             rest(node(1)).request("PUT", "/v1/vips/other", OTHER);
             rest(node(1)).request("DELETE", "/v1/vips/other", "");

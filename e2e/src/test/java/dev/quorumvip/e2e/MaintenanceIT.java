@@ -30,12 +30,9 @@ class MaintenanceIT extends SharedClusterFixture {
     @Override
     void serve() throws Exception {
         fleet = FleetProbe.start(network, VIP, ALL, ROUND);
-        assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
+        awaitVipSet(node(1), CIDR);
         for (int i = 1; i <= OTHERS; i++) {
-            assertThat(rest(node(1))
-                            .request("PUT", "/v1/vips/v" + i, "{\"address\":\"10.77.0.5" + i + "/24\"}")
-                            .status())
-                    .isEqualTo(202);
+            awaitAccepted(node(1), "PUT", "/v1/vips/v" + i, "{\"address\":\"10.77.0.5" + i + "/24\"}");
         }
         awaitTrue("all are announced", () -> fleet.known() == ALL);
     }

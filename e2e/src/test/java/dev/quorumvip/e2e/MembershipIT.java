@@ -34,7 +34,7 @@ class MembershipIT extends ClusterFixture {
     void form() {
         cluster.start(node(1), cluster.optionsAlone(node(1)));
         awaitReady(List.of(node(1)));
-        assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
+        awaitVipSet(node(1), CIDR);
         awaitServed(Instant.now());
     }
 
@@ -91,16 +91,13 @@ class MembershipIT extends ClusterFixture {
         nonVoter.namespace().ip("link", "add", "only0", "type", "veth", "peer", "name", "only1");
         nonVoter.namespace().ip("link", "set", "only1", "up");
         nonVoter.namespace().ip("link", "set", "only0", "up");
-        HttpReply accepted =
-                rest(node(1)).request("PUT", "/v1/vips/only", "{\"address\":\"10.78.0.5/24\",\"interface\":\"only0\"}");
-        assertThat(accepted.status()).as(accepted.body()).isEqualTo(202);
+        awaitAccepted(node(1), "PUT", "/v1/vips/only", "{\"address\":\"10.78.0.5/24\",\"interface\":\"only0\"}");
         awaitTrue(
                 "the non-voter binds it",
                 () -> nonVoter.namespace()
                         .ip("-oneline", "address", "show", "dev", "only0")
                         .contains("10.78.0.5"));
-        assertThat(rest(node(1)).request("DELETE", "/v1/vips/only", "").status())
-                .isEqualTo(202);
+        awaitAccepted(node(1), "DELETE", "/v1/vips/only", "");
         awaitTrue(
                 "it is taken off again",
                 () -> !nonVoter.namespace()
@@ -153,7 +150,7 @@ class MembershipIT extends ClusterFixture {
     @Test
     @Order(6)
     void unknownMemberCannotBeRemoved() {
-        HttpReply reply = rest(node(1)).request("DELETE", "/v1/members/nobody", "");
+        HttpReply reply = awaitReply(node(1), "DELETE", "/v1/members/nobody", "");
         assertThat(reply.status()).isEqualTo(404);
         assertThat(cluster.cli(node(1), "members", "remove", "nobody").exitCode())
                 .isNotZero();

@@ -54,10 +54,10 @@ class QuorumIT extends SharedClusterFixture {
         // "Nothing is half applied" is about answers other than 503: this one may still have been committed, or not,
         // but
         // the cluster agrees on which.
-        assertThat(nodes())
+        awaitAsserted(() -> assertThat(nodes())
                 .extracting(node -> rest(node).vip())
-                .containsOnly(rest(holder).vip());
-        assertThat(rest(holder).putVip(CIDR).status()).isEqualTo(202);
+                .containsOnly(rest(holder).vip()));
+        awaitVipSet(holder, CIDR);
         awaitServed(Instant.now());
     }
 
@@ -105,6 +105,7 @@ class QuorumIT extends SharedClusterFixture {
             Set<Long> voters = rest(witness).voters();
             return voters.contains(rest(wiped).id()) && !voters.contains(oldId);
         });
+        awaitFormerMemberGone();
     }
 
     @Test
@@ -132,5 +133,13 @@ class QuorumIT extends SharedClusterFixture {
         assertThat(nodes())
                 .extracting(node -> rest(node).status().path("clusterId").asText())
                 .containsOnly(clusterId);
+        awaitFormerMemberGone();
+    }
+
+    /** Until then the cluster survives no failure, and the next test on it may cause one. */
+    private void awaitFormerMemberGone() {
+        awaitTrue(
+                "the three that run are the members, and vote",
+                () -> nodes().stream().allMatch(node -> rest(node).members().count() == 3) && haveSettled(3));
     }
 }

@@ -33,20 +33,20 @@ class RecoveryByRestIT extends ClusterFixture {
         List<Node> lost = allBut(survivor);
         String request = "{\"clusterId\":\""
                 + rest(survivor).get("/v1/cluster").json().path("clusterId").asText() + "\"}";
-        HttpReply refused = rest(survivor).request("POST", RECOVERY, request);
+        HttpReply refused = awaitReply(survivor, "POST", RECOVERY, request);
         assertThat(refused.json().path("reason").asText()).isEqualTo("MAJORITY_ANSWERS");
 
         lost.forEach(node -> cluster.agent(node).kill());
         awaitSilence();
         JsonNode plan = rest(survivor).get(RECOVERY).json();
         assertThat(plan.path("refusal").isNull()).as(plan.toString()).isTrue();
-        HttpReply accepted = rest(survivor).request("POST", RECOVERY, request);
+        HttpReply accepted = awaitReply(survivor, "POST", RECOVERY, request);
         assertThat(accepted.status()).as(accepted.body()).isEqualTo(202);
         // The decision is on disk, so a crash at this moment only delays it.
         cluster.agent(survivor).kill();
         cluster.start(survivor);
         assertThat(awaitServed(Instant.now())).isEqualTo(survivor);
-        assertThat(rest(survivor).request("POST", RECOVERY, request).json()).isEqualTo(accepted.json());
+        assertThat(awaitReply(survivor, "POST", RECOVERY, request).json()).isEqualTo(accepted.json());
 
         cluster.agent(survivor).kill();
         awaitSilence();
@@ -68,8 +68,7 @@ class RecoveryByRestIT extends ClusterFixture {
         String body = addresses.stream()
                 .map(AgentOptions::clusterAddress)
                 .collect(Collectors.joining("\",\"", "{\"" + how + "\":[\"", "\"]}"));
-        HttpReply reply = rest(node).request("POST", "/v1/cluster", body);
-        assertThat(reply.status()).as(reply.body()).isEqualTo(202);
+        awaitAccepted(node, "POST", "/v1/cluster", body);
     }
 
     private void awaitState(Node node, String state) {

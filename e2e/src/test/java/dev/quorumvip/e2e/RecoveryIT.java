@@ -3,14 +3,12 @@ package dev.quorumvip.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.agent.HttpReply;
 import dev.quorumvip.e2e.net.Command.Outcome;
 import dev.quorumvip.e2e.net.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.MethodOrderer;
@@ -38,6 +36,7 @@ class RecoveryIT extends ClusterFixture {
         cluster.found(nodes(), "--config", file.toString());
         awaitAllReady();
         awaitTrue("three vote", () -> haveSettled(3));
+        awaitNewestFeatureLevel();
         awaitTrue("the first VIP is set", () -> !rest(node(1)).vip().isEmpty());
         serve();
     }
@@ -49,7 +48,7 @@ class RecoveryIT extends ClusterFixture {
         Node spare = spare();
         set("old", "10.77.0.51");
         awaitSaved(spare, "old");
-        assertThat(rest(voter).request("DELETE", "/v1/vips/old", "").status()).isEqualTo(202);
+        awaitAccepted(voter, "DELETE", "/v1/vips/old", "");
         set("fresh", "10.77.0.52");
         awaitTrue("the voter has it", () -> rest(voter).get("/v1/vips/fresh").status() == 200);
         awaitSaved(spare, "fresh");
@@ -59,13 +58,22 @@ class RecoveryIT extends ClusterFixture {
         List.of(voter, spare).forEach(cluster::start);
         for (Node survivor : List.of(voter, spare)) {
             awaitRest(survivor);
-            Outcome export = cluster.cli(survivor, "vip", "list", "-o", "yaml");
-            assertThat(export.succeeded()).as(export.output()).isTrue();
-            assertThat(export.output())
-                    .contains("# UNCONFIRMED", "WARNING: UNCONFIRMED", " fresh:", " default:", CIDR)
-                    .doesNotContain(" old:");
-            assertThat(rest(survivor).get("/v1/vips/fresh").json().path("state").asText())
-                    .isEqualTo("UNKNOWN");
+            // A cold agent may not have read its disk within the time of a request.
+            awaitTrue(
+                    survivor + " shows the newest VIP as unknown",
+                    () -> rest(survivor)
+                            .get("/v1/vips/fresh")
+                            .json()
+                            .path("state")
+                            .asText()
+                            .equals("UNKNOWN"));
+            awaitAsserted(() -> {
+                Outcome export = cluster.cli(survivor, "vip", "list", "-o", "yaml");
+                assertThat(export.succeeded()).as(export.output()).isTrue();
+                assertThat(export.output())
+                        .contains("# UNCONFIRMED", "WARNING: UNCONFIRMED", " fresh:", " default:", CIDR)
+                        .doesNotContain(" old:");
+            });
             assertThat(rest(survivor).get("/v1/vips/old").status()).isEqualTo(503);
         }
 
@@ -129,10 +137,7 @@ class RecoveryIT extends ClusterFixture {
                 .contains(saved.getFileName().toString());
         assertThat(cluster.cli(spare, "apply", "-f", saved.toString()).output()).contains("taken created");
         awaitTrue("it has its label again", () -> rack(spare).equals("2"));
-        for (Node node : lost) {
-            HttpReply reply = rest(node).request("POST", "/v1/cluster/rejoin", "");
-            assertThat(reply.status()).as(reply.body()).isEqualTo(202);
-        }
+        lost.forEach(node -> awaitAccepted(node, "POST", "/v1/cluster/rejoin", ""));
         awaitAllReady();
         awaitTrue("three vote again", () -> haveSettled(3));
         assertThat(nodes())
@@ -158,16 +163,12 @@ class RecoveryIT extends ClusterFixture {
     }
 
     private void set(String name, String address) {
-        HttpReply reply = rest(node(1)).request("PUT", "/v1/vips/" + name, "{\"address\":\"" + address + "/24\"}");
-        assertThat(reply.status()).as(reply.body()).isEqualTo(202);
+        awaitAccepted(node(1), "PUT", "/v1/vips/" + name, "{\"address\":\"" + address + "/24\"}");
     }
 
     private void label(Node node, String rack) {
         String labels = "{\"labels\":{\"rack\":\"" + rack + "\"}}";
-        assertThat(rest(node)
-                        .request("PUT", "/v1/members/" + node.name() + "/labels", labels)
-                        .status())
-                .isEqualTo(202);
+        awaitAccepted(node, "PUT", "/v1/members/" + node.name() + "/labels", labels);
     }
 
     private String rack(Node node) {
@@ -178,9 +179,8 @@ class RecoveryIT extends ClusterFixture {
                 .asText();
     }
 
-    /** A spare saves its copy within a second or so. If it does not, the checks that need the copy fail. */
     private void awaitSaved(Node spare, String word) {
-        Cluster.await(Duration.ofSeconds(15), () -> {
+        awaitTrue(spare + " has saved " + word, () -> {
             try {
                 return Files.readString(cluster.dataDir(spare).resolve("definitions"))
                         .contains('"' + word + '"');

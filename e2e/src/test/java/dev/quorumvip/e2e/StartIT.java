@@ -36,7 +36,7 @@ class StartIT extends ClusterFixture {
     void form() {
         cluster.start(node(1), cluster.optionsAlone(node(1)));
         awaitReady(List.of(node(1)));
-        assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
+        awaitVipSet(node(1), CIDR);
         awaitServed(Instant.now());
     }
 
@@ -80,14 +80,14 @@ class StartIT extends ClusterFixture {
     @Test
     void addressLeftByAnEarlierLifeIsTakenOff() {
         Node node = node(1);
-        assertThat(rest(node).putVip("10.77.0.70/24").status()).isEqualTo(202);
+        awaitVipSet(node, "10.77.0.70/24");
         awaitTrue("the other address is bound", () -> shows(node, "10.77.0.70"));
         cluster.agent(node)
                 .pause(); // so that it cannot tidy up, and the address is on the interface when the next life starts
         cluster.agent(node).kill();
         cluster.start(node);
         awaitReady(List.of(node));
-        assertThat(rest(node).putVip(CIDR).status()).isEqualTo(202);
+        awaitVipSet(node, CIDR);
         awaitServed(Instant.now());
         awaitTrue("the former address is gone", () -> !shows(node, "10.77.0.70"));
     }
@@ -112,7 +112,7 @@ class StartIT extends ClusterFixture {
             assertThat(Files.readString(Path.of("/proc/" + agent.pid() + "/status")))
                     .containsPattern("Uid:\\s+65534\\s+65534\\s+65534\\s+65534")
                     .containsPattern("CapEff:\\s+0000000000003000");
-            assertThat(rest(node(2)).putVip("10.77.0.80/24").status()).isEqualTo(202);
+            awaitVipSet(node(2), "10.77.0.80/24");
             awaitTrue("the address is bound", () -> shows(node(2), "10.77.0.80"));
         } finally {
             agent.kill();
@@ -141,7 +141,7 @@ class StartIT extends ClusterFixture {
                     .isFalse();
 
             for (String address : List.of("10.77.0.81", "10.77.0.82")) {
-                assertThat(rest(node(2)).putVip(address + "/24").status()).isEqualTo(202);
+                awaitVipSet(node(2), address + "/24");
                 awaitTrue(address + " is bound", () -> shows(node(2), address));
             }
             agent.terminate();

@@ -27,7 +27,8 @@ class ThirdMachineIT extends ClusterFixture {
         cluster.start(node(1), options(node(1)));
         cluster.start(node(2), options(node(2)));
         awaitReady(allBut(node(3)));
-        assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
+        awaitNewestFeatureLevel();
+        awaitVipSet(node(1), CIDR);
         awaitServed(Instant.now());
     }
 
@@ -58,15 +59,18 @@ class ThirdMachineIT extends ClusterFixture {
         List<String> warnings = List.of(
                 "n1 cannot reach n3 at " + joiner + " over TCP: open TCP port 8800",
                 "n1 cannot reach n3 at " + joiner + " over UDP: open UDP port 8800");
-        assertThat(cluster.cli(node(2), "status").output().replaceAll("\n +→ ", ": "))
+        // A port counts as blocked only while its agent is heard, so a pause withdraws the finding for some seconds.
+        awaitAsserted(() -> assertThat(cluster.cli(node(2), "status").output().replaceAll("\n +→ ", ": "))
                 .contains(warnings)
-                .contains("survives 0 failures");
+                .contains("survives 0 failures"));
         List<String> doctor = new ArrayList<>(options(node(3)).arguments());
         doctor.remove("start");
         doctor.addFirst("doctor");
-        Command.Outcome findings = cluster.cli(node(3), doctor.toArray(String[]::new));
-        assertThat(findings.output()).contains(warnings);
-        assertThat(findings.exitCode()).isEqualTo(1);
+        awaitAsserted(() -> {
+            Command.Outcome findings = cluster.cli(node(3), doctor.toArray(String[]::new));
+            assertThat(findings.output()).contains(warnings);
+            assertThat(findings.exitCode()).isEqualTo(1);
+        });
 
         nft(node(3), "delete table inet firewall");
         awaitBlocked(Set.of());

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -245,10 +246,10 @@ class TlsIT extends ClusterFixture {
     }
 
     private Command.Outcome cli(Node node, String[] tls, String... arguments) {
-        String[] all = new String[arguments.length + tls.length];
-        System.arraycopy(arguments, 0, all, 0, arguments.length);
-        System.arraycopy(tls, 0, all, arguments.length, tls.length);
-        return cluster.cli(node, all);
+        List<String> all = new ArrayList<>(List.of(arguments));
+        all.addAll(List.of(tls));
+        all.addAll(List.of("--timeout", HANDSHAKE_MILLIS + "ms"));
+        return cluster.cli(node, all.toArray(String[]::new));
     }
 
     private static AgentRest as(Node node, TestIdentity caller) {

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.agent.HttpReply;
 import dev.quorumvip.e2e.net.Command.Outcome;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.Relay;
@@ -128,8 +127,7 @@ class VerdictIT extends ClusterFixture {
         listen(node(2), DB_PORT);
         put("db", 64, check(DB_PORT));
         put("mail", 61, ", 'nodes': ['n2']");
-        assertThat(rest(node(1)).request("DELETE", "/v1/vips/ghost", "").status())
-                .isEqualTo(202);
+        awaitAccepted(node(1), "DELETE", "/v1/vips/ghost", "");
         put("typo", 65, ", 'priorities': {'n7': 200}");
         node(3).namespace().sysctl(SYSCTL + "=1");
         node(2).namespace().sysctl("net.ipv4.conf.eth0.arp_ignore=2");
@@ -183,8 +181,7 @@ class VerdictIT extends ClusterFixture {
     }
 
     private void put(String name, String definition) {
-        HttpReply reply = rest(node(1)).request("PUT", "/v1/vips/" + name, definition.replace('\'', '"'));
-        assertThat(reply.status()).as(reply.body()).isEqualTo(202);
+        awaitAccepted(node(1), "PUT", "/v1/vips/" + name, definition.replace('\'', '"'));
     }
 
     private ServerSocket listen(Node node, int port) throws Exception {

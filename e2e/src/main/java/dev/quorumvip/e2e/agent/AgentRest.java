@@ -19,6 +19,8 @@ public final class AgentRest {
     /** Longer than the 3 s after which an agent without a quorum must have answered 503. */
     private static final Duration LIMIT = Duration.ofSeconds(10);
 
+    private static final int MOST_READS = 5;
+
     private static final InetSocketAddress SERVER =
             new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), AgentOptions.HTTP_PORT);
 
@@ -53,8 +55,19 @@ public final class AgentRest {
         }
     }
 
+    /** A read that a cold or starved agent gave up on says nothing about the cluster, and is sent again. */
     public HttpReply get(String path) {
-        return request("GET", path, "");
+        HttpReply reply = request("GET", path, "");
+        for (int sent = 1; sent < MOST_READS && timedOut(reply); sent++) {
+            reply = request("GET", path, "");
+        }
+        return reply;
+    }
+
+    private static boolean timedOut(HttpReply reply) {
+        return reply.status() == 503
+                && reply.header("content-type").orElse("").startsWith("application/problem+json")
+                && reply.json().path("reason").asText().equals("TIMEOUT");
     }
 
     /** Empty when the agent does not answer at all. */

@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e.packaging;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -25,8 +26,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands of docs/getting-started/HAPROXY.md on three machines with systemd and the shipped package. Only the subnet and
- * the token differ from the page. The first line of each block names its machines.
+ * Runs the commands of docs/getting-started/HAPROXY.md on three machines with systemd and the shipped package. Only the subnet,
+ * the token and the lease differ from the page. The first line of each block names its machines.
  */
 @Tag("thorough")
 @Tag("long")
@@ -36,7 +37,6 @@ class HaproxyGuideIT {
     private static final Pattern STEP = Pattern.compile("(.*) # prints: (.*)\n|(?:(?!.* # prints: ).*\n)+");
 
     private static final Pattern TOKEN = Pattern.compile("--token (\\S+)");
-    private static final Duration SETTLED = Duration.ofMinutes(1);
 
     private final Map<String, Machine> machines = new HashMap<>();
     private String token = "";
@@ -70,6 +70,9 @@ class HaproxyGuideIT {
                 named, files, Shipped.packages(), Files.createDirectory(directory.resolve(name)), PackageFormat.DEB);
         machines.put(name, machine);
         machine.start();
+        // After a lease has expired for lack of CPU, 'status --check' warns for two minutes.
+        machine.run("mkdir -p /etc/quorumvip"
+                + " && echo QUORUMVIP_FAILOVER_PROFILE=conservative > /etc/quorumvip/quorumvip.env");
     }
 
     private void follow(String block) {
@@ -90,7 +93,8 @@ class HaproxyGuideIT {
             TOKEN.matcher(output).results().forEach(printed -> token = printed.group(1));
         } else {
             await(machine.node() + ": " + step.group())
-                    .atMost(SETTLED)
+                    .dontCatchUncaughtExceptions()
+                    .atMost(PATIENCE)
                     .pollInterval(Duration.ofMillis(500))
                     .untilAsserted(() -> assertThat(machine.run("timeout 10 " + step.group(1)))
                             .contains(step.group(2)));

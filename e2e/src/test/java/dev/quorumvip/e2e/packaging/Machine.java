@@ -2,6 +2,7 @@ package dev.quorumvip.e2e.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
 import java.io.IOException;
@@ -152,9 +153,14 @@ final class Machine implements AutoCloseable {
     @Override
     public void close() {
         running.ifPresent(process -> {
+            List<ProcessHandle> inside = process.descendants().toList();
             process.toHandle().children().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
             Command.awaitEnd(process, LIMIT);
+            // They use the machine's files and ports until they have ended. One that nobody reaps has no command.
+            Cluster.await(
+                    Cluster.PATIENCE,
+                    () -> inside.stream().allMatch(each -> each.info().command().isEmpty()));
         });
         running = Optional.empty();
     }

@@ -4,6 +4,7 @@ import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.quorumvip.e2e.agent.AgentRest;
 import dev.quorumvip.e2e.agent.Launcher;
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.MacAddress;
@@ -252,6 +253,7 @@ class ThreeMachinesIT {
     @Order(5)
     void aMachineCanHaveAnotherName() throws Exception {
         machine(2).run("echo node-name: second >> /etc/quorumvip/quorumvip.yaml && systemctl restart quorumvip");
+        awaitQuorum(machine(2));
         await(
                 "it is called so",
                 () -> machine(1).attempt("quorumvip members list").output().contains("second"));
@@ -261,8 +263,7 @@ class ThreeMachinesIT {
     @Order(6)
     void aPackageThatIsRemovedLeavesNoAddressBehind() throws Exception {
         Machine machine = machine(3);
-        machine(1).run("quorumvip vip move default --to " + machine.node().name());
-        await("it is there", probe.answersFromNowOn(machine.node().mac()::equals));
+        moveTo(machine);
         machine.remove();
         awaitMovedFrom(machine);
         assertThat(machine.run(TRACES)).doesNotContain(VIP, "quorumvip_");
@@ -293,8 +294,7 @@ class ThreeMachinesIT {
     @Order(8)
     void nothingIsLeftOfAPackageThatIsPurged() throws Exception {
         Machine machine = machine(1);
-        machine.run("quorumvip vip move default --to n1");
-        await("it is there", probe.answersFromNowOn(machine.node().mac()::equals));
+        moveTo(machine);
         machine.purge();
         assertThat(machine.run(TRACES + "; ls /etc /var/lib /opt; getent passwd"))
                 .doesNotContain(VIP, "quorumvip");
@@ -379,7 +379,16 @@ class ThreeMachinesIT {
                 .findFirst();
     }
 
+    /** A move is refused while the voters elect a leader, or do not know yet that the machine is back. */
+    private void moveTo(Machine machine) throws InterruptedException {
+        String move = "quorumvip vip move default --to " + machine.node().name();
+        await("the move is accepted", () -> shown(machine(1), move).succeeded());
+        await("it is there", probe.answersFromNowOn(machine.node().mac()::equals));
+    }
+
+    /** A voter has its lease before it has caught up with the log. Only a ready one lets the next machine stop. */
     private void awaitQuorum(Machine machine) throws InterruptedException {
+        await("it is ready again", new AgentRest(machine.node())::ready);
         await(
                 "it is a member again",
                 () -> machine.attempt("quorumvip status | grep CONFIRMED").succeeded());
