@@ -72,14 +72,16 @@ class AwsRouteExampleIT {
 
     /** By curl, because each start of the aws command takes a second. */
     private String create(String request, String idElement) {
-        String answer = Command.run(namespace.inside(isolated(
+        List<String> curl = isolated(
                 "curl",
                 "--silent",
                 "--header",
                 "Authorization: AWS4-HMAC-SHA256 Credential=testing/20250101/us-east-1/ec2/aws4_request",
                 "--data",
                 "Version=2016-11-15&Action=" + request,
-                ENDPOINT)));
+                ENDPOINT);
+        // At the first request moto loads its models, which takes long.
+        String answer = namespace.attempt(curl, LIMIT).output();
         assertThat(answer).contains("<" + idElement + ">");
         return answer.split("</?" + idElement + ">", -1)[1];
     }

@@ -1,11 +1,11 @@
 package dev.quorumvip.e2e;
 
+import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.probe.Echo;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 /** The holder's interface becomes another under it, and clients still reach the VIP. */
 @Tag("thorough")
 class ChangingInterfaceIT extends ClusterFixture {
-    private static final Duration SOON = Duration.ofSeconds(20);
 
     @Override
     void startAgents() {
@@ -151,7 +150,7 @@ class ChangingInterfaceIT extends ClusterFixture {
 
     private static void run(Node node, String... commands) {
         String script = List.of(commands).stream().collect(Collectors.joining("\n"));
-        var outcome = node.namespace().attempt(List.of("sh", "-ec", script), SOON);
+        var outcome = node.namespace().attempt(List.of("sh", "-ec", script), PATIENCE);
         assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
     }
 }

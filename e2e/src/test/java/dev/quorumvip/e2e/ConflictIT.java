@@ -185,9 +185,7 @@ class ConflictIT {
         stranger.namespace().ip("neigh", "flush", "all");
         stranger.namespace().ip("route", "replace", asked.address() + "/32", "dev", Node.INTERFACE, "src", ip);
         assertThat(stranger.namespace()
-                        .attempt(
-                                List.of("bash", "-c", "echo x >/dev/udp/" + asked.address() + "/9"),
-                                Duration.ofSeconds(5))
+                        .attempt(List.of("bash", "-c", "echo x >/dev/udp/" + asked.address() + "/9"), PATIENCE)
                         .succeeded())
                 .isTrue();
         stranger.namespace().ip("route", "del", asked.address() + "/32", "dev", Node.INTERFACE);

@@ -38,6 +38,12 @@ class ConnectionsIT extends ClusterFixture {
     /** A holder lists a few connections several times a second, and a successor tickles them twice within this time. */
     private static final Duration SOME_ROUNDS = Duration.ofMillis(1_500);
 
+    /**
+     * Until the voters have a holder's new connections, which no agent shows. The holder pauses between two listings for 250
+     * times as long as one takes, and that grows with the connections of all namespaces.
+     */
+    private static final Duration LISTED = Duration.ofSeconds(8);
+
     /** Later, the client's kernel would find the new holder by itself. */
     private static final Duration STILL_CACHED = Duration.ofSeconds(15);
 
@@ -130,7 +136,8 @@ class ConnectionsIT extends ClusterFixture {
         redefine(",\"priorities\":{\"" + spare().name() + "\":200}");
         holdOn(node(2));
         connectFromOutside(node(2));
-        Thread.sleep(SOME_ROUNDS);
+        Thread.sleep(LISTED);
+
         Fault.ISOLATE.inject(cluster, node(2));
         Fault.KILL.inject(cluster, node(2));
         awaitEnded(clients);
@@ -146,7 +153,8 @@ class ConnectionsIT extends ClusterFixture {
     void aHolderThatWasCutOffClosesItsSideWhenItHearsOfTheMove() throws Exception {
         holdOn(node(3));
         connectFromOutside(node(3));
-        Thread.sleep(SOME_ROUNDS);
+        Thread.sleep(LISTED);
+
         Fault.UNPLUG.inject(cluster, node(3));
         awaitEnded(clients);
         Fault.UNPLUG.mend(cluster, node(3));

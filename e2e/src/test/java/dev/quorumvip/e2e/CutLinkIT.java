@@ -20,10 +20,8 @@ class CutLinkIT extends SharedClusterFixture {
     @Test
     void aNodeThatTheLeaderDoesNotReachTakesWritesAndVips() {
         Node holder = holder();
-        awaitTrue(
-                "another node than the holder leads",
-                () -> leaderSeenBy(holder).filter(node -> !node.equals(holder)).isPresent());
-        Node leader = leaderSeenBy(holder).orElseThrow();
+        Node leader = cluster.awaitPresent(
+                "another node than the holder leads", () -> leaderSeenBy(holder).filter(node -> !node.equals(holder)));
         Node third = allBut(holder, leader).getFirst();
 
         cut(leader, holder, "tcp");

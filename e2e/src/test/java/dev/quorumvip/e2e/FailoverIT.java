@@ -48,9 +48,8 @@ class FailoverIT extends SharedClusterFixture {
         }
         for (Node node : nodes()) {
             Fault.TERMINATE.inject(cluster, node);
-            assertThat(rest(allBut(node).getFirst()).putVip(cidr()).status())
-                    .as("the other two have a quorum, whichever secrets they started with")
-                    .isEqualTo(202);
+            // The other two have a quorum, whichever secrets they started with.
+            cluster.awaitAccepted(() -> rest(allBut(node).getFirst()).putVip(cidr()));
             Fault.TERMINATE.mend(cluster, node);
             awaitAllReady();
         }
@@ -109,12 +108,9 @@ class FailoverIT extends SharedClusterFixture {
     void deathOfTheLeaderMovesNoVipThatAnotherNodeHolds() throws Exception {
         for (int round = 1; round <= DefaultLeaseIT.ROUNDS; round++) {
             Node holder = holder();
-            awaitTrue(
+            Node leader = cluster.awaitPresent(
                     "leadership leaves the holder " + holder,
-                    () -> leaderSeenBy(holder)
-                            .filter(leader -> !leader.equals(holder))
-                            .isPresent());
-            Node leader = leaderSeenBy(holder).orElseThrow();
+                    () -> leaderSeenBy(holder).filter(node -> !node.equals(holder)));
             Instant at = Instant.now();
             Fault.KILL.inject(cluster, leader);
             awaitTrue(
@@ -134,9 +130,9 @@ class FailoverIT extends SharedClusterFixture {
         }
     }
 
-    private void assertNotNoticed(Node holder, Instant since) throws InterruptedException {
+    private void assertNotNoticed(Node holder, Instant since) {
         Instant until = Instant.now();
-        Thread.sleep(WireProbe.ECHO_PATIENCE.toMillis());
+        awaitServed(until.plus(WireProbe.ECHO_PATIENCE));
         Recording recording = probe.recording(since, until);
         Verdict verdict = new Verdict(recording);
         assertThat(verdict.holdings()).extracting(Verdict.Holding::mac).containsExactly(holder.mac());

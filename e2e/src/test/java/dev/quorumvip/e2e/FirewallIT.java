@@ -74,11 +74,12 @@ class FirewallIT extends SharedClusterFixture {
         // With a VIP on each node, the leader has no reason to hand over its leadership.
         for (int number = 1; number <= nodeCount(); number++) {
             String address = "10.77.0.6" + number;
-            rest(node(1)).request("PUT", "/v1/vips/own" + number, "{\"address\":\"" + address + "/24\"}");
-            bring("own" + number, address, node(number));
+            String vip = "own" + number;
+            cluster.awaitAccepted(
+                    () -> rest(node(1)).request("PUT", "/v1/vips/" + vip, "{\"address\":\"" + address + "/24\"}"));
+            bring(vip, address, node(number));
         }
-        awaitTrue("a leader", () -> leaderSeenBy(node(1)).isPresent());
-        Node leader = leaderSeenBy(node(1)).orElseThrow();
+        Node leader = cluster.awaitPresent("a leader", () -> leaderSeenBy(node(1)));
         Node node = role.equals("leader") ? leader : allBut(leader).getFirst();
         bring("default", VIP, node);
         awaitTrue(node + " answers", probe.answersFromNowOn(node.mac()::equals));

@@ -201,7 +201,7 @@ class PublishedPortIT extends ClusterFixture {
         awaitServedBy(holder, flows);
         allBut(holder).forEach(node -> Fault.PAUSE.mend(cluster, node));
         awaitAllReady();
-        assertThat(define(DEFINITION.formatted("")).status()).isEqualTo(202);
+        cluster.awaitAccepted(() -> define(DEFINITION.formatted("")));
     }
 
     @Test

@@ -66,10 +66,23 @@ class RealMachinesIT extends ClusterFixture {
         cluster.found(members());
         awaitReady(members());
         assertThat(cluster.awaitVoters(3, node(1), PATIENCE)).isTrue();
-        assertThat(define("{\"address\":\"" + CIDR + "\",\"healthChecks\":[{\"name\":\"web\",\"http\":{\"host\":\""
-                                + VIP + "\",\"port\":" + PORT + "},\"interval\":\"500ms\",\"timeout\":\"450ms\"}]}")
-                        .status())
-                .isEqualTo(202);
+        serveChecked();
+    }
+
+    private void serveChecked() {
+        serveWith(",\"healthChecks\":[{\"name\":\"web\",\"http\":{\"host\":\"" + VIP + "\",\"port\":" + PORT
+                + "},\"interval\":\"500ms\",\"timeout\":\"450ms\"}]");
+    }
+
+    /** Returns when the VIP is held, and all members have the definition. */
+    private void serveWith(String more) {
+        cluster.awaitAccepted(() -> define("{\"address\":\"" + CIDR + "\"" + more + "}"));
+        awaitTrue(
+                "all members show the VIP as defined and held",
+                () -> members().stream()
+                        .map(node -> rest(node).get("/v1/vips/default").json())
+                        .allMatch(vip -> vip.path("state").asText().equals("HELD")
+                                && vip.at("/spec/healthChecks").isEmpty() == more.isEmpty()));
         awaitServed(Instant.now());
     }
 
@@ -98,6 +111,7 @@ class RealMachinesIT extends ClusterFixture {
 
     @Test
     void theVipComesBackAfterTheWholeNetworkWasAway() throws Exception {
+        serveChecked();
         members().forEach(network::unplug);
         awaitTrue("nobody has it", () -> members().stream().noneMatch(this::hasAddress));
         // Longer than every node's check takes to fail, without the VIP.
@@ -108,6 +122,7 @@ class RealMachinesIT extends ClusterFixture {
 
     @Test
     void oneNodeAtATimeTriesUntilTheApplicationAnswers() throws Exception {
+        serveChecked();
         Node first = holder();
         application(first).answers(Manner.status(500));
         Node next = awaitMovedFrom(first);
@@ -158,7 +173,9 @@ class RealMachinesIT extends ClusterFixture {
         assertUndisturbed(original, before);
     }
 
+    /** The VIP has no check from now on: its short timeout may expire while the copy's agent starts. */
     private Node copiedHolder() {
+        serveWith("");
         Node holder = holder();
         copy(cluster.dataDir(holder), cluster.dataDir(spare()));
         copied = Instant.now();

@@ -47,9 +47,11 @@ class RoutersIT extends ClusterFixture {
     void removeVips() {
         nodes().forEach(wan::reconnect);
         for (String vip : List.of("wan", "lan1", "lan2")) {
-            rest(node(1)).request("DELETE", "/v1/vips/" + vip, "");
+            String path = "/v1/vips/" + vip;
             awaitTrue(
-                    vip + " is gone", () -> rest(node(1)).get("/v1/vips/" + vip).status() == 404);
+                    vip + " is deleted",
+                    () -> rest(node(1)).request("DELETE", path, "").status() != 503);
+            awaitTrue(vip + " is gone", () -> rest(node(1)).get(path).status() == 404);
         }
     }
 
@@ -70,7 +72,7 @@ class RoutersIT extends ClusterFixture {
         awaitTrue("another VIP can have it", () -> put("lan1", "\"address\":\"" + FREE + "/24\"") == 202);
 
         Instant until = Instant.now();
-        Thread.sleep(WireProbe.ECHO_PATIENCE);
+        awaitServed(until.plus(WireProbe.ECHO_PATIENCE));
         Verdict verdict = new Verdict(probe.recording(from, until));
         assertThat(verdict.lostEchoes()).as("lost echoes").isZero();
         assertThat(verdict.holdings()).extracting(Verdict.Holding::mac).containsExactly(first.mac());

@@ -45,7 +45,8 @@ class RoutesIT extends ClusterFixture {
 
     @AfterEach
     void removeVip() {
-        anyRest().request("DELETE", LAN, "");
+        awaitTrue(
+                "the VIP is deleted", () -> anyRest().request("DELETE", LAN, "").status() != 503);
         awaitTrue("the VIP is gone", () -> anyRest().get(LAN).status() == 404);
     }
 
@@ -56,7 +57,7 @@ class RoutesIT extends ClusterFixture {
         nodes().forEach(node -> node.namespace().ip("route", "add", OTHERS, "dev", RoutedSegment.INTERFACE));
         serve("");
         awaitAnswersTo(lan.router());
-        Node former = lanHolder().orElseThrow();
+        Node former = awaitLanHolder();
         move("lan", allBut(former).getFirst());
         awaitTrue("it has moved", () -> isHeldBut(former));
         awaitAnswersTo(lan.router());
@@ -72,7 +73,7 @@ class RoutesIT extends ClusterFixture {
         serve(",\"gateway\":\"" + RoutedSegment.GATEWAY + "," + RoutedSegment.GATEWAY6 + "\"");
         awaitAnswersTo(lan.client());
         awaitAnswersTo(lan.router());
-        Node killed = lanHolder().orElseThrow();
+        Node killed = awaitLanHolder();
         cluster.kill(killed);
         awaitTrue("another node holds it", () -> isHeldBut(killed));
         awaitAnswersTo(lan.client());
@@ -121,7 +122,11 @@ class RoutesIT extends ClusterFixture {
         String definition = "{\"addresses\":[\"203.0.113.5/24\",\"fd00:203::5/64\"],\"interface\":\""
                 + RoutedSegment.INTERFACE + "\"" + more + "}";
         awaitTrue("it is set", () -> anyRest().request("PUT", LAN, definition).status() == 202);
-        awaitTrue("a node holds it", () -> lanHolder().isPresent());
+        awaitLanHolder();
+    }
+
+    private Node awaitLanHolder() {
+        return cluster.awaitPresent("a node holds it", this::lanHolder);
     }
 
     private AgentRest anyRest() {

@@ -23,14 +23,15 @@ class ServingIT extends SharedClusterFixture {
     void answersAfterPutAndFallsSilentAfterUnset() throws Exception {
         assertThat(rest(node(2)).putVip("").status()).isEqualTo(202);
         awaitSilence();
+        awaitTrue("n3 knows that it is unset", () -> rest(node(3)).vip().isEmpty());
         assertNobodyAnswersFor(Duration.ofSeconds(1));
         assertThat(nodes()).noneMatch(this::hasAddress);
-        assertThat(rest(node(3)).vip()).isEmpty();
 
         Instant put = Instant.now();
         assertThat(rest(node(3)).putVip(CIDR).status()).isEqualTo(202);
         awaitServed(put);
         awaitTrue("n1 knows it", () -> rest(node(1)).vip().equals(CIDR));
+        awaitKnown();
     }
 
     @Test
@@ -38,13 +39,11 @@ class ServingIT extends SharedClusterFixture {
     void everyNodeNamesTheHolderWhoseMacAnswers() throws Exception {
         Node holder = holder();
         for (Node node : nodes()) {
-            awaitTrue(
-                    node + " names " + holder,
-                    () -> holder.name()
-                            .equals(vipIn(rest(node).status())
-                                    .path("holder")
-                                    .path("name")
-                                    .asText()));
+            awaitTrue(node + " names " + holder, () -> {
+                JsonNode shown = rest(node).get("/v1/vips/default").json();
+                return shown.path("state").asText().equals("HELD")
+                        && shown.at("/holder/name").asText().equals(holder.name());
+            });
             Command.Outcome outcome = cluster.cli(node, "status", "-o", "json");
             assertThat(outcome.exitCode()).as(outcome.output()).isZero();
             JsonNode vip = vipIn(JSON.readTree(outcome.output()));
@@ -70,6 +69,7 @@ class ServingIT extends SharedClusterFixture {
                     .collect(Collectors.toCollection(() -> EnumSet.noneOf(Announcement.Form.class)));
             return forms.size() == 2;
         });
+        awaitKnown();
     }
 
     @Test
@@ -109,12 +109,11 @@ class ServingIT extends SharedClusterFixture {
     @Test
     void putsBackAnAddressRemovedByHand() {
         Node holder = holder();
-        Instant removed = Instant.now();
         String shown = holder.namespace().ip("-oneline", "address", "show", "to", VIP);
         String withPrefix = shown.replaceFirst("(?s).*inet (\\S+).*", "$1");
         holder.namespace().ip("address", "delete", withPrefix, "dev", Node.INTERFACE);
 
-        assertThat(awaitServed(removed.plusMillis(20))).isEqualTo(holder);
+        assertThat(awaitServed(Instant.now())).isEqualTo(holder);
         assertThat(hasAddress(holder)).isTrue();
     }
 }

@@ -76,11 +76,12 @@ class SharedMachineIT extends ClusterFixture {
                 "nft flush set ip " + TABLE + "_egress from_routed",
                 "ip route delete 10.78.0.0/24");
         assertThat(removals()).as("the VIPs stayed").isEqualTo(removals);
+        // The address comes first: an agent that has lost its fence takes its VIPs off for a moment.
         removeAndAwait(
                 whole,
+                "ip address delete " + ROUTED + "/32 dev " + Node.INTERFACE,
                 "nft delete table ip6 " + TABLE,
-                "nft delete table ip6 " + TABLE + "_ports",
-                "ip address delete " + ROUTED + "/32 dev " + Node.INTERFACE);
+                "nft delete table ip6 " + TABLE + "_ports");
         awaitServed(Instant.now());
     }
 

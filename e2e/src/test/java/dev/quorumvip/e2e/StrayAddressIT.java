@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.agent.HttpReply;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.Answer;
@@ -90,8 +89,7 @@ class StrayAddressIT {
         assertThat(probe.recording(start, Instant.now()).answers())
                 .extracting(Answer::mac)
                 .containsOnly(spare.mac());
-        awaitNamed("left", spare);
-        run(spare, conflict("left").path("remedy").asText());
+        run(spare, awaitRemedy("left", spare));
         Instant free = Instant.now();
         awaitTrue(
                 "a member has it by assignment",
@@ -105,8 +103,7 @@ class StrayAddressIT {
         Node holder = awaitHeld("typed");
         Node other = node(holder.equals(node(3)) ? 2 : 3);
         type(other, "10.77.0.71/24");
-        awaitNamed("typed", other);
-        run(other, conflict("typed").path("remedy").asText());
+        run(other, awaitRemedy("typed", other));
         awaitTrue("the conflict is over", () -> conflict("typed").isNull());
     }
 
@@ -126,8 +123,7 @@ class StrayAddressIT {
         type(node(1), vip + "/24");
         cluster.terminate(node(1));
         assertThat(cluster.awaitEnd(node(1), PATIENCE)).hasValue(0);
-        Thread.sleep(LONG_ENOUGH);
-        assertThat(probe.answering(LONG_ENOUGH)).isPresent();
+        assertThat(probe.awaitAnswer(Instant.now().plus(LONG_ENOUGH), PATIENCE)).isPresent();
         neverTwo();
         cluster.restart(node(1));
         assertThat(cluster.awaitReady(network.nodes(), PATIENCE)).isTrue();
@@ -162,8 +158,7 @@ class StrayAddressIT {
     }
 
     private void define(String name, String definition) {
-        HttpReply reply = cluster.rest(node(2)).request("PUT", "/v1/vips/" + name, definition);
-        assertThat(reply.status()).as(reply.body()).isEqualTo(202);
+        cluster.awaitAccepted(() -> cluster.rest(node(2)).request("PUT", "/v1/vips/" + name, definition));
     }
 
     private JsonNode vip(String name) {
@@ -175,8 +170,7 @@ class StrayAddressIT {
     }
 
     private Node awaitHeld(String name) {
-        awaitTrue("somebody holds " + name, () -> holder(name).isPresent());
-        return holder(name).orElseThrow();
+        return cluster.awaitPresent("somebody holds " + name, () -> holder(name));
     }
 
     private Optional<Node> holder(String name) {
@@ -188,18 +182,19 @@ class StrayAddressIT {
     }
 
     private void move(String name, Node to) {
-        HttpReply reply =
-                cluster.rest(node(2)).request("POST", "/v1/vips/" + name + "/move", "{\"to\":\"" + to.name() + "\"}");
-        assertThat(reply.status()).as(reply.body()).isEqualTo(202);
+        cluster.awaitAccepted(() ->
+                cluster.rest(node(2)).request("POST", "/v1/vips/" + name + "/move", "{\"to\":\"" + to.name() + "\"}"));
         awaitTrue(to + " holds " + name, () -> holder(name).filter(to::equals).isPresent());
     }
 
-    private void awaitNamed(String name, Node where) {
-        awaitTrue("status says that " + name + " is on " + where, () -> {
-            JsonNode conflict = conflict(name);
-            return conflict.path("member").asText().equals(where.name())
-                    && conflict.path("interface").asText().equals(Node.INTERFACE);
-        });
+    /** Waits until status says where the address is, and returns the command that it recommends. */
+    private String awaitRemedy(String name, Node where) {
+        return cluster.awaitPresent(
+                "status says that " + name + " is on " + where,
+                () -> Optional.of(conflict(name))
+                        .filter(conflict -> conflict.path("member").asText().equals(where.name()))
+                        .filter(conflict -> conflict.path("interface").asText().equals(Node.INTERFACE))
+                        .map(conflict -> conflict.path("remedy").asText()));
     }
 
     private void awaitTrue(String what, BooleanSupplier condition) {

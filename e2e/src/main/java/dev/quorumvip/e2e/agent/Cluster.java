@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -254,6 +255,28 @@ public final class Cluster implements Services, AutoCloseable {
         if (!await(PATIENCE, condition)) {
             throw new AssertionError("not within %s: %s%n%s".formatted(PATIENCE, what, condition()));
         }
+    }
+
+    /** As {@link #awaitTrue}, and returns what was found. A second look might find nothing again. */
+    public <T> T awaitPresent(String what, Supplier<Optional<T>> look) {
+        return firstPresent(PATIENCE, look)
+                .orElseThrow(() -> new AssertionError("not within %s: %s%n%s".formatted(PATIENCE, what, condition())));
+    }
+
+    /** Sends a write until it gets another answer than 503, as during an election, and fails unless that is 202. */
+    public void awaitAccepted(Supplier<HttpReply> write) {
+        HttpReply reply = awaitPresent(
+                "the cluster answers a write", () -> Optional.of(write.get()).filter(answer -> answer.status() != 503));
+        if (reply.status() != 202) {
+            throw new AssertionError("a write was refused: " + reply);
+        }
+    }
+
+    /** Looks again and again, and returns the first thing found; empty when there was none within {@code limit}. */
+    public static <T> Optional<T> firstPresent(Duration limit, Supplier<Optional<T>> look) {
+        List<T> found = new ArrayList<>();
+        await(limit, () -> look.get().map(found::add).isPresent());
+        return found.stream().findFirst();
     }
 
     /**

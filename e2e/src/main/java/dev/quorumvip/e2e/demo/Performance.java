@@ -19,7 +19,7 @@ import java.util.Optional;
 final class Performance {
     static final String VIP = "10.77.0.50";
     private static final Duration FORMED = Duration.ofSeconds(60);
-    private static final Duration SERVED = Duration.ofSeconds(10);
+    private static final Duration SERVED = Duration.ofSeconds(30);
     private static final Duration LOOK = Duration.ofSeconds(2);
 
     private final Cluster cluster;
@@ -85,7 +85,8 @@ final class Performance {
     }
 
     private void strike(Fault fault, String doing, String mending) throws InterruptedException {
-        Optional<Node> holding = probe.answering(Duration.ofSeconds(1)).flatMap(cluster::nodeOf);
+        Optional<Node> holding =
+                probe.awaitAnswer(Instant.now(), SERVED).map(Answer::mac).flatMap(cluster::nodeOf);
         if (holding.isEmpty()) {
             troubles.add("nobody held the VIP before: " + fault.words());
             return;

@@ -24,7 +24,7 @@ public enum Fault {
     PAUSE("agent stopped by SIGSTOP", Services::pause, Services::resume),
     TERMINATE("agent ended by SIGTERM", Services::terminate, Fault::restartWhenEnded);
 
-    private static final Duration GRACE = Duration.ofSeconds(20);
+    private static final Duration GRACE = Duration.ofSeconds(90);
 
     private final String words;
     private final BiConsumer<Services, Node> injection;

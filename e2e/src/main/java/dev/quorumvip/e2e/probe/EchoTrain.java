@@ -112,6 +112,17 @@ public record EchoTrain(Duration interval, long[] sent, long[] left, long[] repl
         return last == NEVER ? Optional.empty() : Optional.of(instant(last));
     }
 
+    /**
+     * Whether a reply came between {@code span} before the last request and {@code end}. It is not counted back from the end,
+     * because the sender may have stood still then.
+     */
+    public boolean isAnsweredAt(Instant end, Duration span) {
+        return sent.length > 0
+                && lastReplyAt(end)
+                        .filter(instant(sent[sent.length - 1]).minus(span)::isBefore)
+                        .isPresent();
+    }
+
     private int first(Instant from) {
         int at = Arrays.binarySearch(sent, nanos(from));
         return at >= 0 ? at : -at - 1;

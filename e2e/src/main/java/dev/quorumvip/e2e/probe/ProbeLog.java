@@ -21,16 +21,27 @@ final class ProbeLog {
     private static final class Round {
         final Instant sentAt;
 
+        /** When the echo request had left for certain. This process may be held up between the round's start and that. */
+        Instant pingedAt;
+
         @Nullable
         Instant repliedAt;
 
         Round(Instant sentAt) {
             this.sentAt = sentAt;
+            this.pingedAt = sentAt;
         }
     }
 
     synchronized void roundStarts(Instant at) {
         rounds.add(new Round(at));
+    }
+
+    /** The echo request of the current round has left. */
+    synchronized void pinged(Instant at) {
+        if (!rounds.isEmpty()) {
+            rounds.getLast().pingedAt = at;
+        }
     }
 
     synchronized void add(Answer answer) {
@@ -111,7 +122,7 @@ final class ProbeLog {
 
     private static boolean answeredInTime(Round round) {
         return round.repliedAt != null
-                && Duration.between(round.sentAt, round.repliedAt).compareTo(WireProbe.ECHO_PATIENCE) <= 0;
+                && Duration.between(round.pingedAt, round.repliedAt).compareTo(WireProbe.ECHO_PATIENCE) <= 0;
     }
 
     private static boolean within(Instant at, Instant from, Instant to) {

@@ -80,6 +80,7 @@ public final class WireProbe implements AutoCloseable {
         asking.accept(number);
         if (echo != null) {
             echo.send(echoIdentifier, (int) (number & 0xffff));
+            log.pinged(Instant.now());
         }
         // The kernel has answered by now, unless a test delays the frames.
         observerFrames.drain();

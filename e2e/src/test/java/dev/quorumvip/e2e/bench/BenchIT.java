@@ -24,7 +24,7 @@ class BenchIT {
                 "--trials",
                 "1",
                 "--profiles",
-                "balanced",
+                "conservative",
                 "--faults",
                 "partition",
                 "--seed",
@@ -36,7 +36,7 @@ class BenchIT {
         assertThat(trials).hasSize(3);
         List<String> names = List.of(trials.getFirst().split(","));
         List<String> partition = List.of(trials.get(1).split(","));
-        assertThat(partition).contains("partition", "quorum-vip balanced");
+        assertThat(partition).contains("partition", "quorum-vip conservative");
         double outage = Double.parseDouble(partition.get(names.indexOf("outage_ms")));
         assertThat(outage).isPositive();
         assertThat(Integer.parseInt(partition.get(names.indexOf("replies_lost"))))

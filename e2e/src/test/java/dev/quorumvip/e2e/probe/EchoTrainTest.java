@@ -45,6 +45,14 @@ class EchoTrainTest {
     }
 
     @Test
+    void aSenderThatStandsStillAtTheEndIsStillAnswered() {
+        Duration recent = Duration.ofMillis(50);
+        assertThat(train.isAnsweredAt(at(900), recent)).isTrue();
+        lose(50, 99);
+        assertThat(train.isAnsweredAt(at(200), recent)).isFalse();
+    }
+
+    @Test
     void outageThatBeganBeforeTheMomentCountsWhole() {
         lose(20, 49);
         assertThat(train.longestGapSince(at(90), at(200)).duration()).isGreaterThan(Duration.ofMillis(59));

@@ -60,6 +60,8 @@ class WireProbeIT {
                         .filter(Echo::answered)
                         .count()
                 > 30);
+        // Echo requests that waited for that are answered at once, so they say nothing about the number of rounds.
+        await(() -> probe.recording(start, Instant.now()).answers().size() > 30);
         take(node);
         Instant taken = Instant.now();
         await(() -> probe.silentRounds() > 30);

@@ -92,7 +92,7 @@ public final class Stage implements AutoCloseable {
      * @return the holder; empty when it did not come to that in time
      */
     public Optional<Node> awaitSettled(boolean holderLeads) throws InterruptedException {
-        if (!settles()) {
+        if (settledHolder().isEmpty()) {
             return Optional.empty();
         }
         boolean arranged = !standing.isLed();
@@ -104,12 +104,11 @@ public final class Stage implements AutoCloseable {
             });
         }
         Thread.sleep(QUIET);
-        return settles() ? eyes.settledHolder() : Optional.empty();
+        return settledHolder();
     }
 
-    private boolean settles() {
-        return Cluster.await(
-                SETTLED, () -> standing.whole() && eyes.settledHolder().isPresent());
+    private Optional<Node> settledHolder() {
+        return Cluster.firstPresent(SETTLED, () -> standing.whole() ? eyes.settledHolder() : Optional.empty());
     }
 
     /** Something went wrong here: the logs are kept, and nothing more can be measured. */

@@ -56,7 +56,8 @@ final class Killing {
 
     /** Whatever it holds. */
     Kill killTheLeader() throws Exception {
-        Node leader = cluster.leader().orElseThrow(() -> new IllegalStateException("nobody leads"));
+        Node leader = Cluster.firstPresent(RESTARTED, cluster::leader)
+                .orElseThrow(() -> new IllegalStateException("nobody leads"));
         return kill(leader, true);
     }
 

@@ -1,5 +1,6 @@
 package dev.quorumvip.e2e.bench.watch;
 
+import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
@@ -37,6 +38,9 @@ public final class Eyes implements AutoCloseable {
 
     /** For how long all has to be well for the VIP to be settled. */
     public static final Duration SETTLED = Duration.ofSeconds(1);
+
+    /** How late a busy machine may hand over the replies that the kernel has received. */
+    private static final Duration HANDED_OVER = Duration.ofSeconds(3);
 
     private final TestNetwork network;
     private final WireProbe observer;
@@ -98,6 +102,11 @@ public final class Eyes implements AutoCloseable {
     /** What was seen from then to then; waits until {@link #PATIENCE} after {@code to}. */
     public Sight between(Instant from, Instant to) throws InterruptedException {
         sleepUntil(to.plus(PATIENCE));
+        // Replies are handed over in order, so a later one shows that none is still waiting.
+        Cluster.await(HANDED_OVER, () -> {
+            Instant now = Instant.now();
+            return client.train(to, now).lastReplyAt(now).isPresent();
+        });
         Recording recording = observer.recording(from, to);
         Verdict verdict = new Verdict(recording);
         List<DoubleAnswer> doubles = verdict.doubleAnswers();
@@ -111,7 +120,7 @@ public final class Eyes implements AutoCloseable {
                 service.served().outOfTurn(from, to).size(),
                 train.lost(from, to, PATIENCE),
                 recording.announcements().size(),
-                train.lastReplyAt(to).filter(at -> at.isAfter(to.minus(RECENT))).isPresent() && applicationServes(to),
+                train.isAnsweredAt(to, RECENT) && applicationServes(to),
                 train.senderLateness(from, to),
                 recording.longestBlindness());
     }
