@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.net.rest.MemberLookup;
 import dev.quorumvip.api.MemberStatus;
-import dev.quorumvip.api.SessionState;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -14,7 +14,7 @@ final class MemberText {
         if (members.isEmpty()) {
             return "This node does not belong to a cluster yet.";
         }
-        boolean old = members.stream().allMatch(member -> member.session() == SessionState.UNKNOWN);
+        boolean old = !MemberLookup.areConfirmed(members);
         boolean labelled = members.stream().anyMatch(member -> !member.labels().isEmpty());
         TextTable table =
                 new TextTable().row(cells(labelled, "MEMBER", "ID", "ADDRESS", "ROLE", "SESSION", "LIVE", "LABELS"));

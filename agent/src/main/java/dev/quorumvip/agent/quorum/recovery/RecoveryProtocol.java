@@ -295,6 +295,8 @@ public final class RecoveryProtocol {
         if (retires(clusterId)) {
             notices.answer(sender, from, clusterId);
         } else if (host.clusterId().equals(Optional.of(clusterId)) && !host.wasRemoved()) {
+            // A node that has lost its log knows only the voters, but the sender may have the definitions.
+            surveysOf(clusterId).forEach(survey -> survey.addMembers(List.of(from)));
             boolean quorum = works();
             SavedDefinitions own = quorum ? SavedDefinitions.none(clusterId) : definitions(clusterId);
             outbox.send(from, new Recovery.Answer(clusterId, quorum, own.logIndex(), own.digest(), host.voters()));
