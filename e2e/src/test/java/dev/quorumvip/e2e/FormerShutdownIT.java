@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -50,13 +51,14 @@ class FormerShutdownIT extends ClusterFixture {
 
         nodes().forEach(node -> cluster.install(node, Launcher.path()));
         others.forEach(cluster::start);
+        awaitTrue(
+                "n1 names the voter", () -> statusHas(first, last + ",? (which )?does not answer.*quorumvip recover"));
         // The second machine has handed over its vote, after which 0.3.0 may keep neither its log nor the members'
         // names.
-        awaitTrue("n2 names the voter", () -> statusHas(node(2), "only voter", "quorumvip recover"));
+        awaitTrue("n2 gives the same advice", () -> statusHas(node(2), "does not answer.*quorumvip recover"));
         assertThat(rest(node(2)).get(RECOVERY).json().path("members"))
                 .as("both other machines")
                 .hasSize(2);
-        awaitTrue("n1 names the voter", () -> statusHas(first, last.name(), "quorumvip recover"));
         Command.Outcome recovered = cluster.cli(first, "recover", "--yes");
         assertThat(recovered.succeeded()).as(recovered.output()).isTrue();
         assertThat(awaitServed(Instant.now())).isEqualTo(first);
@@ -80,10 +82,12 @@ class FormerShutdownIT extends ClusterFixture {
         assertThat(cluster.awaitEnd(node, Cluster.PATIENCE)).hasValue(0);
     }
 
-    private boolean statusHas(Node node, String... texts) {
+    private boolean statusHas(Node node, String pattern) {
         return rest(node)
                 .tryGet("/v1/status")
-                .filter(status -> List.of(texts).stream().allMatch(status.body()::contains))
+                .filter(status -> Pattern.compile(pattern)
+                        .matcher(status.json().path("warnings").toString())
+                        .find())
                 .isPresent();
     }
 }

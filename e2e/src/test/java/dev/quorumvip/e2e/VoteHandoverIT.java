@@ -27,7 +27,10 @@ class VoteHandoverIT extends ClusterFixture {
     @Test
     void afterAShutdownTheTwoThatStoppedFirstServe() {
         long version = rest(node(1)).status().path("voterSetVersion").asLong();
+        int logged = cluster.agent(node(2)).output().length();
         nodes().forEach(node -> stop(List.of(node)));
+        assertThat(cluster.agent(node(2)).output().substring(logged))
+                .contains("the cluster will have no quorum after this node stops");
 
         allBut(node(3)).forEach(cluster::restart);
 

@@ -45,9 +45,17 @@ public final class MachineFindings {
                 "if this persists, check that the voters' agents are running and their cluster ports are open. Then read the agent's log");
     }
 
-    /** @param outage one that {@linkplain Outage#allowsRecovery allows a recovery} */
+    /** @param outage one that {@linkplain Outage#isExplained is explained} */
     public static Finding noQuorum(String node, Outage outage) {
         List<String> silent = outage.silent();
+        if (!outage.allowsRecovery()) {
+            return Finding.of(
+                    CRITICAL,
+                    NO_QUORUM,
+                    node + " has no quorum: a majority of the voters answers, but has no leader; "
+                            + Names.with(silent, "does", "do") + " not answer",
+                    "if this persists, start the agents on those machines, and check that the voters' cluster ports are open. Then run 'quorumvip status' on a voter");
+        }
         int voters = outage.answering().size() + silent.size();
         String cause;
         if (outage.kind() == Outage.Kind.STALLED) {

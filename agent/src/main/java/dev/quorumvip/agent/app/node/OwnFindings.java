@@ -154,7 +154,7 @@ final class OwnFindings {
                     "REMOVED",
                     "this node was removed from its cluster",
                     "to join again, stop the agent and run 'quorumvip reset'"));
-        } else if (!quorum && outage.filter(Outage::allowsRecovery).isPresent()) {
+        } else if (!quorum && outage.filter(Outage::isExplained).isPresent()) {
             return outage.map(known -> MachineFindings.noQuorum(config.nodeName(), known));
         } else if (cluster.isEmpty()) {
             return Optional.of(Finding.of(

@@ -25,4 +25,9 @@ public record Outage(Kind kind, List<String> answering, List<String> silent) {
     public boolean allowsRecovery() {
         return kind == Kind.NO_MAJORITY || kind == Kind.STALLED;
     }
+
+    /** Whether the status should explain it. Voters that seem to be electing may know that they need a silent one. */
+    public boolean isExplained() {
+        return allowsRecovery() || (kind == Kind.ELECTING && !silent.isEmpty());
+    }
 }

@@ -280,7 +280,7 @@ public final class RecoveryProtocol {
 
     private void overheard(NodeId sender, ClusterAddress from, Message.InCluster message) {
         surveysOf(message.clusterId()).forEach(survey -> {
-            survey.heard(sender, from);
+            survey.heard(sender, message instanceof Message.Probe probe ? probe.replyTo() : from);
             if (message instanceof Message.Beacon beacon) {
                 survey.addVoters(beacon.voters());
             }

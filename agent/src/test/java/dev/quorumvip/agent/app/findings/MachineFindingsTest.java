@@ -25,6 +25,15 @@ class MachineFindingsTest {
     }
 
     @Test
+    void namesSilentVotersDuringAnElectionButRecommendsNoRecovery() {
+        Finding finding =
+                MachineFindings.noQuorum("d", new Outage(Outage.Kind.ELECTING, List.of("a", "b"), List.of("c")));
+
+        assertThat(finding.cause()).contains("c does not answer");
+        assertThat(finding.nextStep()).doesNotContain("recover");
+    }
+
+    @Test
     void recommendsNoRecoveryBeforeTheMembersWereAsked() {
         assertThat(MachineFindings.noQuorum("a").nextStep()).doesNotContain("recover");
     }
