@@ -15,6 +15,7 @@ import dev.quorumvip.agent.quorum.recovery.RecoveryProtocol;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -22,8 +23,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -33,18 +34,23 @@ import org.jspecify.annotations.Nullable;
 
 /** Machines that run {@link SimulatedNode}s, and the commands that an administrator has for them. */
 final class AdministeredCluster {
+    static final Duration PATIENCE = Duration.ofSeconds(60);
+    static final Duration LOOK = Duration.ofMillis(200);
+
     private static final List<Integer> SIZES = List.of(2, 3, 3, 3, 3, 4, 5);
 
     /** Longer than an agent takes to answer a request. */
     private static final Duration REQUEST = Duration.ofSeconds(5);
 
+    private static final Instant TODAY = Instant.parse("2030-01-01T00:00:00Z");
+
     final SingleHolderSimulation world;
     final AdministratorSabotage sabotage;
     final Map<UUID, SimulatedGroup> groups = new HashMap<>();
+    final AdministratorChecks checks = new AdministratorChecks(this);
 
     private final VipAddress vip;
-    private final Set<String> acknowledged = new TreeSet<>();
-    private final Set<String> named = new TreeSet<>();
+    private Set<SimulatedMachine> cutOff = Set.of();
     private @Nullable SimulatedMachine founder;
 
     /** The cluster that the administrator has founded or recovered last; empty until the founder has chosen its id. */
@@ -59,6 +65,7 @@ final class AdministeredCluster {
         world.drainOnStop = sabotage == AdministratorSabotage.STOP_COUNTS_AS_DRAIN;
         vip = world.wishes.addresses().getFirst();
         world.machines().forEach(machine -> world.time.every(SingleHolderSimulation.TICK, machine::tick));
+        world.time.every(Duration.ofMillis(500), checks::checkStatus);
     }
 
     private static StormPlan plan(RandomGenerator random) {
@@ -88,6 +95,7 @@ final class AdministeredCluster {
         }
         current = machine.disk.membership.map(Membership::clusterId);
         founder = null;
+        checks.foundedAnew();
         world.time.passUntil(() -> state().vip("web").isPresent());
     }
 
@@ -127,18 +135,20 @@ final class AdministeredCluster {
         RecoveryProtocol protocol = node.lifecycle().recovery().protocol();
         Optional<MemberSurvey> survey = protocol.target().flatMap(target -> await(node.ask(protocol::survey)));
         UUID successor = node.newClusterId();
-        boolean accepted = survey.isPresent()
-                && restartsAfter(
-                        node,
-                        () -> protocol.recover(
-                                survey.get(),
-                                definitionsOf(node, survey.get()),
-                                successor,
-                                world.time.now() / 1_000_000));
-        if (accepted) {
-            current = Optional.of(successor);
-        }
-        return accepted;
+        return survey.isPresent()
+                && restartsAfter(node, () -> {
+                    SavedDefinitions own = definitionsOf(node, survey.get());
+                    Optional<RecoveryProtocol.Refusal> refusal = protocol.recover(
+                            survey.get(),
+                            own,
+                            successor,
+                            TODAY.plusNanos(world.time.now()).toEpochMilli());
+                    if (refusal.isEmpty()) {
+                        checks.recovered(survey.get().clusterId(), own, successor);
+                        current = Optional.of(successor);
+                    }
+                    return refusal;
+                });
     }
 
     /** {@code quorumvip recover --rejoin}. */
@@ -193,27 +203,58 @@ final class AdministeredCluster {
                 .orElse(false);
     }
 
-    void name(Optional<SavedDefinitions> discarded) {
-        discarded.ifPresent(saved -> saved.vips().forEach(each -> named.add(each.name())));
-    }
-
     /** Defines another VIP, which stays paused. Completes with whether that was acknowledged. */
     CompletableFuture<Boolean> edit(SimulatedNode node) {
         String name = "edit" + ++edits;
         VipDefinition definition = VipDefinition.of(
                         VipAddress.parse("10.1." + edits / 200 + "." + (1 + edits % 200) + "/16"))
                 .paused(true);
-        return node.propose(new Command.SetVip(name, definition))
-                .thenApply(accepted -> accepted && acknowledged.add(name));
+        return change(node, name, new Command.SetVip(name, definition));
+    }
+
+    /** {@code quorumvip vip patch --priority}. It reads the node's replica, however old that is. */
+    void patch(SimulatedNode node) {
+        node.applied().state().vip("web").ifPresent(read -> {
+            String name = "patch" + ++edits;
+            VipDefinition before = read.definition();
+            SortedMap<String, Integer> priorities = new TreeMap<>(before.priorities());
+            priorities.put(name, 1);
+            var unused = change(
+                    node,
+                    name,
+                    new Command.Transaction(List.of(
+                            Command.ExpectVip.at("web", read.number().value()),
+                            new Command.SetVip(
+                                    "web", before.placed(before.nodeSelector(), priorities, before.preemption())))));
+        });
+    }
+
+    private CompletableFuture<Boolean> change(SimulatedNode node, String name, Command command) {
+        return node.propose(command).thenApply(accepted -> {
+            if (accepted) {
+                checks.acknowledged(name, node.lifecycle().clusterId().orElseThrow());
+            }
+            return accepted;
+        });
     }
 
     void checkAcknowledgedChanges() {
-        acknowledged.removeIf(name -> state().vip(name).isEmpty() && named.contains(name));
-        named.clear();
-        if (!state().vips().keySet().containsAll(acknowledged)) {
-            throw failure("not all of " + acknowledged + " are among "
-                    + state().vips().keySet());
+        checks.checkChanges(current.orElseThrow());
+    }
+
+    /** Neither datagrams nor Raft pass between these machines and the others. It ends the partition before it. */
+    void partition(Set<SimulatedMachine> side) {
+        if (!side.equals(cutOff)) {
+            world.tell("cut off "
+                    + world.machines().stream().filter(side::contains).toList());
+            cutOff = side;
+            world.network.heal();
+            world.network.split(side, SimulatedNetwork.Split.BOTH_WAYS, Duration.ofDays(1));
         }
+    }
+
+    boolean isCutOff(SimulatedMachine machine) {
+        return cutOff.contains(machine);
     }
 
     /** Whether the VIP is served, and a change is accepted. */
@@ -277,12 +318,22 @@ final class AdministeredCluster {
         return true;
     }
 
+    void expect(String what, BooleanSupplier condition) {
+        if (!await(condition, LOOK, PATIENCE)) {
+            throw failure("not within " + PATIENCE + ": " + what);
+        }
+    }
+
     NotInPlaceError failure(String what) {
+        return new NotInPlaceError(describe(what));
+    }
+
+    String describe(String what) {
         List<String> statuses = nodes().stream()
                 .map(node -> node.machine + " " + node.lifecycle().state() + " "
                         + node.lifecycle().outage())
                 .toList();
-        return new NotInPlaceError(what + "\n" + String.join("\n", statuses) + "\n" + state().voters() + "\n"
-                + String.join("\n", world.story()));
+        return what + "\n" + String.join("\n", statuses) + "\n" + state().voters() + "\n"
+                + String.join("\n", world.story());
     }
 }

@@ -10,30 +10,29 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
- * An administrator stops, starts, drains, resets, edits and recovers in any order, while machines crash. Several times the storm
- * pauses, with machines still down:
+ * An administrator stops, starts, drains, resets, edits and recovers in any order, while machines crash and the network
+ * splits. Several times the storm pauses, with machines still down:
  *
  * <ul>
- *   <li>If a majority of the machines runs, and nothing but stops and crashes has happened to the cluster, it must serve the VIP
- *       and accept a change by itself.
- *   <li>Otherwise it does so, or a status gives advice. The advice must be accepted, and must restore the service.
+ *   <li>If a majority of the machines runs and is connected, and nothing but stops, crashes and partitions has happened to
+ *       the cluster, it must serve the VIP and accept a change by itself.
+ *   <li>Otherwise the network heals. Then the cluster works, or a status gives advice. The advice must be accepted, and must restore the service.
  * </ul>
  *
- * <p>No address may ever be on two machines. With all machines back, the votes must return, and each acknowledged change must
- * be there, or have been named when it was discarded.
+ * <p>No address may ever be on two machines. With all machines back, the votes must return. {@link AdministratorChecks}
+ * judges changes, grants and the status.
  */
 final class AdministratorStorm {
     private static final int ROUNDS = 3;
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Duration LOOK = Duration.ofMillis(200);
 
     /** What a series of storms has to contain, or it would prove less than it says. */
     enum Event {
         MAJORITY_SERVED,
+        SERVED_IN_PARTITION,
         VOTERS_SHRANK,
         ADVISED_TO_RECOVER,
         STALLED,
@@ -43,8 +42,7 @@ final class AdministratorStorm {
         FOUNDED_ANEW
     }
 
-    final Set<Event> events = EnumSet.noneOf(Event.class);
-
+    private final Set<Event> events = EnumSet.noneOf(Event.class);
     private final AdministeredCluster cluster;
     private final SingleHolderSimulation world;
     private final Chance chance;
@@ -57,7 +55,10 @@ final class AdministratorStorm {
             this::start,
             this::drain,
             this::edit,
-            this::edit,
+            this::patch,
+            this::patchTwice,
+            this::partition,
+            this::partition,
             this::stopAndCrash,
             this::interruptHandOver,
             this::shutDown,
@@ -75,7 +76,7 @@ final class AdministratorStorm {
         machines = world.machines();
     }
 
-    void run() {
+    Set<Event> run() {
         cluster.found(machines.getFirst());
         mendAll();
         for (int round = 1; round <= ROUNDS; round++) {
@@ -89,6 +90,7 @@ final class AdministratorStorm {
                 mendAll();
             }
         }
+        return events;
     }
 
     // The steps of a storm.
@@ -120,10 +122,30 @@ final class AdministratorStorm {
         var unused = cluster.node(machine).map(cluster::edit);
     }
 
+    private void patch(SimulatedMachine machine) {
+        cluster.node(machine).ifPresent(cluster::patch);
+    }
+
+    /** The second patch goes through a machine that has missed the first. */
+    private void patchTwice(SimulatedMachine lagging) {
+        cluster.partition(Set.of(lagging));
+        anyNode().ifPresent(cluster::patch);
+        passSomeTime();
+        cluster.partition(Set.of());
+        patch(lagging);
+    }
+
+    private void partition(SimulatedMachine machine) {
+        cluster.partition(Set.copyOf(List.of(machine, any(machines))));
+    }
+
     private void stopAndCrash(SimulatedMachine machine) {
         int last = cluster.lastIndex() + chance.below(12);
         stop(machine);
-        cluster.await(() -> !machine.runs() || cluster.lastIndex() > last, Duration.ofMillis(5), PATIENCE);
+        cluster.await(
+                () -> !machine.runs() || cluster.lastIndex() > last,
+                Duration.ofMillis(5),
+                AdministeredCluster.PATIENCE);
         crash(machine);
     }
 
@@ -163,6 +185,7 @@ final class AdministratorStorm {
     /** Without advice, and perhaps without need. */
     private void tryRecovery(SimulatedMachine machine) {
         endStorm();
+        heal();
         cluster.node(machine).ifPresent(this::recover);
     }
 
@@ -172,7 +195,7 @@ final class AdministratorStorm {
         chance.storm(false);
         machines.forEach(SimulatedMachine::resume);
         // A crash may be under way.
-        world.time.pass(LOOK);
+        world.time.pass(AdministeredCluster.LOOK);
         machines.stream().filter(SimulatedMachine::stops).forEach(this::awaitEnd);
     }
 
@@ -182,17 +205,41 @@ final class AdministratorStorm {
         if (cluster.state().voters().orElseThrow().members().size() < world.plan.voters()) {
             events.add(Event.VOTERS_SHRANK);
         }
-        if (majorityIsEnough && machines.stream().filter(SimulatedMachine::runs).count() > machines.size() / 2) {
-            expect("a majority of the machines serves and accepts a change", this::works);
+        for (boolean cutOff : List.of(true, false)) {
+            Predicate<SimulatedMachine> side = machine -> cluster.isCutOff(machine) == cutOff;
+            if (!machines.stream().allMatch(side) && isEnough(side)) {
+                cluster.expect(
+                        "the side with a majority of the machines serves and accepts a change", () -> works(side));
+                events.add(Event.SERVED_IN_PARTITION);
+            }
+        }
+        heal();
+        if (isEnough(any -> true)) {
+            cluster.expect("a majority of the machines serves and accepts a change", this::works);
             events.add(Event.MAJORITY_SERVED);
         } else {
             restoreService();
         }
     }
 
-    /** If all running members are drained, the status advises to undrain one. */
+    private boolean isEnough(Predicate<SimulatedMachine> side) {
+        return majorityIsEnough
+                && machines.stream().filter(side).filter(SimulatedMachine::runs).count() > machines.size() / 2;
+    }
+
+    /** A recovery demands that no machine runs and is unreachable. */
+    private void heal() {
+        cluster.partition(Set.of());
+    }
+
     private boolean works() {
+        return works(any -> true);
+    }
+
+    /** If all running members are drained, the status advises to undrain one. */
+    private boolean works(Predicate<SimulatedMachine> side) {
         List<SimulatedNode> members = cluster.nodes().stream()
+                .filter(node -> side.test(node.machine))
                 .filter(node -> cluster.state()
                         .member(node.self)
                         .filter(member -> !member.leaving())
@@ -215,7 +262,7 @@ final class AdministratorStorm {
                         && cluster.state().member(node.self).isPresent())) {
             machines.forEach(this::start);
         }
-        expect("the cluster works, or a status gives advice", () -> {
+        cluster.expect("the cluster works, or a status gives advice", () -> {
             followSimpleAdvice();
             return works() || lastingAdvice().isPresent();
         });
@@ -264,13 +311,13 @@ final class AdministratorStorm {
         crashSometimes(node.machine);
         if (!knowsVip) {
             // The command has warned that this node has no definitions.
-            expect(
+            cluster.expect(
                     "a backup is applied",
                     () -> cluster.node(node.machine)
                             .filter(cluster::applyBackup)
                             .isPresent());
         }
-        expect("the recovered cluster works", cluster::works);
+        cluster.expect("the recovered cluster works", cluster::works);
         mendAll();
         return true;
     }
@@ -290,7 +337,7 @@ final class AdministratorStorm {
         world.time.pass(Duration.ofMillis(200));
         cluster.found(founder);
         others.forEach(this::start);
-        expect("the new cluster works", cluster::works);
+        cluster.expect("the new cluster works", cluster::works);
         lost.forEach(this::start);
         world.time.pass(Duration.ofSeconds(8));
         lost.forEach(cluster::reset);
@@ -324,12 +371,12 @@ final class AdministratorStorm {
     private void mendAll() {
         world.tell("all machines start");
         machines.forEach(this::start);
-        expect("all machines are members, and the votes have returned", () -> {
+        cluster.expect("all machines are members, and the votes have returned", () -> {
             followSimpleAdvice();
             return cluster.isWhole();
         });
         for (SimulatedMachine machine : machines) {
-            expect(
+            cluster.expect(
                     "an undrain is accepted",
                     () -> cluster.state()
                                     .member(machine.node)
@@ -340,20 +387,14 @@ final class AdministratorStorm {
                                             .propose(new Command.DrainMember(machine.node, false)))
                                     .orElse(false));
         }
-        expect("the whole cluster works", () -> cluster.works() && cluster.isWhole());
+        cluster.expect("the whole cluster works", () -> cluster.works() && cluster.isWhole());
         cluster.checkAcknowledgedChanges();
         drained.clear();
         majorityIsEnough = true;
     }
 
-    private void expect(String what, BooleanSupplier condition) {
-        if (!cluster.await(condition, LOOK, PATIENCE)) {
-            throw cluster.failure("not within " + PATIENCE + ": " + what);
-        }
-    }
-
     private void awaitEnd(SimulatedMachine machine) {
-        expect("a stopping agent ends", () -> !machine.runs());
+        cluster.expect("a stopping agent ends", () -> !machine.runs());
     }
 
     private void passSomeTime() {

@@ -1,21 +1,31 @@
 package dev.quorumvip.agent.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
-/** {@code bin/simulate --administrator} runs more storms, by the properties {@code simulation.seeds}, {@code .from} and {@code .seed}. */
+/** {@code bin/simulate --administrator} runs more storms, by the properties {@code simulation.seeds}, {@code .from}, {@code .seed} and {@code .jobs}. */
 class AdministratorStormTest {
     private static final int FEW_STORMS = 20;
     private static final int STORMS_TO_FIND_OUT = 500;
@@ -33,19 +43,30 @@ class AdministratorStormTest {
     }
 
     @Test
-    void aMajorityIsEnoughAndAdviceWorks() {
+    void aMajorityIsEnoughAndAdviceWorks() throws InterruptedException {
         long first = Long.getLong("simulation.seed", Long.getLong("simulation.from", 1));
         long storms = Long.getLong("simulation.seed") != null ? 1 : Long.getLong("simulation.seeds", FEW_STORMS);
         Map<AdministratorStorm.Event, Integer> events = new EnumMap<>(AdministratorStorm.Event.class);
-        for (long seed = first; seed < first + storms; seed++) {
-            AdministratorStorm storm = new AdministratorStorm(seed, AdministratorSabotage.NONE);
-            try {
-                storm.run();
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError(
-                        "again with: bin/simulate --administrator --seed " + seed + "\n" + e.getMessage(), e);
+        SortedMap<Long, Throwable> failures = new TreeMap<>();
+        try (ExecutorService workers = Executors.newFixedThreadPool(Integer.getInteger("simulation.jobs", 2))) {
+            List<Future<Set<AdministratorStorm.Event>>> outcomes = LongStream.range(first, first + storms)
+                    .mapToObj(seed ->
+                            workers.submit(() -> new AdministratorStorm(seed, AdministratorSabotage.NONE).run()))
+                    .toList();
+            for (int i = 0; i < storms; i++) {
+                try {
+                    outcomes.get(i).get().forEach(event -> events.merge(event, 1, Integer::sum));
+                } catch (ExecutionException e) {
+                    failures.put(first + i, e.getCause());
+                    System.out.println("seed " + (first + i) + " failed: " + firstLine(e.getCause()));
+                }
             }
-            storm.events.forEach(event -> events.merge(event, 1, Integer::sum));
+        }
+        if (!failures.isEmpty()) {
+            throw new AssertionError(
+                    "the seeds " + failures.keySet() + " failed; again with: bin/simulate --administrator --seed "
+                            + failures.firstKey(),
+                    failures.firstEntry().getValue());
         }
         System.out.println(storms + " storms from seed " + first + " on: clean; storms with each event: " + events);
         if (storms >= STORMS_TO_FIND_OUT) {
@@ -53,22 +74,27 @@ class AdministratorStormTest {
         }
     }
 
+    /** A change of the agent changes the storms. If the sabotage's seed no longer finds it, the following ones have to. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    @EnabledIfSystemProperty(named = "simulation.rules", matches = "true", disabledReason = "takes long: bin/simulate")
     void aBrokenRuleIsFoundOut(AdministratorSabotage sabotage) {
-        for (long seed = 1; seed <= STORMS_TO_FIND_OUT; seed++) {
-            try {
-                new AdministratorStorm(seed, sabotage).run();
-            } catch (TwoHoldersError | NotInPlaceError e) {
-                assertThat(e instanceof TwoHoldersError)
-                        .as(e.getMessage())
-                        .isEqualTo(sabotage == AdministratorSabotage.NO_PROBE_AFTER_RESTART);
-                System.out.println(sabotage + ": found out with seed " + seed + ": "
-                        + String.valueOf(e.getMessage()).lines().findFirst().orElse(""));
+        long first = Boolean.getBoolean("simulation.rules") ? 1 : sabotage.seed;
+        for (long seed = first; seed < first + STORMS_TO_FIND_OUT; seed++) {
+            AdministratorStorm storm = new AdministratorStorm(seed, sabotage);
+            Throwable violation = catchThrowable(storm::run);
+            if (violation != null) {
+                assertThat(violation).as("seed " + seed).isInstanceOf(sabotage.violation);
+                System.out.println(sabotage + ": found out with seed " + seed + ": " + firstLine(violation));
+                assertThatNoException()
+                        .as("the same seed with today's rules")
+                        .isThrownBy(new AdministratorStorm(seed, AdministratorSabotage.NONE)::run);
                 return;
             }
         }
         throw new AssertionError("not found out in " + STORMS_TO_FIND_OUT + " storms: " + sabotage);
+    }
+
+    private static String firstLine(@Nullable Throwable failure) {
+        return String.valueOf(failure).lines().findFirst().orElse("");
     }
 }

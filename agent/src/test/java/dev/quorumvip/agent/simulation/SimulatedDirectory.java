@@ -16,7 +16,14 @@ record SimulatedDirectory(AdministeredCluster cluster, SimulatedMachine machine)
 
     @Override
     public void saveFormerVips() {
-        cluster.name(cluster.definitionsOn(machine));
+        boolean rejoins = machine.disk
+                .recovery
+                .flatMap(RecoveryRecord::next)
+                .filter(next -> !next.founds())
+                .isPresent();
+        if (!rejoins || cluster.sabotage != AdministratorSabotage.REJOIN_NAMES_NOTHING) {
+            cluster.definitionsOn(machine).ifPresent(cluster.checks::named);
+        }
     }
 
     @Override

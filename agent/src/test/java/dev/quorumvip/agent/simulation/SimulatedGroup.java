@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * worst; this class shows when it does nothing.
  *
  * <p>Elections and commits need a majority of the group's peers, each with the disk that it joined with. While the group
- * changes, they need a majority of both the old and the new one, as in Ratis.
+ * changes, they need a majority of both the old and the new one, as in Ratis. During a partition, at most one side has that.
  */
 final class SimulatedGroup {
     private static final Duration TICK = Duration.ofMillis(20);
@@ -55,8 +55,10 @@ final class SimulatedGroup {
         }
     }
 
-    Optional<SimulatedPeer> leader() {
-        return Optional.ofNullable(leader).filter(any -> hasMajority());
+    /** The leader, if it has a majority and this peer reaches it. */
+    Optional<SimulatedPeer> leaderFor(SimulatedPeer peer) {
+        boolean side = peer.isCutOff();
+        return Optional.ofNullable(leader).filter(leads -> leads.isCutOff() == side && hasMajority(side));
     }
 
     SortedMap<NodeId, RaftMember> membersAt(int index) {
@@ -77,8 +79,8 @@ final class SimulatedGroup {
     }
 
     /** Empty if there is no leader with a majority, or if it does not take the entry. */
-    Optional<List<Outcome>> commit(List<Command> commands) {
-        if (leader().isEmpty()
+    Optional<List<Outcome>> commit(SimulatedPeer asker, List<Command> commands) {
+        if (leaderFor(asker).isEmpty()
                 || commands.stream().anyMatch(c -> !log.newest().level().covers(c.neededLevel()))) {
             return Optional.empty();
         }
@@ -95,8 +97,9 @@ final class SimulatedGroup {
                 && (wanted.entrySet().containsAll(now.entrySet())
                         || now.entrySet().containsAll(wanted.entrySet()));
         boolean caughtUp = wanted.size() < now.size()
-                || running.stream().anyMatch(peer -> peer.isIn(wanted) && !peer.isIn(now) && !peer.hasLeftGroup());
-        if (!byOne || !caughtUp || next.isPresent() || !leader().equals(Optional.of(asker))) {
+                || connected(asker.isCutOff())
+                        .anyMatch(peer -> peer.isIn(wanted) && !peer.isIn(now) && !peer.hasLeftGroup());
+        if (!byOne || !caughtUp || next.isPresent() || !leaderFor(asker).equals(Optional.of(asker))) {
             return false;
         }
         next = Optional.of(wanted);
@@ -105,7 +108,7 @@ final class SimulatedGroup {
     }
 
     private void tick() {
-        if (!hasMajority()) {
+        if (leader == null ? !hasMajority(true) && !hasMajority(false) : !hasMajority(leader.isCutOff())) {
             stepDown();
         } else if (leader == null && world.time.now() >= electsAt) {
             int newest = peers().mapToInt(SimulatedPeer::stored).max().orElseThrow();
@@ -117,7 +120,7 @@ final class SimulatedGroup {
         }
         SimulatedPeer leads = leader;
         for (SimulatedPeer peer : List.copyOf(running)) {
-            if (leads != null && isPeer(peer)) {
+            if (leads != null && isPeer(peer) && peer.isCutOff() == leads.isCutOff()) {
                 peer.store(log.lastIndex());
                 peer.follow(leads.node(), term);
             } else {
@@ -152,20 +155,28 @@ final class SimulatedGroup {
         world.tell("entry " + log.lastIndex() + " Raft group " + members.keySet());
     }
 
+    /** Those on the side of the leader, or on the side that can elect one. */
     private Stream<SimulatedPeer> peers() {
-        return running.stream().filter(this::isPeer);
+        return connected(leader == null ? hasMajority(true) : leader.isCutOff()).filter(this::isPeer);
+    }
+
+    private Stream<SimulatedPeer> connected(boolean cutOff) {
+        return running.stream().filter(peer -> peer.isCutOff() == cutOff);
     }
 
     private boolean isPeer(SimulatedPeer peer) {
         return peer.isIn(membersAt(log.lastIndex())) || next.filter(peer::isIn).isPresent();
     }
 
-    private boolean hasMajority() {
-        return hasMajority(membersAt(log.lastIndex()))
-                && next.map(this::hasMajority).orElse(true);
+    private boolean hasMajority(boolean cutOff) {
+        return hasMajority(cutOff, membersAt(log.lastIndex())) && (next.isEmpty() || hasMajority(cutOff, next.get()));
     }
 
-    private boolean hasMajority(SortedMap<NodeId, RaftMember> group) {
-        return running.stream().filter(peer -> peer.isIn(group)).count() > group.size() / 2;
+    private boolean hasMajority(boolean cutOff, SortedMap<NodeId, RaftMember> group) {
+        int present = 0;
+        for (SimulatedPeer peer : running) {
+            present += peer.isCutOff() == cutOff && peer.isIn(group) ? 1 : 0;
+        }
+        return present > group.size() / 2;
     }
 }

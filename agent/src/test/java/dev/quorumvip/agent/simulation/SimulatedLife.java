@@ -231,8 +231,11 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
     }
 
     private ClusterStatusReport.View view(Consensus log) {
-        return new ClusterStatusReport(self, log, timing().leaseDuration())
-                .view(Objects.requireNonNull(inside), machine.clock());
+        return report(log).view(Objects.requireNonNull(inside), machine.clock());
+    }
+
+    ClusterStatusReport report(Consensus log) {
+        return new ClusterStatusReport(self, log, timing().leaseDuration());
     }
 
     /** How many VIPs it holds on to without a lease. */

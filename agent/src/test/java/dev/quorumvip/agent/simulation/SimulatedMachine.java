@@ -154,6 +154,10 @@ final class SimulatedMachine {
         return new TreeMap<>(Map.of("zone", plan.zone()));
     }
 
+    boolean isPaused() {
+        return paused;
+    }
+
     boolean runs() {
         return life != null;
     }

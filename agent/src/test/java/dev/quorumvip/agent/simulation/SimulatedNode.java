@@ -2,6 +2,7 @@ package dev.quorumvip.agent.simulation;
 
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
+import dev.quorumvip.agent.app.member.ClusterStatusReport;
 import dev.quorumvip.agent.app.recovery.Definitions;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
@@ -26,6 +27,7 @@ import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourProbe;
+import dev.quorumvip.api.MemberStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -89,6 +91,19 @@ final class SimulatedNode extends SimulatedLife implements NodeHost<ClusterMembe
                         failure == null && outcomes.getFirst().accepted());
     }
 
+    Applied applied() {
+        return consensus.applied();
+    }
+
+    /** The members in this node's status; empty if it would ask the leader, or cannot answer now. */
+    Optional<List<MemberStatus>> ownMembers() {
+        ClusterStatusReport report = report(consensus);
+        return lifecycle()
+                .cluster()
+                .filter(member -> !machine.isPaused() && report.canAnswer(member))
+                .map(member -> report.members(member, machine.clock()));
+    }
+
     Optional<byte[]> answerAsLeader(byte[] question) {
         return lifecycle().cluster().map(member -> answer(question, consensus));
     }
@@ -116,7 +131,9 @@ final class SimulatedNode extends SimulatedLife implements NodeHost<ClusterMembe
             if (NeighbourMessage.read(frame) instanceof NeighbourProbe probe
                     && cluster.sabotage != AdministratorSabotage.NO_PROBE_AFTER_RESTART
                     && world.machines().stream()
-                            .anyMatch(other -> other != machine && other.kernel.serves(probe.address()))) {
+                            .anyMatch(other -> other != machine
+                                    && cluster.isCutOff(other) == cluster.isCutOff(machine)
+                                    && other.kernel.serves(probe.address()))) {
                 world.time.after(
                         Duration.ofMillis(1),
                         () -> run(() -> lifecycle()
@@ -198,7 +215,7 @@ final class SimulatedNode extends SimulatedLife implements NodeHost<ClusterMembe
                             .orElseGet(() ->
                                     new SimulatedPeer.Stored(membership.clusterId(), membership.raftIncarnation()));
                     contents.log = Optional.of(log);
-                    peer = new SimulatedPeer(world, this, log, cluster.groups);
+                    peer = new SimulatedPeer(cluster, this, log);
                     consensus.use(peer);
                     started.run();
                 }));

@@ -6,7 +6,6 @@ import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
@@ -30,6 +29,7 @@ final class SimulatedPeer implements Consensus {
         }
     }
 
+    private final AdministeredCluster cluster;
     private final SingleHolderSimulation world;
     private final SimulatedNode process;
     private final Stored disk;
@@ -43,19 +43,20 @@ final class SimulatedPeer implements Consensus {
     private int configured;
     private boolean closed;
 
-    /** @param groups by cluster; the peer founds its group if there is none */
-    SimulatedPeer(SingleHolderSimulation world, SimulatedNode process, Stored disk, Map<UUID, SimulatedGroup> groups) {
-        this.world = world;
+    /** The peer founds its group if there is none. */
+    SimulatedPeer(AdministeredCluster cluster, SimulatedNode process, Stored disk) {
+        this.cluster = cluster;
+        this.world = cluster.world;
         this.process = process;
         this.disk = disk;
         this.node = process.self;
         this.member = new RaftMember(process.machine.address, disk.incarnation);
         this.applied = world.chance.below(2) == 0 ? disk.index : world.chance.below(disk.index + 1);
         this.applying = applied;
-        SimulatedGroup known = groups.get(disk.clusterId);
+        SimulatedGroup known = cluster.groups.get(disk.clusterId);
         this.group = known == null ? new SimulatedGroup(world, this) : known;
         this.configured = disk.index;
-        groups.put(disk.clusterId, group);
+        cluster.groups.put(disk.clusterId, group);
         group.connect(this);
         watchOwnRemoval();
     }
@@ -70,6 +71,10 @@ final class SimulatedPeer implements Consensus {
 
     boolean isIn(SortedMap<NodeId, RaftMember> members) {
         return member.equals(members.get(node));
+    }
+
+    boolean isCutOff() {
+        return cluster.isCutOff(process.machine);
     }
 
     int stored() {
@@ -100,7 +105,7 @@ final class SimulatedPeer implements Consensus {
     private void watchOwnRemoval() {
         boolean left = hasLeftGroup();
         world.time.after(Duration.ofSeconds(2), () -> {
-            if (left && hasLeftGroup() && group.leader().isPresent()) {
+            if (left && hasLeftGroup() && group.leaderFor(this).isPresent()) {
                 tell(() -> process.lifecycle().leftRaftGroup());
             } else if (!closed) {
                 watchOwnRemoval();
@@ -115,12 +120,13 @@ final class SimulatedPeer implements Consensus {
 
     @Override
     public CompletableFuture<List<Outcome>> propose(List<Command> commands) {
-        return call(() -> group.commit(commands));
+        return call(() -> group.commit(
+                this, commands.stream().map(cluster.sabotage::proposed).toList()));
     }
 
     @Override
     public CompletableFuture<byte[]> query(byte[] question) {
-        return call(() -> group.leader().flatMap(leader -> leader.process.answerAsLeader(question)));
+        return call(() -> group.leaderFor(this).flatMap(leader -> leader.process.answerAsLeader(question)));
     }
 
     @Override
@@ -140,7 +146,7 @@ final class SimulatedPeer implements Consensus {
 
     @Override
     public void stepDown() {
-        if (group.leader().equals(Optional.of(this))) {
+        if (group.leaderFor(this).equals(Optional.of(this))) {
             group.stepDown();
         }
     }
