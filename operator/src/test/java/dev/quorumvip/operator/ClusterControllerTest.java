@@ -192,6 +192,22 @@ class ClusterControllerTest {
                 .satisfies(report -> assertThat(report).startsWith("n4: the agent belongs to cluster another"));
     }
 
+    @Test
+    void replacesOnlyTheLabelsThatItHasSeenAndTriesAgain() {
+        store.known = new Founding(List.of(), Optional.of(CLUSTER));
+        agents.members.put("n1", Samples.member(1, Map.of("rack", "1"), false, true));
+        agents.changedMeanwhile = true;
+        watch.start();
+        awaitConfirmation();
+        keeper.tick();
+        assertThat(agents.asked).contains("refused n1 with {rack=1}");
+        assertThat(changes()).isEmpty();
+
+        agents.changedMeanwhile = false;
+        keeper.tick();
+        assertThat(changes()).contains("label n1");
+    }
+
     /** A new replica would take the labels of conditions away that it does not know of yet. */
     @Test
     void labelsNobodyBeforeItKnowsWhatVirtualIpsAskOfNodes() {

@@ -3,6 +3,8 @@ package dev.quorumvip.operator.quorum;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
 import dev.quorumvip.client.Endpoint;
+import io.fabric8.mockwebserver.MockWebServer;
+import io.fabric8.mockwebserver.http.MockResponse;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -19,5 +21,26 @@ final class AgentCallExceptions {
             return e;
         }
         throw new AssertionError("something listens on port 1");
+    }
+
+    /** An agent's answer to a write whose condition is not met. */
+    static AgentCallException preconditionFailed() {
+        MockWebServer agent = new MockWebServer();
+        agent.enqueue(new MockResponse()
+                .setResponseCode(412)
+                .setHeader("Content-Type", "application/problem+json")
+                .setBody("""
+                        {"type":"about:blank","title":"","status":412,"detail":"it has changed","message":"",
+                         "reason":"PRECONDITION_FAILED"}"""));
+        agent.start();
+        try (AgentClient client = new AgentClient(
+                Endpoint.http("127.0.0.1:" + agent.getPort()), Duration.ofMinutes(1), Optional.empty())) {
+            client.post("/");
+        } catch (AgentCallException e) {
+            return e;
+        } finally {
+            agent.shutdown();
+        }
+        throw new AssertionError("the client has accepted status 412");
     }
 }

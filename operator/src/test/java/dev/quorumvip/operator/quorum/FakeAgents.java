@@ -49,6 +49,9 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
     public final List<String> asked = new CopyOnWriteArrayList<>();
     public volatile int leader = 1;
 
+    /** Whether every write with a condition gets status 412. */
+    public volatile boolean changedMeanwhile;
+
     /** Whether the Pods have been listed. */
     public volatile boolean known = true;
 
@@ -121,6 +124,13 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
             }
         }
 
+        private void checkCondition(String condition) throws AgentCallException {
+            if (changedMeanwhile) {
+                asked.add("refused " + condition);
+                throw AgentCallExceptions.preconditionFailed();
+            }
+        }
+
         private QuorumStatus quorum() {
             boolean confirmed = clusters.containsKey(number) && !withoutQuorum.contains(number);
             return new QuorumStatus(confirmed ? QuorumState.CONFIRMED : QuorumState.LOST, 1L);
@@ -170,6 +180,9 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
         @Override
         public void putVip(String name, VipSpec spec, OptionalLong takeOver) throws AgentCallException {
             answering();
+            if (takeOver.isPresent()) {
+                checkCondition(name + " at " + takeOver.getAsLong());
+            }
             asked.add("put " + name + (takeOver.isPresent() ? " over" : "") + " generation " + spec.ownerGeneration());
         }
 
@@ -210,7 +223,9 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
         }
 
         @Override
-        public void label(String member, Map<String, String> before, Map<String, String> labels) {
+        public void label(String member, Map<String, String> before, Map<String, String> labels)
+                throws AgentCallException {
+            checkCondition(member + " with " + before);
             asked.add("label " + member);
         }
 

@@ -34,6 +34,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -369,6 +370,19 @@ class VirtualIPReconcilerTest {
     void takesOverAVipWhoseResourceIsGone() {
         agents.vips.put("web", told("web", VipState.HELD, "n1"));
         create("{addresses: [192.0.2.5/24]}");
+        await().atMost(LIMIT).until(() -> agents.asked.stream().anyMatch(ask -> ask.startsWith("put web over")));
+    }
+
+    @Test
+    void aTakeOverOfAChangedVipIsRepeatedAndIsNoRefusal() {
+        agents.vips.put("web", told("web", VipState.HELD, "n1"));
+        agents.changedMeanwhile = true;
+        create("{addresses: [192.0.2.5/24]}");
+        await().atMost(LIMIT).until(() -> Collections.frequency(agents.asked, "refused web at 7") >= 2);
+        assertThat(condition(ConditionType.ACCEPTED)).isEqualTo("Unknown Pending");
+
+        agents.changedMeanwhile = false;
+
         await().atMost(LIMIT).until(() -> agents.asked.stream().anyMatch(ask -> ask.startsWith("put web over")));
     }
 
