@@ -36,7 +36,13 @@ class KubernetesQuorumIT extends KubernetesFixture {
 
         addNode(node(2));
         awaitTrue("n2 is a spare", () -> "n2".equals(published().get("spares")));
-        assertThat(kubernetes.kubectl().run("get", "vip", "-o", "wide")).containsPattern("\\[\"n1\"] +\\[\"n2\"]");
+        awaitTrue(
+                "kubectl shows n1 as voter and n2 as spare",
+                () -> kubernetes
+                        .kubectl()
+                        .run("get", "vip", "-o", "wide")
+                        .replaceAll(" +", " ")
+                        .contains("[\"n1\"] [\"n2\"]"));
         deleteNode(node(1), node(2));
 
         addNode(node(1));

@@ -76,13 +76,15 @@ class ProviderIT extends ClusterFixture {
         return Files.writeString(file(node, "yaml"), yaml);
     }
 
+    /** Each token has its own cache, so that a listing with one does not answer a check with another. */
     private Path settings(Node node, String token) throws IOException {
-        return Files.writeString(
-                file(node, token), """
+        return Files.writeString(file(node, token), """
                 HCLOUD_ENDPOINT=http://%s254:%d/v1
                 HCLOUD_TOKEN=%s
                 HCLOUD_SERVER_ID=%d
-                """.formatted(TestNetwork.SUBNET, HetznerStandIn.PORT, token, node.number()));
+                HCLOUD_CACHE_DIR=%s
+                """.formatted(
+                        TestNetwork.SUBNET, HetznerStandIn.PORT, token, node.number(), file(node, token + ".cache")));
     }
 
     @Test
