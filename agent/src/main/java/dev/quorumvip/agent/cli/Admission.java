@@ -10,10 +10,10 @@ import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.QuorumState;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Follows this machine's agent into a cluster: until it is a member, its ports are tested in both directions, and it has its vote.
@@ -22,16 +22,19 @@ import java.util.Optional;
  * @param member the one that was asked to admit it
  */
 record Admission(AgentClient agent, ClusterAddress own, ClusterAddress member) {
-    /** The agent asks four times a second, and a member answers within milliseconds. */
-    private static final Duration ANSWER = Duration.ofSeconds(6);
+    /**
+     * How often the agent must report that it is not admitted. That takes six seconds, and longer on a machine that is too busy
+     * to have asked. The agent asks four times a second, and a member answers within milliseconds.
+     */
+    private static final int REPORTS = 30;
 
     private static final String OTHER_SECRET = "another cluster secret";
+
     /** Waits for the member's answer. Returns why this machine was not admitted; empty if it was. */
     Optional<String> refusal() throws AgentCallException {
-        long begun = System.nanoTime();
+        AtomicInteger reports = new AtomicInteger();
         NodeStatus status = StatusWait.until(
-                agent,
-                now -> now.clusterId() != null || hasOtherSecret(now) || System.nanoTime() - begun > ANSWER.toNanos());
+                agent, now -> now.clusterId() != null || hasOtherSecret(now) || reports.incrementAndGet() > REPORTS);
         if (status.clusterId() != null) {
             return Optional.empty();
         }

@@ -31,7 +31,7 @@ final class NewMember implements AutoCloseable {
 
     /** @param endpoint its REST address */
     NewMember(Endpoint endpoint) {
-        client = new AgentClient(endpoint, Duration.ofSeconds(5), Optional.empty());
+        client = new AgentClient(endpoint, PATIENCE, Optional.empty());
     }
 
     AgentClient client() {
