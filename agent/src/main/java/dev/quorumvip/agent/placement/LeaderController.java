@@ -399,6 +399,14 @@ public final class LeaderController implements SessionExpiry.Listener {
         }
     }
 
+    /** This node has been waiting for its kernel for long. It cannot move other nodes' VIPs meanwhile. */
+    public void stalled() {
+        if (consensus.leadership().leading() && consensus.raftMembers().size() > 1) {
+            consensus.stepDown();
+            LOG.warn("stepping down as Raft leader: this node is waiting for its kernel");
+        }
+    }
+
     private void observeLeadership() {
         Consensus.Leadership leadership = consensus.leadership();
         boolean now = leadership.leading();

@@ -4,6 +4,7 @@ import dev.quorumvip.agent.model.MonotonicClock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -31,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@linkplain #offerUrgent Urgent work} runs between any two other pieces of work. So it waits for one of them, however
  * many there are.
+ *
+ * <p>While a piece of work waits for the kernel, a {@link StandIn} runs urgent work and all other {@link LeaseWork}.
  */
 public final class AgentLoop implements AutoCloseable {
     /** Enough for some seconds of a large cluster's datagrams. */
@@ -54,6 +57,7 @@ public final class AgentLoop implements AutoCloseable {
     private final Thread thread;
     private final long origin;
     private volatile boolean closed;
+    private Optional<Duration> waited = Optional.empty();
 
     /** @param faults is given any exception of the work. The loop's state may be wrong after that */
     public AgentLoop(String name, MonotonicClock clock, Consumer<Throwable> faults) {
@@ -88,7 +92,7 @@ public final class AgentLoop implements AutoCloseable {
     }
 
     /** The same for work that a lease depends on. It overtakes all other work. */
-    public boolean offerUrgent(Runnable work) {
+    public boolean offerUrgent(LeaseWork work) {
         boolean taken = offerTo(urgent, work);
         if (taken) {
             wakeUp();
@@ -106,7 +110,7 @@ public final class AgentLoop implements AutoCloseable {
 
     /** If the queue is full, the loop is awake already. */
     private void wakeUp() {
-        queue.offer(() -> {});
+        queue.offer((LeaseWork) () -> {});
     }
 
     /** Runs the outcome of something that the loop itself has started. It is never dropped, and runs before queued work. */
@@ -157,7 +161,7 @@ public final class AgentLoop implements AutoCloseable {
     }
 
     /** Runs {@code work} as soon as the clock has this reading: now, if it has passed. Call it only on the loop's thread. */
-    public void at(long nanos, Runnable work) {
+    public void at(long nanos, LeaseWork work) {
         long left = nanos - clock.nanos();
         if (left <= 0) {
             work.run();
@@ -272,6 +276,51 @@ public final class AgentLoop implements AutoCloseable {
         runWithOutcomes(work);
     }
 
+    /**
+     * Runs the {@link LeaseWork} that is due. Call it only while the loop's own thread waits in a call to the kernel.
+     *
+     * @param duration how long that call has taken so far
+     */
+    public void turnWhileWaiting(Duration duration) {
+        if (closed) {
+            return;
+        }
+        waited = Optional.of(duration);
+        runUrgent();
+        long now = clock.nanos() - origin;
+        for (Timer timer : List.copyOf(timers)) {
+            if (timer.work instanceof LeaseWork && timer.order <= now && timers.remove(timer)) {
+                timer.work.run();
+            }
+        }
+        runLeaseWork(queue);
+        runLeaseWork(completions);
+        waited = Optional.empty();
+        wakeUp();
+    }
+
+    private static void runLeaseWork(Queue<Runnable> waiting) {
+        for (Runnable work : List.copyOf(waiting)) {
+            if (work instanceof LeaseWork && waiting.remove(work)) {
+                work.run();
+            }
+        }
+    }
+
+    /** For how long other work has been waiting for the kernel. Empty unless the current work runs in the middle of that. */
+    public Optional<Duration> waited() {
+        return waited;
+    }
+
+    /** Runs {@code work} now or, if other work waits for the kernel, after that work has ended. */
+    public void unlessWaiting(Runnable work) {
+        if (waited.isPresent()) {
+            deliver(work);
+        } else {
+            work.run();
+        }
+    }
+
     private void runWithOutcomes(@Nullable Runnable work) {
         for (Runnable outcome = completions.poll(); outcome != null; outcome = completions.poll()) {
             outcome.run();
@@ -288,7 +337,7 @@ public final class AgentLoop implements AutoCloseable {
     }
 
     private void runUrgent() {
-        for (int left = Math.min(urgent.size(), URGENT_IN_A_ROW); left > 0; left--) {
+        for (int left = Math.min(urgent.size(), URGENT_IN_A_ROW); left > 0 && !urgent.isEmpty(); left--) {
             urgent.remove().run();
         }
     }

@@ -11,10 +11,11 @@ public final class Alarm {
 
     public Alarm(AgentLoop loop, Runnable work) {
         this.loop = loop;
-        this.ring = () -> {
+        Runnable once = () -> {
             set = null;
             work.run();
         };
+        this.ring = work instanceof LeaseWork ? (LeaseWork) once::run : once;
     }
 
     /** Runs the work after {@code delay}, or earlier if that was requested before. It runs once for both requests. */

@@ -32,6 +32,8 @@ enum Happening {
     DISK_WIPED,
     PROCESS_PAUSED,
     HELD_UP_IN_KERNEL_CALL,
+    /** Another program held the lock for addresses and links. */
+    WAITED_FOR_THE_KERNEL,
     /** After a holder read the clock, before it did what that reading allows. */
     HELD_UP_AS_HOLDER,
     /** After a voter read the clock, or before its answer left. */

@@ -8,6 +8,7 @@ import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
+import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.serving.HeldVip;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ final class SimulatedDisk implements Journal {
             List<Runnable> all = List.copyOf(thenOfPromises);
             promises.clear();
             thenOfPromises.clear();
-            write(() -> contents.promised = written(newest), () -> {
+            write(() -> contents.promised = written(newest), (LeaseWork) () -> {
                 crashAfterAPromise();
                 all.forEach(Runnable::run);
             });

@@ -32,6 +32,8 @@ final class SimulatedKernel implements AddressTable {
     private final SingleHolderSimulation world;
     private final SimulatedNft gates;
     private boolean carrier = true;
+    private long lockedUntil;
+    private Runnable beforeBind = () -> {};
 
     SimulatedKernel(SimulatedMachine machine, SingleHolderSimulation world) {
         this.machine = machine;
@@ -99,6 +101,25 @@ final class SimulatedKernel implements AddressTable {
         gates.flushRuleset();
     }
 
+    /** Another program holds the lock for addresses and links. The kernel itself needs it to remove an expired address. */
+    void lock(Duration span) {
+        lockedUntil = world.time.now() + span.toNanos();
+        long free = machine.kernelClock()
+                + span.plus(SingleHolderSimulation.TICK.multipliedBy(2)).toNanos();
+        goneAt.replaceAll((ip, at) -> has(ip) ? Math.max(at, free) : at);
+    }
+
+    void beforeNextBind(Runnable once) {
+        beforeBind = () -> {
+            beforeBind = () -> {};
+            once.run();
+        };
+    }
+
+    boolean isLocked() {
+        return world.time.now() < lockedUntil;
+    }
+
     boolean remove(InetAddress ip) {
         return goneAt.remove(ip) != null;
     }
@@ -113,6 +134,8 @@ final class SimulatedKernel implements AddressTable {
 
     @Override
     public void bind(int interfaceIndex, InetAddress ip, int prefixLength, Duration validLifetime) {
+        beforeBind.run();
+        machine.awaitKernel();
         entered();
         long latest = FencePlan.LATENESS.toNanos() - 1;
         long late = world.chance.below(4) == 0 ? latest : world.chance.random().nextLong(latest);
@@ -134,6 +157,7 @@ final class SimulatedKernel implements AddressTable {
 
     @Override
     public boolean unbind(int interfaceIndex, InetAddress ip, int prefixLength) {
+        machine.awaitKernel();
         entered();
         if (prefixLength < ip.getAddress().length * Byte.SIZE) {
             return byHand.remove(ip) != null;
@@ -166,6 +190,7 @@ final class SimulatedKernel implements AddressTable {
 
     @Override
     public List<BoundAddress> list() {
+        machine.awaitKernel();
         Stream<BoundAddress> ours = goneAt.keySet().stream()
                 .filter(this::has)
                 .map(ip -> new BoundAddress(ip, ip.getAddress().length * Byte.SIZE, INDEX, true, Optional.empty()));
@@ -178,11 +203,12 @@ final class SimulatedKernel implements AddressTable {
         return new LinkTable() {
             @Override
             public Optional<Link> byName(String name) {
-                return Optional.of(link()).filter(l -> l.name().equals(name));
+                return list().stream().filter(l -> l.name().equals(name)).findFirst();
             }
 
             @Override
             public List<Link> list() {
+                machine.awaitKernel();
                 return List.of(link());
             }
         };

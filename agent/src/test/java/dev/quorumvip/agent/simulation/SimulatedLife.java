@@ -20,6 +20,7 @@ import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.FindingBoard;
+import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
@@ -72,7 +73,8 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
         this.loop = new AgentLoop("never started", () -> machine.readClock(Happening.HELD_UP_ELSEWHERE), e -> {
             throw new AssertionError(e);
         });
-        this.replica = world.raft.join(self, work -> machine.run(this, work), this::consensusMoved);
+        this.replica =
+                world.raft.join(self, work -> machine.run(this, work), () -> loop.unlessWaiting(this::consensusMoved));
     }
 
     void begin(VoterSet known) {
@@ -186,17 +188,25 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
     }
 
     /** Work that overtakes timers that are due. */
-    interface Urgent extends Runnable {}
+    interface Urgent extends LeaseWork {}
 
     void turn(Runnable work) {
-        if (work instanceof Urgent) {
-            loop.offerUrgent(work);
+        if (work instanceof Urgent urgent) {
+            loop.offerUrgent(urgent);
             loop.turn(null);
         } else {
             loop.turn(work);
         }
         // What it has just asked for and had answered at once.
         loop.turn(null);
+    }
+
+    /** Work arrives while the loop waits for the kernel. The stand-in does what it may of it. */
+    void turnWhileWaiting(Runnable work, Duration waited) {
+        loop.deliver(work);
+        if (loop.waited().isEmpty()) {
+            loop.turnWhileWaiting(waited);
+        }
     }
 
     void received(NodeId sender, ClusterAddress from, Message message) {

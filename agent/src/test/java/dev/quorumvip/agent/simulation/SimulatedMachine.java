@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.quorum.membership.Departure;
+import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import java.net.InetAddress;
@@ -66,6 +67,10 @@ final class SimulatedMachine {
     /** Whose instructions are being executed. */
     private @Nullable SimulatedLife inTurn;
 
+    /** Whose loop waits for a lock in the kernel, and since when. */
+    private @Nullable SimulatedLife waiting;
+
+    private long waitingSince;
     private boolean heldUpInThisTurn;
 
     SimulatedMachine(SingleHolderSimulation world, int number, StormPlan.Machine plan, NodeId node) {
@@ -203,6 +208,7 @@ final class SimulatedMachine {
         now.end();
         life = null;
         stopping = false;
+        waiting = null;
         held = null;
         paused = false;
         backlog.clear();
@@ -256,7 +262,11 @@ final class SimulatedMachine {
                     sender,
                     from,
                     message instanceof Message.InCluster inside ? world.mail.told(this, inside) : message);
-            run(now, message.keepsLease() ? (SimulatedLife.Urgent) work::run : work);
+            if (message.keepsLease()) {
+                run(now, (SimulatedLife.Urgent) work::run);
+            } else {
+                run(now, message.isVoting() ? (LeaseWork) work::run : work);
+            }
         }
     }
 
@@ -275,7 +285,7 @@ final class SimulatedMachine {
     /** Somebody types the address in, or has it in the machine's network configuration. */
     void addByHand(InetAddress ip) {
         SimulatedLife now = life;
-        if (now == null || held != null || !kernel.addByHand(ip)) {
+        if (now == null || held != null || waiting != null || !kernel.addByHand(ip)) {
             return;
         }
         world.touched();
@@ -349,7 +359,9 @@ final class SimulatedMachine {
         inTurn = whose;
         heldUpInThisTurn = false;
         try {
-            if (measuresCpu) {
+            if (waiting == whose) {
+                whose.turnWhileWaiting(work, Duration.ofNanos(world.time.now() - waitingSince));
+            } else if (measuresCpu) {
                 load.measure(() -> whose.turn(work));
             } else {
                 whose.turn(work);
@@ -360,6 +372,35 @@ final class SimulatedMachine {
             inTurn = before;
         }
         world.check();
+    }
+
+    /** The process makes a call that takes the kernel's lock for addresses and links. Time passes until it has the lock. */
+    void awaitKernel() {
+        SimulatedLife now = inTurn;
+        if (now == null) {
+            return;
+        }
+        if (waiting == now) {
+            throw new AssertionError("a lease or a vote waits for the kernel's lock");
+        }
+        if (!kernel.isLocked()) {
+            return;
+        }
+        world.chance.happened(Happening.WAITED_FOR_THE_KERNEL);
+        waiting = now;
+        waitingSince = world.time.now();
+        inTurn = null;
+        while (life == now && (kernel.isLocked() || paused)) {
+            // These repeat only when they have returned, and either may have led to this call.
+            tick();
+            world.raft.replicate();
+            world.time.pass(SingleHolderSimulation.TICK);
+        }
+        if (life != now) {
+            throw new Killed();
+        }
+        waiting = null;
+        inTurn = now;
     }
 
     /** Between two instructions of the process. */

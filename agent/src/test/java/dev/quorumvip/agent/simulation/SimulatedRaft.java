@@ -236,7 +236,7 @@ final class SimulatedRaft {
         }
     }
 
-    private void replicate() {
+    void replicate() {
         for (SimulatedReplica replica : List.copyOf(running.values())) {
             int behind = log.lastIndex() - replica.index();
             if (behind > 0 && hasReplica(replica.self()) && !lagging.containsKey(replica.self())) {

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.simulation;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Outcome;
+import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
 import java.util.List;
@@ -41,7 +42,7 @@ final class SimulatedReplica implements Consensus {
     }
 
     void apply(int index) {
-        loop.execute(() -> {
+        onRaftsThread(() -> {
             if (index > applied) {
                 applied = index;
                 moved.run();
@@ -49,9 +50,14 @@ final class SimulatedReplica implements Consensus {
         });
     }
 
+    /** Raft has threads of its own, so it goes on while the agent's loop waits for the kernel. */
+    private void onRaftsThread(LeaseWork work) {
+        loop.execute(work);
+    }
+
     /** It was elected. */
     void leadIn(long newTerm) {
-        loop.execute(() -> {
+        onRaftsThread(() -> {
             term = newTerm;
             claimsToLead = true;
             moved.run();
@@ -60,7 +66,7 @@ final class SimulatedReplica implements Consensus {
 
     /** It hears that it leads no more. */
     void follow() {
-        loop.execute(() -> {
+        onRaftsThread(() -> {
             claimsToLead = false;
             moved.run();
         });

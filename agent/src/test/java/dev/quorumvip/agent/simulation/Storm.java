@@ -115,6 +115,8 @@ final class Storm {
             case NONE -> {
                 brew(2, machine -> expireLate(anyHolder().orElse(machine)));
                 brew(2, machine -> changeLate());
+                more(1, this::lockKernel);
+                more(1, machine -> lockKernel(anyHolder().orElse(machine)));
             }
             case EXPIRY_WITHOUT_CLOSES -> more(1, this::expire);
             case EXPIRY_UNDER_FORMER_VOTERS ->
@@ -240,6 +242,16 @@ final class Storm {
                 : machines.stream().filter(m -> m.kernel.serves(ip)).findFirst().orElse(machine);
         where.addByHand(ip);
         time.after(chance.longTime(), where::removeWhatWasAddedByHand);
+    }
+
+    /** One at a time, and only with a kernel fence: an address's lifetime does not end while the lock is held. */
+    private void lockKernel(SimulatedMachine machine) {
+        if (machine.plan.fenced() && machines.stream().noneMatch(each -> each.kernel.isLocked())) {
+            world.tell("kernel locked on " + machine.node);
+            machine.kernel.lock(chance.pause(
+                    machine.plan.timing().leaseDuration(),
+                    machine.plan.fencePlan().promise()));
+        }
     }
 
     private void loseLink(SimulatedMachine machine) {

@@ -25,6 +25,7 @@ import dev.quorumvip.agent.quorum.session.AnswerGaps;
 import dev.quorumvip.agent.quorum.session.RenewalPace;
 import dev.quorumvip.agent.quorum.session.SessionClient;
 import dev.quorumvip.agent.runtime.Alarm;
+import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.Link;
@@ -76,6 +77,9 @@ public final class ClusterMember implements RunningMember, SessionClient.Events 
     /** How long a stopping agent waits until the cluster has recorded the VIPs that it releases. */
     private static final Duration HAND_BACK = Duration.ofSeconds(2);
 
+    /** A machine whose kernel takes longer for one call is broken. It still votes, but lets its own lease expire. */
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+
     private static final Duration COUNT_LEVEL = Duration.ofSeconds(1);
 
     private final NodeId self;
@@ -118,7 +122,7 @@ public final class ClusterMember implements RunningMember, SessionClient.Events 
                 parts.fence().plan().promise(),
                 this);
         this.renewals = new RenewalPace(parts.loop(), parts.timing().renewInterval(), this::renew);
-        this.heartbeats = new Alarm(parts.loop(), this::paceHeartbeats);
+        this.heartbeats = new Alarm(parts.loop(), (LeaseWork) this::paceHeartbeats);
         Duration lease = parts.timing().leaseDuration();
         this.leader = new LeaderController(
                 self,
@@ -493,7 +497,7 @@ public final class ClusterMember implements RunningMember, SessionClient.Events 
 
     @Override
     public void sessionChanged() {
-        holder.sessionChanged();
+        parts.loop().unlessWaiting(holder::sessionChanged);
     }
 
     @Override
@@ -525,8 +529,10 @@ public final class ClusterMember implements RunningMember, SessionClient.Events 
 
     @Override
     public void removedFromCluster() {
-        holder.keeper().letGoAll("this node was removed from the cluster");
-        owner.removed();
+        parts.loop().unlessWaiting(() -> {
+            holder.keeper().letGoAll("this node was removed from the cluster");
+            owner.removed();
+        });
     }
 
     private void abilitiesHeard(NodeId sender, Message.Abilities said) {
@@ -538,6 +544,11 @@ public final class ClusterMember implements RunningMember, SessionClient.Events 
     }
 
     private void renew(boolean calm) {
+        Optional<Duration> waited = parts.loop().waited();
+        if (waited.isPresent()) {
+            renewWhileWaiting(waited.get());
+            return;
+        }
         session.tick(calm && level().covers(MAJORITY_RENEWALS) ? messenger.knownLeader() : Optional.empty());
         holder.observeLease();
         if (session.cutOff()) {
@@ -548,6 +559,16 @@ public final class ClusterMember implements RunningMember, SessionClient.Events 
         }
         holder.updateHooks();
         holder.bindings().tick();
+    }
+
+    /** Other work waits for the kernel. No session is opened, because that would end the one that this work acts on. */
+    private void renewWhileWaiting(Duration waited) {
+        if (waited.compareTo(LONGEST_WAIT) < 0) {
+            session.renew();
+        }
+        if (waited.compareTo(parts.timing().leaseDuration()) >= 0) {
+            leader.stalled();
+        }
     }
 
     /** Looks for voters that answer again after a pause, as they do when a network partition has ended. */

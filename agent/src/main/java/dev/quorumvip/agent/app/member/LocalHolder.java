@@ -180,16 +180,25 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
 
     /** What this node says about itself in a renewal. */
     SessionClient.NodeReport report(long round, FeatureLevel level) {
-        if (level.covers(FeatureLevel.THIRD)) {
+        if (level.covers(FeatureLevel.THIRD) && parts.loop().waited().isEmpty()) {
             segment.watchReach(parts.address().ip());
         }
         return new SessionClient.NodeReport(
                 usable
                         && !stopping
                         && !lateRounds.lasting()
+                        && !stalled()
                         && parts.fence().gates().isArmed(),
                 owner.raftIncarnation(),
                 holdings.next(round, level, parts.loop().now()));
+    }
+
+    /** Whether a call to the kernel has been waiting for so long that other nodes should get new VIPs. */
+    private boolean stalled() {
+        return parts.loop()
+                .waited()
+                .filter(waited -> waited.compareTo(parts.fence().plan().bindWindow()) >= 0)
+                .isPresent();
     }
 
     /** The next renewals list all held VIPs again, because a voter may have missed some. */
@@ -286,6 +295,10 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
 
     @Override
     public void bringInLine() {
+        if (parts.loop().waited().isPresent()) {
+            keepServing();
+            return;
+        }
         List<AssignedVip> revoked = session.book().revoked();
         if (!revoked.isEmpty()) {
             downtimes.revoked(revoked);
@@ -308,6 +321,31 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
         }
         observeLease();
         announce();
+    }
+
+    /**
+     * Other work of this class waits for the kernel. The VIPs that are served stay so, even revoked ones. Those that have yet to be
+     * bound are released, if the kernel fence can block their addresses whenever they appear.
+     */
+    private void keepServing() {
+        retry.within(Duration.ZERO);
+        SessionLease lease = session.lease();
+        if (lease == null) {
+            return;
+        }
+        keeper.extendGates(lease);
+        if (stalled() && parts.fence().gap().isEmpty()) {
+            for (AssignedVip vip : session.wanted()) {
+                if (!isPaused(vip) && keeper.abandon(vip.grant())) {
+                    cannotHold(vip, TransitionReason.BIND_FAILED);
+                    parts.loop().unlessWaiting(keeper::forgetAbandoned);
+                }
+            }
+        }
+    }
+
+    private boolean isPaused(AssignedVip vip) {
+        return rules.of(vip.vip()).filter(VipDefinition::paused).isPresent();
     }
 
     /** Whether no gate could be opened for so long that another node should get the VIPs. */
@@ -338,8 +376,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     /** A paused VIP stays, because no node would get it again. */
     private void giveBackUnbound(List<AssignedVip> wanted) {
         for (AssignedVip vip : wanted) {
-            if (keeper.held(vip.grant()).isEmpty()
-                    && rules.of(vip.vip()).filter(VipDefinition::paused).isEmpty()) {
+            if (keeper.held(vip.grant()).isEmpty() && !isPaused(vip)) {
                 giveBack(vip, TransitionReason.BIND_FAILED);
             }
         }
@@ -356,7 +393,9 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
             observeLease(false); // the ack may have overtaken the deadline's timer
         }
         starvation.confirmed();
-        watchDeadline();
+        if (parts.loop().waited().isEmpty()) {
+            watchDeadline();
+        }
     }
 
     @Override
@@ -396,8 +435,7 @@ final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Adverti
     @Override
     public void failed(AssignedVip vip) {
         parts.loop().after(Duration.ZERO, () -> {
-            if (keeper.held(vip.grant()).isPresent()
-                    && rules.of(vip.vip()).filter(VipDefinition::paused).isEmpty()) {
+            if (keeper.held(vip.grant()).isPresent() && !isPaused(vip)) {
                 keeper.letGo(List.of(vip.grant()), "the VIP could not be advertised");
                 cannotHold(vip, TransitionReason.ADVERTISE_FAILED);
             }

@@ -33,6 +33,7 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
+import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.MessageType;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.net.datagram.DatagramKeys;
@@ -53,6 +54,8 @@ import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.FindingBoard;
+import dev.quorumvip.agent.runtime.LeaseWork;
+import dev.quorumvip.agent.runtime.StandIn;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import dev.quorumvip.agent.serving.Advertiser;
@@ -99,6 +102,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
@@ -198,8 +202,9 @@ public final class Agent implements AutoCloseable {
                     metrics::announcementSent,
                     config.arpRateLimit()));
             announcer = speaker;
-            AgentLoop owner =
-                    closing(new AgentLoop("agent", clock, e -> faults.fault("the agent's loop failed", e), threads));
+            Consumer<Throwable> loopFailed = e -> faults.fault("the agent's loop failed", e);
+            AgentLoop owner = closing(new AgentLoop("agent", clock, loopFailed, threads));
+            StandIn standIn = closing(new StandIn(owner, loopFailed, threads));
             loop = owner;
             metrics.watchQueue("agent", owner::depth);
             metrics.node(config.nodeName(), self.value());
@@ -312,6 +317,7 @@ public final class Agent implements AutoCloseable {
             boolean warmsUp = WarmUp.wanted() && link.isPresent();
             RtnlNetworkEvents events = closing(RtnlNetworkEvents.withoutOwnAdditions());
             Runnable begin = () -> {
+                standIn.start();
                 hooks.start();
                 home.begin();
                 if (warmsUp) {
@@ -476,7 +482,7 @@ public final class Agent implements AutoCloseable {
         }
     }
 
-    /** Creates the threads that leases depend on, which are the agent's loop and the receiver of datagrams. */
+    /** Creates the threads that leases depend on, which are the agent's loop, its stand-in and the receiver of datagrams. */
     private ThreadFactory leaseThreads() throws AgentStartException {
         if (config.rtPriority() == AgentConfig.NO_RT_PRIORITY) {
             return ThreadPriority::urgent;
@@ -524,10 +530,14 @@ public final class Agent implements AutoCloseable {
             return;
         }
         ClusterAddress sender = new ClusterAddress(from.getAddress(), from.getPort());
-        Runnable work = () -> home.received(opened.sender(), sender, opened.message());
-        // Until this node has its cluster, urgent work could run before NodeLifecycle.begin.
-        boolean urgent = opened.message().keepsLease() && home.cluster().isPresent();
-        if (!(urgent ? owner.offerUrgent(work) : owner.offer(work))) {
+        Message message = opened.message();
+        Runnable work = () -> home.received(opened.sender(), sender, message);
+        // Until this node has its cluster, work that overtakes other work could run before NodeLifecycle.begin.
+        boolean votes = message.isVoting() && home.cluster().isPresent();
+        boolean taken = (votes && message.keepsLease())
+                ? owner.offerUrgent(work::run)
+                : owner.offer(votes ? (LeaseWork) work::run : work);
+        if (!taken) {
             metrics.eventDropped();
         }
     }

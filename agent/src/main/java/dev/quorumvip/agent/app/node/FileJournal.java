@@ -6,6 +6,7 @@ import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.storage.BoundRecord;
 import dev.quorumvip.agent.storage.DataDirectory;
@@ -75,7 +76,7 @@ final class FileJournal implements Journal, AutoCloseable {
                 waiting.then.clear();
             }
             patiently(() -> directory.voterPromises().write(newest));
-            loop.deliver(() -> all.forEach(Runnable::run));
+            loop.deliver((LeaseWork) () -> all.forEach(Runnable::run));
         });
     }
 

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.linux.frames;
 
+import dev.quorumvip.agent.runtime.StandIn;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
@@ -78,7 +79,7 @@ final class PcapFramePort implements FramePort {
         if (Thread.currentThread() == receiver) {
             return;
         }
-        try {
+        try (var _ = StandIn.during()) {
             receiver.join(LONGEST_CLOSE_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

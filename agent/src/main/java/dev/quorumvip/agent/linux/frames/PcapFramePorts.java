@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.linux.frames;
 
+import dev.quorumvip.agent.runtime.StandIn;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
@@ -52,9 +53,11 @@ public final class PcapFramePorts implements FramePorts {
 
     @Override
     public FramePort open(String interfaceName, FrameListener listener) throws FramePortException {
-        PcapFramePort port = new PcapFramePort(interfaceName, activate(interfaceName), listener);
-        port.start();
-        return port;
+        try (var _ = StandIn.during()) {
+            PcapFramePort port = new PcapFramePort(interfaceName, activate(interfaceName), listener);
+            port.start();
+            return port;
+        }
     }
 
     /**

@@ -93,7 +93,13 @@ public final class NetlinkChannel implements AutoCloseable {
      * @param reader returns whether it wants more. After it has stopped a dump, close the channel
      * @return false if entries may be missing, because the table changed during the dump or the reader stopped it
      */
-    public synchronized boolean read(NetlinkWriter request, String what, Parser<Boolean> reader)
+    public boolean read(NetlinkWriter request, String what, Parser<Boolean> reader) throws NetlinkException {
+        try (var _ = socket.mayWait()) {
+            return readInTurn(request, what, reader);
+        }
+    }
+
+    private synchronized boolean readInTurn(NetlinkWriter request, String what, Parser<Boolean> reader)
             throws NetlinkException {
         int sequence = nextSequences(1);
         socket.send(request.toBytes(sequence), what);
@@ -184,7 +190,7 @@ public final class NetlinkChannel implements AutoCloseable {
         Map<Integer, NetlinkException> refused = new TreeMap<>();
         for (int from = 0; from < changes.size(); from += CHANGES_PER_DATAGRAM) {
             int end = Math.min(changes.size(), from + CHANGES_PER_DATAGRAM);
-            try {
+            try (var _ = socket.mayWait()) {
                 changeTogether(changes, from, end, what, refused);
             } catch (NetlinkException | PacketFormatException e) {
                 NetlinkException failure =

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.linux.netlink;
 import com.sun.jna.Memory;
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.Libc;
+import dev.quorumvip.agent.runtime.StandIn;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
@@ -20,10 +21,12 @@ public final class NetlinkSocket implements AutoCloseable {
     private static final byte[] KERNEL = address(0);
 
     private final int fd;
+    private final Family family;
     private final Memory buffer = new Memory(LONGEST_DATAGRAM);
     private boolean closed;
 
-    private NetlinkSocket(int fd) {
+    private NetlinkSocket(int fd, Family family) {
+        this.family = family;
         this.fd = fd;
     }
 
@@ -78,6 +81,14 @@ public final class NetlinkSocket implements AutoCloseable {
             socket.setOption(Libc.SOL_SOCKET, Libc.SO_RCVBUF, receiveBufferBytes);
         }
         return socket;
+    }
+
+    /**
+     * Begins a request, which may wait for a lock in the kernel. The agent's loop uses nftables only to read the fence's sets.
+     * That takes no lock, and is part of renewing a lease.
+     */
+    StandIn.Call mayWait() {
+        return family == Family.NETFILTER ? StandIn.Call.UNATTENDED : StandIn.during();
     }
 
     /** Attaches {@link OwnAddressFilter}. If the kernel refuses it, all notifications pass. */
@@ -169,7 +180,7 @@ public final class NetlinkSocket implements AutoCloseable {
             throw new NetlinkException(
                     errno, groups == 0 ? "bind a netlink socket" : "subscribe to the kernel's network events");
         }
-        return new NetlinkSocket(fd);
+        return new NetlinkSocket(fd, family);
     }
 
     private boolean setOption(int level, int option, int value) {

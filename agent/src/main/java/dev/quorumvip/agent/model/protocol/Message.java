@@ -37,6 +37,11 @@ public sealed interface Message {
         return this instanceof Renew || this instanceof Ack;
     }
 
+    /** Whether it asks for a vote on a lease, or is one. Such messages are handled even while the agent waits for its kernel. */
+    default boolean isVoting() {
+        return keepsLease() || this instanceof Refusal || this instanceof Close || this instanceof Settle;
+    }
+
     /** A message inside a formed cluster; agents of another cluster drop it. */
     sealed interface InCluster extends Message {
         UUID clusterId();

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Alarm;
+import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ public final class ReleaseProposer {
         this.tellLeader = tellLeader;
         this.loop = loop;
         this.consensus = consensus;
-        this.reminder = new Alarm(loop, this::tellAgain);
+        this.reminder = new Alarm(loop, (LeaseWork) this::tellAgain);
     }
 
     public void release(AssignedVip vip, SessionId session, TransitionReason reason) {
@@ -63,7 +64,7 @@ public final class ReleaseProposer {
         if (unreported.isEmpty()) {
             // Collects all releases of this turn in one message. The leader would act on the first of several messages,
             // and the others would wait for that log entry.
-            loop.deliver(this::tell);
+            loop.deliver((LeaseWork) this::tell);
         }
         unreported.add(release);
     }

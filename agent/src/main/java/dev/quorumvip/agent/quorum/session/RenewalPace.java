@@ -2,6 +2,7 @@ package dev.quorumvip.agent.quorum.session;
 
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Alarm;
+import dev.quorumvip.agent.runtime.LeaseWork;
 import java.time.Duration;
 
 /**
@@ -38,7 +39,7 @@ public final class RenewalPace {
         this.interval = interval.toNanos();
         this.relaxed = this.interval * 7 / 5;
         this.renewal = renewal;
-        this.next = new Alarm(loop, this::renew);
+        this.next = new Alarm(loop, (LeaseWork) this::renew);
     }
 
     /** Renews now, and from then on again and again. */

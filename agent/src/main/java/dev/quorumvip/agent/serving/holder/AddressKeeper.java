@@ -95,7 +95,8 @@ public final class AddressKeeper {
         this.clock = clock;
         this.gates = new Gates(fence);
         this.listener = listener;
-        this.binder = new Binder(addresses, advertiser, clock, gates, plan, holdings, rules, listener);
+        this.binder =
+                new Binder(addresses, advertiser, clock, gates, plan, holdings, new UnfinishedCalls(), rules, listener);
         this.interfaces = new InterfaceChooser(links, addresses, nodeDefault);
         this.places = new InterfaceTracker(interfaces, holdings, binder, clock, wallClock, listener);
         this.keeping = new QuorumLossRetention(clock, plan, holdings, binder, rules, listener);
@@ -229,6 +230,30 @@ public final class AddressKeeper {
             keeping.withoutLease(wanted, lease);
         }
         return tooOld;
+    }
+
+    /** Keeps open gates open until the lease's deadline. It may be called while another method waits for the kernel. */
+    public void extendGates(SessionLease lease) {
+        try {
+            // If they have closed, the next call of keep() finds that out again, and binds the VIPs anew.
+            var unused = gates.extend(lease);
+        } catch (IOException e) {
+            listener.fenceFailed(e);
+        }
+    }
+
+    /**
+     * Makes sure that the method which waits for the kernel will not serve this grant. That needs a kernel fence.
+     *
+     * @return false if the grant may be served already, and so must not be released
+     */
+    public boolean abandon(GrantNumber grant) {
+        return binder.abandon(grant);
+    }
+
+    /** Call it when the work that waited for the kernel has ended. */
+    public void forgetAbandoned() {
+        binder.unfinished().forgetAbandoned();
     }
 
     /** Removes these VIPs from this node. */

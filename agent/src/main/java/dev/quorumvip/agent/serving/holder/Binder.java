@@ -2,6 +2,7 @@ package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.CommaList;
+import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
@@ -40,6 +41,7 @@ record Binder(
         Gates gates,
         FencePlan plan,
         BindingTable holdings,
+        UnfinishedCalls unfinished,
         HolderRules rules,
         HolderListener listener) {
     private static final Logger LOG = LoggerFactory.getLogger(Binder.class);
@@ -47,7 +49,8 @@ record Binder(
     /** This many VIPs are bound, in a millisecond or two, before the clock is read again and they are announced. */
     private static final int TOGETHER = 50;
 
-    private static final String HELD_UP = "this process was paused while it bound or refreshed the address";
+    private static final String HELD_UP =
+            "this process was paused, or waited for the kernel, while it bound or refreshed the address";
     private static final String NO_GATES =
             "either another program removed the kernel fence, or this process was paused while it updated the fence";
 
@@ -75,14 +78,20 @@ record Binder(
         if (!mayBind(lease)) {
             return false;
         }
-        List<Binding> all =
-                vips.stream().map(vip -> new Binding(vip, isRouted(vip, false))).toList();
+        List<Binding> all = vips.stream()
+                .filter(vip -> !unfinished.isAbandoned(vip.vip().grant()))
+                .map(vip -> new Binding(vip, isRouted(vip, false)))
+                .toList();
+        if (all.isEmpty()) {
+            return true;
+        }
         all.forEach(holdings::add);
         if (!openGates(all, lease)) {
             letGo(all.stream().filter(holdings::has).toList(), NO_GATES);
             return false;
         }
         List<Binding> guarded = all.stream().filter(holdings::has).toList();
+        unfinished.adding(guarded);
         boolean inTime = true;
         for (int from = 0; from < guarded.size() && inTime; from += TOGETHER) {
             int to = Math.min(guarded.size(), from + TOGETHER);
@@ -328,12 +337,41 @@ record Binder(
     private boolean put(List<Binding> some, SessionLease lease) {
         Map<AddressOnLink, IOException> refused =
                 addresses.bindAll(Binding.addresses(some), plan.lifetime(), Binding.metrics(some));
-        if (!mayTouch(lease)) {
+        if (!mayTouch(lease) || some.stream().map(Binding::grant).anyMatch(unfinished::isAbandoned)) {
             letGo(some, HELD_UP);
             return false;
         }
+        unfinished.finished(some);
         giveBackRefused(refused, true);
         return true;
+    }
+
+    /** See {@link AddressKeeper#abandon}. */
+    boolean abandon(GrantNumber grant) {
+        Binding binding = holdings.of(grant);
+        if (binding == null ? unfinished.isRemoving(grant) : !shutWhileAdding(binding)) {
+            return false;
+        }
+        unfinished.abandon(grant);
+        return true;
+    }
+
+    private boolean shutWhileAdding(Binding binding) {
+        List<InetAddress> ips = binding.what().ips();
+        // The gate of a link-local address may be another VIP's too.
+        if (!unfinished.isAdding(binding.grant()) || ips.stream().anyMatch(InetAddress::isLinkLocalAddress)) {
+            return false;
+        }
+        try {
+            gates.shut(ips);
+            return true;
+        } catch (IOException e) {
+            LOG.atWarn()
+                    .addKeyValue("vip", names(List.of(binding)))
+                    .setCause(e)
+                    .log("cannot block the VIP in the kernel fence");
+            return false;
+        }
     }
 
     /** Releases the VIPs whose addresses the kernel refused to add or to extend. */
@@ -389,12 +427,14 @@ record Binder(
         if (some.isEmpty()) {
             return;
         }
+        unfinished.removing(some);
         some.forEach(h -> {
             advertiser.withdraw(h.what());
             holdings.remove(h);
         });
         shutGates(Binding.ips(some), some);
         Map<AddressOnLink, IOException> left = takeOff(Binding.addresses(some));
+        unfinished.finished(some);
         List<Binding> off = new ArrayList<>();
         for (Binding holding : some) {
             IOException stays = firstOf(holding, left);

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.serving.holder;
 
+import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.VipRoute;
@@ -26,6 +27,10 @@ final class Binding {
         return what;
     }
 
+    GrantNumber grant() {
+        return what.vip().grant();
+    }
+
     List<AddressOnLink> addresses() {
         return addresses;
     }
@@ -39,7 +44,7 @@ final class Binding {
         Map<AddressOnLink, Long> metrics = new HashMap<>();
         for (Binding binding : all) {
             if (binding.routed) {
-                long metric = VipRoute.Advertised.metricOf(binding.what.vip().grant());
+                long metric = VipRoute.Advertised.metricOf(binding.grant());
                 binding.addresses.forEach(address -> metrics.put(address, metric));
             }
         }

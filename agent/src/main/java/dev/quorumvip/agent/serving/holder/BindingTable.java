@@ -96,7 +96,7 @@ final class BindingTable {
     }
 
     void add(Binding holding) {
-        byGrant.put(holding.what().vip().grant(), holding);
+        byGrant.put(holding.grant(), holding);
         holding.addresses().forEach(address -> byAddress.put(address, holding));
         batchOf.put(holding, addToBatch(holding));
         list = null;
@@ -104,7 +104,7 @@ final class BindingTable {
 
     /** Replaces a binding by one with the same grant. The lifetimes of its addresses stay due at the same time. */
     void replace(Binding before, Binding after) {
-        byGrant.put(after.what().vip().grant(), after);
+        byGrant.put(after.grant(), after);
         before.addresses().forEach(address -> byAddress.remove(address, before));
         after.addresses().forEach(address -> byAddress.put(address, after));
         LifetimeBatch batch = Objects.requireNonNull(batchOf.remove(before));
@@ -127,7 +127,7 @@ final class BindingTable {
     }
 
     void remove(Binding holding) {
-        byGrant.remove(holding.what().vip().grant());
+        byGrant.remove(holding.grant());
         holding.addresses().forEach(address -> byAddress.remove(address, holding));
         LifetimeBatch batch = batchOf.remove(holding);
         if (batch != null) {

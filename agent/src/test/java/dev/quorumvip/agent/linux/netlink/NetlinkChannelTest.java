@@ -4,8 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.quorumvip.agent.linux.Errno;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.StandIn;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Sends requests to this machine's kernel that change nothing and need no privilege. */
 class NetlinkChannelTest {
@@ -57,5 +63,28 @@ class NetlinkChannelTest {
                 .u32(index)
                 .u32(0) // ifi_flags
                 .u32(0); // ifi_change
+    }
+
+    @Test
+    @Timeout(120)
+    void leasesAreRenewedWhileARequestWaits() throws Exception {
+        CompletableFuture<Void> renewed = new CompletableFuture<>();
+        try (NetlinkChannel channel = NetlinkChannel.open();
+                AgentLoop loop = new AgentLoop("test", System::nanoTime, renewed::completeExceptionally);
+                StandIn standIn = new StandIn(loop, renewed::completeExceptionally, Thread::new)) {
+            loop.deliver(standIn::start);
+            loop.start();
+            CompletableFuture<Map<Integer, NetlinkException>> refused;
+            // As if another thread's request waited for the kernel's lock.
+            synchronized (channel) {
+                refused = loop.ask(() -> {
+                    loop.offerUrgent(() -> renewed.complete(null));
+                    return channel.changeAll(List.of(flags -> byIndex(NO_SUCH_INTERFACE)), number -> "look up");
+                });
+                renewed.get();
+                assertThat(refused).isNotDone();
+            }
+            assertThat(refused.get()).containsOnlyKeys(0);
+        }
     }
 }

@@ -40,6 +40,7 @@ class BinderTest {
             new Gates(bench.gates),
             new FencePlan(WINDOW, LIFETIME, LEASE),
             holdings,
+            new UnfinishedCalls(),
             HolderRules.DEFAULTS,
             bench);
     private final HeldVip web = held("web", 1, FOUR, SIX);
