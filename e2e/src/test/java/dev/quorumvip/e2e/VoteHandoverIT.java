@@ -36,7 +36,7 @@ class VoteHandoverIT extends ClusterFixture {
 
         awaitReady(allBut(node(3)));
         assertThat(awaitServed(Instant.now())).isNotEqualTo(node(3));
-        assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
+        awaitVipSet(node(1), CIDR);
         assertThat(rest(node(1)).status().path("voterSetVersion").asLong()).isEqualTo(version);
     }
 
@@ -68,8 +68,7 @@ class VoteHandoverIT extends ClusterFixture {
 
     @Test
     void theOnlyVoterOfTwoIsDrainedOrStopped() {
-        assertThat(rest(node(1)).request("DELETE", "/v1/members/n3", "").status())
-                .isEqualTo(202);
+        awaitAccepted(node(1), "DELETE", "/v1/members/n3", "");
         awaitTrue(
                 "two members",
                 () -> rest(node(1)).members().count() == 2
@@ -85,10 +84,7 @@ class VoteHandoverIT extends ClusterFixture {
 
         cluster.restart(first);
         awaitReady(List.of(first));
-        assertThat(rest(second)
-                        .request("POST", "/v1/members/" + first + "/undrain", "")
-                        .status())
-                .isEqualTo(202);
+        awaitAccepted(second, "POST", "/v1/members/" + first + "/undrain", "");
         awaitTrue("the metric says 0", () -> rest(second).metric("quorumvip_failure_tolerance", "") == 0);
         assertThat(cluster.cli(second, "status").output())
                 .contains("survives 0 failures", second + " is the only voter; add a third machine");
@@ -104,8 +100,9 @@ class VoteHandoverIT extends ClusterFixture {
 
     /** It serves for longer than a lease, and the log takes entries. */
     private void assertServesAlone(Node node) {
+        awaitTrue(node + " answers", probe.answersFromNowOn(node.mac()::equals));
         assertThat(awaitServed(Instant.now().plusSeconds(1))).isEqualTo(node);
-        assertThat(rest(node).putVip(CIDR).status()).isEqualTo(202);
+        awaitVipSet(node, CIDR);
         assertThat(rest(node).voters()).containsExactly(rest(node).id());
     }
 

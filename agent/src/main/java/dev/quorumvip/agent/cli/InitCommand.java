@@ -115,7 +115,7 @@ final class InitCommand extends PrintingCommand {
         print("Starting the agent at " + own + " ...");
         var unused = service.start(secret, false, settings);
         print("Creating the cluster ...");
-        member.client().post("/v1/cluster", ClusterRequest.found(List.of(own.toString())));
+        SlowAgent.call(() -> member.client().post("/v1/cluster", ClusterRequest.found(List.of(own.toString()))));
         if (!member.joined()) {
             throw new CommandFailedException(
                     "the agent is running, but has not created a cluster within a minute." + member.waitingFor());
@@ -128,7 +128,7 @@ final class InitCommand extends PrintingCommand {
         print("Checking that " + all + " is free ...");
         AgentClient client = member.client();
         String path = VipCommand.path(name);
-        client.put(path, Map.of("addresses", addresses));
+        SlowAgent.call(() -> client.put(path, Map.of("addresses", addresses)));
         Optional<VipStatus> vip = member.placed(name);
         if (vip.filter(placed -> placed.state() == VipState.HELD).isPresent()) {
             print("Virtual IP " + all + " is on this machine.");

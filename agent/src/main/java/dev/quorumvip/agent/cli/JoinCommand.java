@@ -99,7 +99,7 @@ final class JoinCommand extends PrintingCommand {
             print("Testing the cluster port in both directions ...");
             Optional<FailureTolerance> tolerance = admission.await();
             print("This machine is in the cluster:\n");
-            print(Answers.members(newcomer.client()));
+            print(SlowAgent.call(() -> Answers.members(newcomer.client())));
             tolerance.ifPresent(now -> print("\nNow " + StatusText.tolerance(now) + "."));
         }
     }

@@ -102,7 +102,7 @@ final class RecoverCommand extends PrintingCommand {
 
     private void recover(AgentClient agent) throws AgentCallException {
         RecoveryClient recovery = new RecoveryClient(agent);
-        RecoveryPlan plan = recovery.plan();
+        RecoveryPlan plan = SlowAgent.call(recovery::plan);
         String refusal = plan.refusal();
         if (refusal != null) {
             throw new CommandFailedException(refusal);
@@ -113,7 +113,7 @@ final class RecoverCommand extends PrintingCommand {
             return;
         }
         confirm();
-        Recovered recovered = recovery.recover(Objects.requireNonNull(plan.clusterId()));
+        Recovered recovered = SlowAgent.call(() -> recovery.recover(Objects.requireNonNull(plan.clusterId())));
         print("founding cluster " + recovered.clusterId());
         awaitMember(agent, recovered);
         if (!Answers.await(() -> names(vips(agent)).containsAll(plan.vips()), MEMBER_WITHIN, ASK_AGAIN)) {
@@ -160,7 +160,7 @@ final class RecoverCommand extends PrintingCommand {
 
     private void rejoin(AgentClient agent) throws AgentCallException {
         Optional<SortedMap<String, VipSpec>> own = definitions(agent);
-        Recovered recovered = new RecoveryClient(agent).rejoin();
+        Recovered recovered = SlowAgent.call(new RecoveryClient(agent)::rejoin);
         Optional.ofNullable(recovered.saved()).map(ResetCommand::describe).ifPresent(this::print);
         awaitMember(agent, recovered);
         print("this machine is a member of the recovered cluster " + recovered.clusterId());
@@ -233,7 +233,7 @@ final class RecoverCommand extends PrintingCommand {
     }
 
     private static List<VipStatus> vips(AgentClient agent) throws AgentCallException {
-        return agent.get(VipCommand.PATH, VipList.class).vips();
+        return SlowAgent.call(() -> agent.get(VipCommand.PATH, VipList.class)).vips();
     }
 
     private static List<String> names(List<VipStatus> vips) {

@@ -75,6 +75,22 @@ class RecoverCommandTest {
                 .doesNotContain("same");
     }
 
+    @Test
+    void asksASlowAgentAgainButNotForEver() {
+        agent.tooSlowFor.set(SlowAgent.MOST_ATTEMPTS);
+        Execution failed = recover(Optional.of(true));
+        assertThat(failed.code()).isEqualTo(1);
+        assertThat(failed.err()).contains("its disk is slow");
+        assertThat(agent.recovered).isEmpty();
+
+        agent.tooSlowFor.set(SlowAgent.MOST_ATTEMPTS - 1);
+        recover(Optional.of(true)).succeeded();
+        assertThat(agent.recovered).containsExactly(FakeRecoveryPlane.LOST);
+
+        agent.tooSlowFor.set(1);
+        recover(Optional.empty(), "--rejoin").succeeded();
+    }
+
     private void define(String name, String address) {
         server.plane.specs.put(name, VipDefinition.of(VipAddress.parse(address)));
     }

@@ -8,6 +8,7 @@ import dev.quorumvip.api.SavedVips;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A survivor of a lost cluster, which records what it is asked to do. */
 public final class FakeRecoveryPlane implements RecoveryPlane {
@@ -17,11 +18,15 @@ public final class FakeRecoveryPlane implements RecoveryPlane {
     public volatile boolean majorityAnswers;
     public volatile Runnable onRejoin = () -> {};
 
+    /** How many of the next requests get 503. */
+    public final AtomicInteger tooSlowFor = new AtomicInteger();
+
     /** The id of the new cluster in answers. */
     public volatile String successor = new UUID(2, 2).toString();
 
     @Override
-    public RecoveryPlan plan() {
+    public RecoveryPlan plan() throws NoQuorumException {
+        mayBeTooSlow();
         return new RecoveryPlan(
                 LOST.toString(),
                 null,
@@ -43,8 +48,15 @@ public final class FakeRecoveryPlane implements RecoveryPlane {
     }
 
     @Override
-    public Recovered rejoin() {
+    public Recovered rejoin() throws NoQuorumException {
+        mayBeTooSlow();
         onRejoin.run();
         return new Recovered(successor, LOST.toString(), new SavedVips("/data/former-vips-11.yaml", List.of("web")));
+    }
+
+    private void mayBeTooSlow() throws NoQuorumException {
+        if (tooSlowFor.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+            throw new NoQuorumException("this node is restarting, or its disk is slow: try again");
+        }
     }
 }

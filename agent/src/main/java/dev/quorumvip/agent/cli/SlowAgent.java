@@ -1,0 +1,33 @@
+package dev.quorumvip.agent.cli;
+
+import dev.quorumvip.client.AgentCallException;
+import dev.quorumvip.client.VipClient;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * An agent that has just started on a slow machine answers its first requests with 503. A command of several steps should not
+ * stop halfway for that.
+ */
+final class SlowAgent {
+    static final int MOST_ATTEMPTS = 5;
+
+    private static final Duration ASK_AGAIN = Duration.ofMillis(200);
+
+    private SlowAgent() {}
+
+    /** Makes a call, and repeats it a few times while the answer is 503. The call must do no harm if it arrives twice. */
+    static <T> T call(VipClient.Attempt<T> call) throws AgentCallException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return call.run();
+            } catch (AgentCallException e) {
+                if (attempt == MOST_ATTEMPTS || e.status().orElse(0) != HttpURLConnection.HTTP_UNAVAILABLE) {
+                    throw e;
+                }
+            }
+            LockSupport.parkNanos(ASK_AGAIN.toNanos());
+        }
+    }
+}
