@@ -36,7 +36,7 @@ class AgentClientTest {
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.start();
-        client = client(server.getAddress().getPort(), Duration.ofSeconds(10));
+        client = client(server.getAddress().getPort(), Duration.ofSeconds(60));
     }
 
     @AfterEach

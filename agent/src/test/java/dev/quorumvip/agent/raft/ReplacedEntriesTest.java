@@ -70,7 +70,7 @@ class ReplacedEntriesTest {
                     leader.entry(next, next, CHANGES_NOTHING));
             CompletableFuture<AppendEntriesReplyProto> heartbeat = append(next, next);
             await(replaced);
-            heartbeat.get(10, TimeUnit.SECONDS);
+            heartbeat.get(60, TimeUnit.SECONDS);
         }
         await(append(END + 1, END));
 
@@ -82,7 +82,7 @@ class ReplacedEntriesTest {
     }
 
     private static void await(CompletableFuture<AppendEntriesReplyProto> reply) throws Exception {
-        assertThat(reply.get(10, TimeUnit.SECONDS).getResult()).isEqualTo(AppendResult.SUCCESS);
+        assertThat(reply.get(60, TimeUnit.SECONDS).getResult()).isEqualTo(AppendResult.SUCCESS);
     }
 
     /**

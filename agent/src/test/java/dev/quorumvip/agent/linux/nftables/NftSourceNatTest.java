@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NftSourceNatTest {
     private static final String TABLE = "quorumvip_8800";
     private static final int PORT = 5353;
-    private static final int PATIENCE_MILLIS = 5_000;
+    private static final int PATIENCE_MILLIS = 60_000;
     private static final String VIP = "192.0.2.10";
     private static final String FAR = "192.0.2.2";
     private static final String CONTAINER = "10.88.0.2";

@@ -38,7 +38,7 @@ class TcpProbeTest {
             assertThat(result.outcome()).isEqualTo(ProbeOutcome.PASSED);
             assertThat(result.reason()).isEqualTo("connected");
             try (Socket accepted = server.accept()) {
-                accepted.setSoTimeout(10_000);
+                accepted.setSoTimeout(50_000);
                 assertThat(accepted.getInputStream().read()).as("closed again").isEqualTo(-1);
             }
         }

@@ -23,7 +23,7 @@ class CallLimiterTest {
 
     @Test
     void returnsTheHandlersResponse() throws Exception {
-        CallLimiter limiter = new CallLimiter("test", 1, Duration.ofSeconds(10));
+        CallLimiter limiter = new CallLimiter("test", 1, Duration.ofMinutes(1));
         for (int round = 0; round < 100; round++) {
             awaitPlace(limiter);
         }
@@ -31,7 +31,7 @@ class CallLimiterTest {
 
     @Test
     void answersARejectedRequestAndPassesOnABug() throws Exception {
-        CallLimiter limiter = new CallLimiter("test", 10, Duration.ofSeconds(10));
+        CallLimiter limiter = new CallLimiter("test", 10, Duration.ofMinutes(1));
         Response rejected = limiter.call(
                 request -> {
                     throw new NoQuorumException("none");

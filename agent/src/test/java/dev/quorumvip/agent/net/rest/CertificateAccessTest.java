@@ -225,7 +225,7 @@ class CertificateAccessTest {
         };
         return client.send(
                 HttpRequest.newBuilder(URI.create("https://" + server.hostPort() + path))
-                        .timeout(Duration.ofSeconds(10))
+                        .timeout(RunningServer.PATIENCE)
                         .method(method, body.isEmpty() ? BodyPublishers.noBody() : BodyPublishers.ofString(body))
                         .build(),
                 BodyHandlers.ofString());

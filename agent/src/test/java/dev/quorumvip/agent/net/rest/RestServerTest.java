@@ -281,7 +281,7 @@ class RestServerTest {
 
     @Test
     void answers503WhenTheAgentHangs() throws Exception {
-        try (RunningServer impatient = new RunningServer(HttpLimits.HANDLING)) {
+        try (RunningServer impatient = new RunningServer(HttpLimits.HANDLING, RunningServer.PATIENCE)) {
             impatient.plane.mood = Mood.HANGS;
 
             HttpResponse<String> response = impatient.put("/vip", "{\"vip\":\"1.2.3.6/24\"}");

@@ -31,8 +31,8 @@ class RudeClientsTest {
 
     RunningServer server = newServer(RunningServer.PATIENCE);
 
-    RunningServer newServer(Duration limit) {
-        return new RunningServer(limit);
+    RunningServer newServer(Duration writing) {
+        return new RunningServer(RunningServer.PATIENCE, writing);
     }
 
     private void dropSlowReadersSoon() {

@@ -32,8 +32,8 @@ class RudeTlsClientsTest extends RudeClientsTest {
     private static final TestIdentity CALLER = TestIdentity.of(CA, TlsRole.OPERATOR);
 
     @Override
-    RunningServer newServer(Duration limit) {
-        return new RunningServer(SELF.identity(), CALLER.identity(), limit);
+    RunningServer newServer(Duration writing) {
+        return new RunningServer(SELF.identity(), CALLER.identity(), writing);
     }
 
     @AfterAll

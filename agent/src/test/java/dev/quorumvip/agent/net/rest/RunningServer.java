@@ -38,12 +38,15 @@ public final class RunningServer implements AutoCloseable {
     private final HttpClient client;
 
     public RunningServer() {
-        this(PATIENCE);
+        this(PATIENCE, PATIENCE);
     }
 
-    /** @param limit for a handler, and for a client to read a response */
-    RunningServer(Duration limit) {
-        this(Optional.empty(), Optional.empty(), limit);
+    /**
+     * @param handling how long a handler may take
+     * @param writing how long a client may take to read a response
+     */
+    RunningServer(Duration handling, Duration writing) {
+        this(Optional.empty(), Optional.empty(), handling, writing);
     }
 
     /** With HTTPS. The requests of this class have the certificate of {@code caller}. */
@@ -51,11 +54,12 @@ public final class RunningServer implements AutoCloseable {
         this(self, caller, PATIENCE);
     }
 
-    RunningServer(TlsIdentity self, TlsIdentity caller, Duration limit) {
-        this(Optional.of(self), Optional.of(caller.context(caller.trusting(TlsRole.AGENT))), limit);
+    RunningServer(TlsIdentity self, TlsIdentity caller, Duration writing) {
+        this(Optional.of(self), Optional.of(caller.context(caller.trusting(TlsRole.AGENT))), PATIENCE, writing);
     }
 
-    private RunningServer(Optional<TlsIdentity> tls, Optional<SSLContext> secured, Duration limit) {
+    private RunningServer(
+            Optional<TlsIdentity> tls, Optional<SSLContext> secured, Duration handling, Duration writing) {
         this.secured = secured;
         HttpClient.Builder builder =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(PATIENCE);
@@ -68,8 +72,8 @@ public final class RunningServer implements AutoCloseable {
                 RestServer.routes(plane, registry, HEARTBEAT),
                 tls,
                 Optional.empty(),
-                limit,
-                limit,
+                handling,
+                writing,
                 Duration.ofSeconds(10));
         try {
             server.start();

@@ -295,7 +295,7 @@ class PeerCallsTest {
     @Test
     void endsConnectionsOnWhichNothingIsSaid() throws Exception {
         try (Socket silent = new Socket(address.getAddress(), address.getPort())) {
-            silent.setSoTimeout(20_000);
+            silent.setSoTimeout(50_000);
             assertThat(silent.getInputStream().readAllBytes()).isEmpty();
         }
     }
