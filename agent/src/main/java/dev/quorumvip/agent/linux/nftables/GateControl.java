@@ -18,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>With a permit that was added at c and seen at a ≥ c, a lease time-out of at most (deadline − a − p) starts at e &lt; c + p,
  *       and so ends before the deadline. Where NTP may slow down the kernel's clock, their sum is shortened by as much
  *       ({@link MonotonicClock#timeoutWithin}).
- *   <li>A call returns only when its commands have visibly taken effect, or their permit has expired. So no command
+ *   <li>A change of a gate returns only when its commands have visibly taken effect, or their permit has expired. So none
  *       undoes a later one.
+ *   <li>A running lease may look like the effect of a command that is still on its way. So it only ever gets an {@code
+ *       EXTEND}, which cannot revive it. {@code docs/model/fence.pml} checks all this.
  * </ul>
  */
 final class GateControl {
@@ -63,10 +65,10 @@ final class GateControl {
         return step(deadlineNanos, CommandChain.PERMITS.getFirst()) != null;
     }
 
-    /** @param verb {@code BEGIN} or {@code EXTEND} */
-    Result setLease(PacketFamily family, Verb verb, long deadlineNanos) throws NetlinkException {
-        Key lease = FenceTable.protocol(family).getFirst();
+    /** @param wanted {@code BEGIN} or {@code EXTEND} */
+    Result setLease(PacketFamily family, Verb wanted, long deadlineNanos) throws NetlinkException {
         for (int permitMillis : CommandChain.PERMITS) {
+            Verb verb = wanted == Verb.BEGIN && leaseLeft(family) == null ? Verb.BEGIN : Verb.EXTEND;
             Key permit = permit(family, permitMillis);
             if (permit == null) {
                 continue;
@@ -78,10 +80,9 @@ final class GateControl {
             }
             kernel.send(new GateCommand(family, chain.secret(), verb, permit, step, GateCommand.nobody(family)));
             for (boolean permitted = true; ; permitted = stillExists(family, permit)) {
-                Integer left =
-                        kernel.find(family, FenceTable.LEASE, List.of(lease)).get(lease);
+                Integer left = leaseLeft(family);
                 long passed = Duration.ofNanos(clock.nanos() - start).toMillis();
-                if (left == null && verb == Verb.EXTEND) {
+                if (left == null && wanted == Verb.EXTEND) {
                     return Result.TOO_LATE;
                 }
                 if (left != null && left <= step && left + passed + ROUNDING_MILLIS >= step) {
@@ -93,6 +94,12 @@ final class GateControl {
             }
         }
         return Result.IGNORED;
+    }
+
+    /** In milliseconds. Null if no lease runs. */
+    private @Nullable Integer leaseLeft(PacketFamily family) throws NetlinkException {
+        Key lease = FenceTable.protocol(family).getFirst();
+        return kernel.find(family, FenceTable.LEASE, List.of(lease)).get(lease);
     }
 
     /** Adds or deletes addresses, where that is not done yet. Returns false if the kernel ignored some. */

@@ -26,9 +26,9 @@ import java.util.Set;
  * <p>A grant has no deadline of its own. It is valid only under the lease that runs when the kernel gets it, not under
  * later ones: a new lease starts without any grants.
  *
- * <p>A deadline is a reading of the agent's clock. Even if the process is suspended during a call, the lease never runs
- * past its deadline. All methods throw {@link IOException} when the kernel refuses or does not answer. Only {@link #close}
- * waits for a lock that another program can hold. Not safe for use by several threads.
+ * <p>A deadline is a reading of the agent's clock, and must not be before the previous one. Even if the process is suspended
+ * during a call, the lease never runs past its deadline. All methods throw {@link IOException} when the kernel refuses or does
+ * not answer. Only {@link #close} waits for a lock that another program can hold. Not safe for use by several threads.
  */
 public interface KernelFence extends AutoCloseable {
     /**

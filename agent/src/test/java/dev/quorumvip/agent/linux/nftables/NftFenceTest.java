@@ -398,6 +398,24 @@ class NftFenceTest {
         assertThat(opened).as("else this proves nothing").isGreaterThan(500);
     }
 
+    /** The former lease ends so near the new deadline that it looks like the effect of the command. */
+    @Test
+    void aDelayedCommandDoesNotReviveALeaseThatWasBegunOverARunningOne() throws Exception {
+        Duration shortest = Duration.ofMillis(40);
+        open(shortest, DB);
+        clock.advance(Duration.ofMillis(8));
+        kernel.holdBack(command -> command.verb().set().equals(FenceTable.LEASE));
+        open(shortest, WEB);
+        assertThat(kernel.passes(WEB)).isTrue();
+        clock.advance(Duration.ofMillis(8));
+        assertThat(kernel.passes(WEB)).as("the former lease has expired").isFalse();
+
+        kernel.holdBack(command -> false);
+        kernel.work();
+
+        assertThat(kernel.passes(WEB)).as("after the delayed command").isFalse();
+    }
+
     @Test
     void letsTheLeaseExpireIfAGateCannotBeShut() throws Exception {
         open(LEASE, WEB, DB);

@@ -15,6 +15,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,6 +37,7 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
     private int commands;
     private boolean locked = true;
     private BooleanSupplier delays = () -> false;
+    private Predicate<GateCommand> heldBack = command -> false;
     private Runnable pause = () -> {};
     private final Map<Element, Long> elements = new HashMap<>();
     private final Deque<Runnable> undo = new ArrayDeque<>();
@@ -93,6 +95,11 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
     void delayCommands(BooleanSupplier delays, Runnable pause) {
         this.delays = delays;
         this.pause = pause;
+    }
+
+    /** From now on these commands wait, and the others overtake them. */
+    void holdBack(Predicate<GateCommand> commands) {
+        heldBack = commands;
     }
 
     /** Whether any packet passes now that comes for this address, or from it: one kind alone would be too many. */
@@ -216,7 +223,7 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
     /** Carries out the commands that are not delayed any longer. */
     void work() {
         for (int i = backlog.size() - 1; i >= 0; i--) {
-            if (!delays.getAsBoolean()) {
+            if (!delays.getAsBoolean() && !heldBack.test(backlog.get(i))) {
                 carryOut(backlog.remove(i));
             }
         }
