@@ -3,13 +3,16 @@ package dev.quorumvip.e2e;
 import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.fault.Fault;
 import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.CpuGroup;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Threads;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -154,6 +157,33 @@ class KernelFenceIT extends ClusterFixture {
                     .hasSize(2)
                     .contains("agent")
                     .anyMatch(name -> name.startsWith("datagrams"));
+        }
+    }
+
+    @Test
+    void aCommandInTheAgentsControlGroupYieldsWithAllItsThreads() throws Exception {
+        assumeTrue(CpuGroup.isPossible(), "skipped: cannot create a control group with a CPU weight");
+        Node node = node(2);
+        long agent = cluster.agent(node).pid();
+        int normal = Threads.niceValues(agent).getOrDefault((int) agent, 0);
+        List<String> watch = List.of(cluster.launcher(node).toString(), "status", "--watch", "1s");
+        Path output = cluster.directory().resolve("watch.log");
+        try (CpuGroup pod = CpuGroup.create(4_000)) {
+            pod.add(agent);
+            Process command = new ProcessBuilder(pod.exec(node.namespace(), watch))
+                    .redirectErrorStream(true)
+                    .redirectOutput(output.toFile())
+                    .start();
+            try {
+                awaitTrue("the command prints", () -> output.toFile().length() > 0);
+                assertThat(Threads.niceValues(command.pid()).values())
+                        .as(Files.readString(output))
+                        .hasSizeGreaterThan(5)
+                        .containsOnly(19);
+                assertThat(Threads.niceValues(agent).values()).allMatch(nice -> nice <= normal);
+            } finally {
+                command.destroyForcibly().waitFor();
+            }
         }
     }
 

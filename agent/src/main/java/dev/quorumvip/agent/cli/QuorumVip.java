@@ -4,6 +4,7 @@ import dev.quorumvip.agent.app.node.AgentLifecycle;
 import dev.quorumvip.agent.cli.completion.CompletionCommand;
 import dev.quorumvip.agent.elect.ElectLifecycle;
 import dev.quorumvip.agent.linux.JnaLibrary;
+import dev.quorumvip.agent.linux.process.CommandPriority;
 import dev.quorumvip.agent.linux.process.StopSignals;
 import dev.quorumvip.agent.model.AgentVersion;
 import dev.quorumvip.agent.storage.StorageException;
@@ -43,6 +44,7 @@ public final class QuorumVip implements Runnable {
     /** Runs the command line and exits with its code. */
     public static void main(String[] args) {
         JnaLibrary.locate();
+        CommandPriority.yieldToAgent(args);
         CommandLine commandLine = commandLine(args);
         System.exit(commandLine.execute(ElectCommand.withTwoDashes(commandLine, args)));
     }

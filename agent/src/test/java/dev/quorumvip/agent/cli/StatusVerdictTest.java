@@ -113,6 +113,7 @@ class StatusVerdictTest {
                 MachineFindings.cpuStarved().about("a"));
 
         assertThat(status().out()).contains("too little CPU time").doesNotContain("network", "quorumvip recover");
+        assertThat(status("-o", "json").out()).contains("CPU_STARVED").doesNotContain("network");
     }
 
     @Test

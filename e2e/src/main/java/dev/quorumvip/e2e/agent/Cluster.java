@@ -132,6 +132,11 @@ public final class Cluster implements Services, AutoCloseable {
         launchers.put(node, launcher);
     }
 
+    /** The launcher that starts the node's agents. */
+    public Path launcher(Node node) {
+        return launchers.getOrDefault(node, Launcher.path());
+    }
+
     public AgentProcess start(Node node, AgentOptions chosen) {
         options.put(node, chosen);
         return start(node);
@@ -148,7 +153,7 @@ public final class Cluster implements Services, AutoCloseable {
             throw new IllegalStateException("the agent on " + node + " runs already");
         }
         AgentProcess agent =
-                AgentProcess.start(node, launchers.getOrDefault(node, Launcher.path()), chosen, javaOptions, log(node));
+                AgentProcess.start(node, launcher(node), chosen, javaOptions, log(node));
         agents.put(node, agent);
         return agent;
     }

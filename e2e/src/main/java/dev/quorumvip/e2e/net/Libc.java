@@ -56,4 +56,15 @@ public interface Libc extends Library {
      * @param parameters {@code struct sched_param}: the priority alone
      */
     int sched_setscheduler(int pid, int policy, int[] parameters) throws LastErrorException;
+
+    /** With this, the two calls below are about one thread. */
+    int PRIO_PROCESS = 0;
+
+    int getpriority(int which, int who) throws LastErrorException;
+
+    int setpriority(int which, int who, int nice) throws LastErrorException;
+
+    int sched_getaffinity(int thread, long bytes, long[] mask) throws LastErrorException;
+
+    int sched_setaffinity(int thread, long bytes, long[] mask) throws LastErrorException;
 }

@@ -44,7 +44,11 @@ public record NetworkNamespace(String name) {
     }
 
     public boolean exists() {
-        return Files.exists(DIRECTORY.resolve(name));
+        return Files.exists(file());
+    }
+
+    Path file() {
+        return DIRECTORY.resolve(name);
     }
 
     /** The processes that live in it; none if another run has just removed it. */
@@ -146,7 +150,7 @@ public record NetworkNamespace(String name) {
     }
 
     private void enter() {
-        int descriptor = C.open(DIRECTORY.resolve(name).toString(), Libc.O_RDONLY | Libc.O_CLOEXEC);
+        int descriptor = C.open(file().toString(), Libc.O_RDONLY | Libc.O_CLOEXEC);
         try {
             C.setns(descriptor, Libc.CLONE_NEWNET);
         } finally {
