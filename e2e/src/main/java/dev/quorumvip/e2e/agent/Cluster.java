@@ -152,8 +152,7 @@ public final class Cluster implements Services, AutoCloseable {
         if (running != null && running.isAlive()) {
             throw new IllegalStateException("the agent on " + node + " runs already");
         }
-        AgentProcess agent =
-                AgentProcess.start(node, launcher(node), chosen, javaOptions, log(node));
+        AgentProcess agent = AgentProcess.start(node, launcher(node), chosen, javaOptions, log(node));
         agents.put(node, agent);
         return agent;
     }

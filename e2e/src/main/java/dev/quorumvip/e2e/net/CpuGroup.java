@@ -24,7 +24,9 @@ public final class CpuGroup implements AutoCloseable {
     public static boolean isPossible() throws IOException {
         Path controllers = ROOT.resolve("cgroup.subtree_control");
         return Files.isWritable(ROOT.resolve(PROCESSES))
-                && (V1 || List.of(Files.readString(controllers).strip().split(" ")).contains("cpu"));
+                && (V1
+                        || List.of(Files.readString(controllers).strip().split(" "))
+                                .contains("cpu"));
     }
 
     /** @param millis the request, in thousandths of a core */

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -162,6 +163,11 @@ public enum QuorumVip implements Contender {
                             && Instant.parse(move.path("at").asText()).isAfter(since))
                     .map(move -> Duration.ofMillis(move.at("/times/clientOutageMillis")
                             .asLong(move.path("durationMillis").asLong())));
+        }
+
+        @Override
+        public List<String> statusCommand(Node node) {
+            return List.of(cluster.launcher(node).toString(), "status");
         }
 
         @Override

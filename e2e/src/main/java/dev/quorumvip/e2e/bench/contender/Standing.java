@@ -4,6 +4,7 @@ import dev.quorumvip.e2e.fault.Services;
 import dev.quorumvip.e2e.net.Node;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** A contender at work. */
@@ -44,6 +45,11 @@ public interface Standing extends AutoCloseable {
      */
     default Optional<Duration> reportedOutage(Node holder, Instant since) {
         return Optional.empty();
+    }
+
+    /** The command with which an administrator asks for the status on this node; empty if there is none. */
+    default List<String> statusCommand(Node node) {
+        return List.of();
     }
 
     /** What a person would look at first when something did not come to pass. */

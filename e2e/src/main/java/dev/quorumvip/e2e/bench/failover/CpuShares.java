@@ -1,15 +1,26 @@
 package dev.quorumvip.e2e.bench.failover;
 
+import static dev.quorumvip.e2e.net.Libc.C;
+
 import dev.quorumvip.e2e.bench.BusyLoops;
+import dev.quorumvip.e2e.bench.watch.Eyes;
+import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.CpuGroup;
+import dev.quorumvip.e2e.net.Libc;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
 
-/** Control groups with the weights that the kubelet gives to CPU requests. They are removed when this is closed. */
+/** Treats each node's processes as a Pod, beside other Pods that use all the CPU time that they have requested. */
 final class CpuShares implements AutoCloseable {
     /** The agent's request in the chart and in the static Pod. */
     private static final int AGENT_MILLIS = 250;
@@ -17,49 +28,72 @@ final class CpuShares implements AutoCloseable {
     /** What the other Pods have requested of each core. */
     private static final int OTHERS_MILLIS = 900;
 
-    private static final Path V1 = Path.of("/sys/fs/cgroup/cpu");
-    private static final Path V2 = Path.of("/sys/fs/cgroup");
+    private final List<CpuGroup> groups = new ArrayList<>();
 
-    private final boolean v1 = Files.exists(V1.resolve("cpu.shares"));
-    private final Path root = v1 ? V1 : V2;
-    private final List<Path> groups = new ArrayList<>();
+    /** The negative nice values that threads had before, by thread id. */
+    private final Map<Integer, Integer> raised = new HashMap<>();
 
     private CpuShares() {}
 
-    /** Lets each node's processes compete with busy loops for this long. */
-    static void compete(List<Node> nodes, Duration length, Runnable meanwhile)
-            throws IOException, InterruptedException {
+    /** Meanwhile, the contender's status command runs again and again in the holder's Pod, if it has such a command. */
+    static void compete(Stage stage, Node holder, Duration length) throws IOException, InterruptedException {
+        List<Node> nodes = stage.standing().services().network().nodes();
         try (BusyLoops loops = BusyLoops.start(true);
                 CpuShares shares = new CpuShares()) {
             for (Node node : nodes) {
-                shares.group(AGENT_MILLIS, node.namespace().processes());
+                shares.pod(AGENT_MILLIS, node.namespace().processes());
             }
-            shares.group(OTHERS_MILLIS * Runtime.getRuntime().availableProcessors(), loops.pids());
-            Thread.sleep(length.dividedBy(2));
-            meanwhile.run();
-            Thread.sleep(length.dividedBy(2));
+            shares.pod(OTHERS_MILLIS * Runtime.getRuntime().availableProcessors(), loops.pids());
+            Instant end = Instant.now().plus(length);
+            List<String> status = stage.standing().statusCommand(holder);
+            if (!status.isEmpty()) {
+                CpuGroup pod = shares.groups.get(nodes.indexOf(holder));
+                repeat(
+                        pod.exec(holder.namespace(), status),
+                        end,
+                        stage.directory().resolve("commands.log"));
+            }
+            Eyes.sleepUntil(end);
         }
     }
 
-    private void group(int millis, List<? extends Number> pids) throws IOException {
-        Path group = Files.createDirectory(
-                root.resolve("quorumvip-bench-" + ProcessHandle.current().pid() + "-" + groups.size()));
+    private void pod(int millis, List<? extends Number> pids) throws IOException {
+        CpuGroup group = CpuGroup.create(millis);
         groups.add(group);
-        int shares = millis * 1_024 / 1_000;
-        // The default is 1,024 in version 1, and 100 in version 2.
-        Files.writeString(group.resolve(v1 ? "cpu.shares" : "cpu.weight"), String.valueOf(v1 ? shares : millis / 10));
         for (Number pid : pids) {
-            Files.writeString(group.resolve("cgroup.procs"), pid.toString());
+            group.add(pid.longValue());
+            // A Pod lacks CAP_SYS_NICE, so its threads cannot raise their priority.
+            Threads.niceValues(pid.longValue()).forEach((thread, nice) -> {
+                if (nice < 0) {
+                    raised.put(thread, nice);
+                    C.setpriority(Libc.PRIO_PROCESS, thread, 0);
+                }
+            });
+        }
+    }
+
+    /** A command may fail because of the load. But if all fail, they may never have run. */
+    private static void repeat(List<String> command, Instant end, Path log) throws IOException, InterruptedException {
+        List<Integer> exitCodes = new ArrayList<>();
+        while (Instant.now().isBefore(end)) {
+            Process process = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                    .start();
+            OptionalInt exitCode = Command.awaitEnd(process, Duration.between(Instant.now(), end));
+            exitCode.ifPresent(exitCodes::add);
+            process.destroyForcibly().waitFor();
+        }
+        if (!exitCodes.isEmpty() && !exitCodes.contains(0)) {
+            throw new IllegalStateException("each status command failed: " + Files.readString(log));
         }
     }
 
     @Override
     public void close() throws IOException {
-        for (Path group : groups) {
-            for (String pid : Files.readAllLines(group.resolve("cgroup.procs"))) {
-                Files.writeString(root.resolve("cgroup.procs"), pid);
-            }
-            Files.delete(group);
+        for (CpuGroup group : groups) {
+            group.close();
         }
+        raised.forEach((thread, nice) -> C.setpriority(Libc.PRIO_PROCESS, thread, nice));
     }
 }

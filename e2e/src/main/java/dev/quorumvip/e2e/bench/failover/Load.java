@@ -2,12 +2,14 @@ package dev.quorumvip.e2e.bench.failover;
 
 import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /** Work that other programs do on healthy nodes. */
@@ -23,19 +25,19 @@ enum Load {
     private static final int ENDPOINTS = 3;
     private static final Duration LOADED = Duration.ofMinutes(2);
 
-    /** By then nft has parsed its file, and the kernel works on the transaction. */
-    private static final Duration IN_THE_KERNEL = Duration.ofMillis(1_500);
+    /** For each nft on a core. By then it has parsed its file, and the kernel works on the transaction. */
+    private static final Duration IN_THE_KERNEL = Duration.ofSeconds(1);
 
     private static final Duration CPU_LASTS = Duration.ofSeconds(20);
 
-    /** Returns when the load has ended, and runs {@code meanwhile} in the middle of it. */
+    /** Returns when the load has ended, and runs {@code meanwhile} while the rules load. */
     void run(Stage stage, Node node, Runnable meanwhile) throws InterruptedException {
         List<Node> all = stage.standing().services().network().nodes();
         try {
             switch (this) {
                 case FIREWALL_OF_ONE -> loadRules(List.of(node), stage.directory(), meanwhile);
                 case FIREWALL_OF_ALL -> loadRules(all, stage.directory(), meanwhile);
-                case CPU -> CpuShares.compete(all, CPU_LASTS, meanwhile);
+                case CPU -> CpuShares.compete(stage, node, CPU_LASTS);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -51,24 +53,37 @@ enum Load {
         }
     }
 
+    /**
+     * A kernel without preemption keeps the core for seconds while it commits such rules. A real machine loses one core that way.
+     * So all nodes load on the same core, or they could stop the whole segment. The probes keep off that core.
+     */
     private static void loadRules(List<Node> nodes, Path directory, Runnable meanwhile)
             throws IOException, InterruptedException {
         Path rules = Files.writeString(directory.resolve("services.nft"), rules());
         Path log = directory.resolve("services.log");
         List<Process> loading = new ArrayList<>();
+        BitSet cores = Threads.ownCores();
+        int last = cores.length() - 1;
+        List<String> command = List.of("taskset", "-c", String.valueOf(last), "nft", "-f", rules.toString());
         try {
+            Threads.runOn(cores.cardinality() > 1 ? cores.get(0, last) : cores);
             for (Node node : nodes) {
-                loading.add(node.namespace().start(List.of("nft", "-f", rules.toString()), log));
+                loading.add(node.namespace().start(command, log));
             }
-            Thread.sleep(IN_THE_KERNEL);
+            Thread.sleep(IN_THE_KERNEL.multipliedBy(nodes.size()));
+            boolean loaded = loading.stream().noneMatch(Process::isAlive);
             meanwhile.run();
             for (Process nft : loading) {
                 if (Command.awaitEnd(nft, LOADED).orElse(-1) != 0) {
                     throw new IllegalStateException("nft did not load the rules: " + Files.readString(log));
                 }
             }
+            if (loaded) {
+                throw new IllegalStateException("this machine loads the rules too quickly for a measurement");
+            }
         } finally {
             loading.forEach(Process::destroyForcibly);
+            Threads.runOn(cores);
         }
     }
 

@@ -36,6 +36,8 @@ enum Mishap {
     FIREWALL_BUSY(null, "rules deleted", Load.FIREWALL_OF_ONE),
     /** No fault: all nodes load it. */
     FIREWALL_BUSY_ALL(null, "rules deleted", Load.FIREWALL_OF_ALL),
+    /** kill -9 of the holder's process while its node loads it. The successor is unburdened. */
+    FIREWALL_BUSY_KILL(Fault.KILL, "started again", Load.FIREWALL_OF_ONE),
     /** The holder's link lost while all nodes load it. */
     FIREWALL_BUSY_LINK_DOWN(Fault.UNPLUG, "link back", Load.FIREWALL_OF_ALL),
     /** No fault: other Pods saturate the CPUs. */
@@ -51,6 +53,8 @@ enum Mishap {
     private static final Duration CLIENTS_HAVE_NOTICED = Duration.ofSeconds(7);
 
     private static final Duration STARTED = Duration.ofSeconds(3);
+
+    private static final Duration AFTER_LOAD = Duration.ofSeconds(2);
 
     /** Null if it befalls the application, or is only a load. */
     private final @Nullable Fault fault;
@@ -88,6 +92,8 @@ enum Mishap {
             strike(stage, node);
         } else {
             load.run(stage, node, () -> strike(stage, node));
+            // An outage that the load has caused ends after it.
+            Thread.sleep(AFTER_LOAD);
         }
     }
 
@@ -141,6 +147,7 @@ enum Mishap {
                     APPLICATION_KILL,
                     FIREWALL_BUSY,
                     FIREWALL_BUSY_ALL,
+                    FIREWALL_BUSY_KILL,
                     CPU_BUSY -> STARTED;
         };
     }

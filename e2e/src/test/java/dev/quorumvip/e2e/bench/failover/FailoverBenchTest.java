@@ -47,7 +47,7 @@ class FailoverBenchTest {
     void everyMishapHasAKeyThatIsItsName() {
         assertThat(Mishap.keys())
                 .isEqualTo(
-                        "kill, stop, link-down, partition, cut-off, term, leader-kill, leader-holder-kill, leader-holder-link-down, application-kill, firewall-busy, firewall-busy-all, firewall-busy-link-down, cpu-busy");
+                        "kill, stop, link-down, partition, cut-off, term, leader-kill, leader-holder-kill, leader-holder-link-down, application-kill, firewall-busy, firewall-busy-all, firewall-busy-kill, firewall-busy-link-down, cpu-busy");
         assertThat(Mishap.USUAL).doesNotContain(Mishap.CUT_OFF);
     }
 }
