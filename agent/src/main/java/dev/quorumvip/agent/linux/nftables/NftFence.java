@@ -2,6 +2,7 @@ package dev.quorumvip.agent.linux.nftables;
 
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
+import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
 import dev.quorumvip.agent.linux.nftables.GateCommand.Verb;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.serving.fence.KernelFence;
@@ -98,10 +99,12 @@ public final class NftFence implements KernelFence {
      *
      * @param table a name that is this agent's alone on this machine, of letters, digits and underscores
      * @param lease how far ahead a deadline is at most
-     * @throws NetlinkException with EPERM without the capabilities, EOPNOTSUPP or ENOENT where the kernel lacks something
+     * @throws NetlinkException with EPERM without the capabilities, EOPNOTSUPP or ENOENT where the kernel lacks something,
+     *     ETIMEDOUT where commands have no effect
      */
     public static NftFence open(String table, Duration lease, MonotonicClock clock) throws NetlinkException {
-        return connect(table, Optional.empty(), lease, clock).create();
+        boolean ipv6 = machineUsesIpv6();
+        return connect(table, Optional.empty(), lease, clock).create(ipv6);
     }
 
     /**
@@ -111,12 +114,13 @@ public final class NftFence implements KernelFence {
      */
     public static NftFence watched(String table, Optional<InetAddress> owner, Duration lease, MonotonicClock clock)
             throws NetlinkException {
+        boolean ipv6 = machineUsesIpv6();
         Ruleset ruleset = new Ruleset();
         try {
             Set<InetAddress> inherited = ruleset.addresses(table, FenceTable.FENCED);
             NftFence fence = connect(table, owner, lease, clock);
             fence.fenced.addAll(inherited);
-            FenceWatch watch = new FenceWatch(fence.create(), table, ruleset);
+            FenceWatch watch = new FenceWatch(fence.create(ipv6), table, ruleset);
             fence.watch = watch;
             watch.start();
             return fence;
@@ -128,7 +132,7 @@ public final class NftFence implements KernelFence {
 
     static NftFence open(NftTransactions transactions, PacketPath packets, Duration lease, MonotonicClock clock)
             throws NetlinkException {
-        return new NftFence(transactions, packets, "simulated", Optional.empty(), lease, clock).create();
+        return new NftFence(transactions, packets, "simulated", Optional.empty(), lease, clock).create(true);
     }
 
     private static NftFence connect(String table, Optional<InetAddress> owner, Duration lease, MonotonicClock clock)
@@ -142,12 +146,21 @@ public final class NftFence implements KernelFence {
         }
     }
 
-    private NftFence create() throws NetlinkException {
+    private static boolean machineUsesIpv6() throws NetlinkException {
+        return RtnlAddressTable.localAddresses().stream()
+                .anyMatch(ip -> PacketFamily.IPV6.has(ip) && !ip.isLinkLocalAddress() && !ip.isLoopbackAddress());
+    }
+
+    /** @param ipv6 whether a fence that cannot guard IPv6 addresses is refused */
+    private NftFence create(boolean ipv6) throws NetlinkException {
         try {
             removeNetdevTable(transactions);
             replaceTables(transactions);
             if (!probe()) {
                 throw ignored();
+            }
+            if (ipv6 && !control.obeys(PacketFamily.IPV6)) {
+                throw ignoredForIpv6();
             }
             return this;
         } catch (NetlinkException e) {
@@ -215,7 +228,7 @@ public final class NftFence implements KernelFence {
         } else if (control.obeys(PacketFamily.IPV4)
                 && familiesOf(ips).contains(PacketFamily.IPV6)
                 && !control.obeys(PacketFamily.IPV6)) {
-            throw ignored("the sysctl net.ipv6.conf.lo.disable_ipv6 is 0");
+            throw ignoredForIpv6();
         }
         return done;
     }
@@ -319,6 +332,10 @@ public final class NftFence implements KernelFence {
 
     NetlinkException ignored() {
         return ignored("the interface lo is up, and that no filter drops packets on it");
+    }
+
+    private NetlinkException ignoredForIpv6() {
+        return ignored("the sysctl net.ipv6.conf.lo.disable_ipv6 is 0, and that no filter drops IPv6 packets on lo");
     }
 
     private NetlinkException ignored(String advice) {
