@@ -228,7 +228,11 @@ class NftFenceKernelTest {
     void staysClosedWhateverBecomesOfTheInterface(String address) throws Exception {
         InetAddress ip = InetAddress.ofLiteral(address);
         fence.guard(List.of(ip));
-        net.ipNear("link set eth0 name wan0");
+        // Before Linux 6.2, only an interface that is down can be renamed.
+        net.inNear(() -> Files.writeString(Path.of("/proc/sys/net/ipv6/conf/eth0/keep_addr_on_down"), "1"));
+        net.ipNear("link set eth0 down");
+        net.ipNear("link set eth0 name wan0 up");
+        await(() -> reaches(InetAddress.ofLiteral("192.0.2.1")) && reaches(InetAddress.ofLiteral("2001:db8::1")));
         assertThat(reaches(ip)).as("renamed").isFalse();
         net.ipNear("link add br0 type bridge");
         net.ipNear("link set br0 up");
