@@ -74,6 +74,12 @@ class AdministratorStormTest {
         }
     }
 
+    /** Its copy of the definitions was from before the feature level rose, so it asked nobody, and advised a refused recovery. */
+    @Test
+    void aMemberWithAnOldCopyFindsTheOthers() {
+        assertThatNoException().isThrownBy(new AdministratorStorm(4459, AdministratorSabotage.NONE)::run);
+    }
+
     /** A change of the agent changes the storms. If the sabotage's seed no longer finds it, the following ones have to. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")

@@ -104,6 +104,7 @@ public final class RecoveryProtocol {
     private final RetirementNotices notices;
     private final List<MemberSurvey> surveys = new ArrayList<>();
     private boolean watching;
+    private boolean wasAsked;
     private long workedAt;
 
     /** The last survey of the present outage, and since when no more members have answered than in it. */
@@ -173,9 +174,11 @@ public final class RecoveryProtocol {
 
     private void askWatched(MemberSurvey survey) {
         // Releases before 0.3.0 would log the question as garbage. Their other datagrams are overheard.
-        if (host.definitions()
-                .filter(saved -> saved.level() < FeatureLevel.THIRD.value())
-                .isEmpty()) {
+        // If another member asks, the feature level on this node's disk is probably outdated.
+        if (wasAsked
+                || host.definitions()
+                        .filter(saved -> saved.level() < FeatureLevel.THIRD.value())
+                        .isEmpty()) {
             outbox.sendToAll(watched(survey), new Recovery.Ask(survey.clusterId()));
         }
     }
@@ -295,6 +298,7 @@ public final class RecoveryProtocol {
         if (retires(clusterId)) {
             notices.answer(sender, from, clusterId);
         } else if (host.clusterId().equals(Optional.of(clusterId)) && !host.wasRemoved()) {
+            wasAsked = true;
             // A node that has lost its log knows only the voters, but the sender may have the definitions.
             surveysOf(clusterId).forEach(survey -> survey.addMembers(List.of(from)));
             boolean quorum = works();
