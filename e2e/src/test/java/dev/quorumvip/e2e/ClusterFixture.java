@@ -335,10 +335,9 @@ abstract class ClusterFixture {
         awaitAccepted(node(1), "PUT", "/v1/vips/default", definition);
     }
 
-    /** Fails unless the answer of {@link #awaitReply} is 202. */
+    /** See {@link Cluster#awaitAccepted}. */
     void awaitAccepted(Node node, String method, String path, String body) {
-        HttpReply reply = awaitReply(node, method, path, body);
-        assertThat(reply.status()).as(reply.body()).isEqualTo(202);
+        cluster.awaitAccepted(() -> rest(node).request(method, path, body));
     }
 
     /** The same for {@code PUT /vip}. */
