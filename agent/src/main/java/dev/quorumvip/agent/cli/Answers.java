@@ -54,7 +54,7 @@ final class Answers {
     /** Asks until the answer is yes; false if it is not for so long. */
     static boolean await(Question question, Duration patience, Duration pause) throws AgentCallException {
         long begun = System.nanoTime();
-        while (!question.answeredYes()) {
+        while (!SlowAgent.call(question::answeredYes)) {
             if (System.nanoTime() - begun > patience.toNanos()) {
                 return false;
             }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.net.rest.FakeControlPlane;
 import dev.quorumvip.agent.net.rest.RunningServer;
 import dev.quorumvip.api.BlockedPort;
 import dev.quorumvip.api.FailureTolerance;
@@ -22,7 +23,7 @@ class AdmissionTest {
     private static final FailureTolerance ONE = new FailureTolerance(1, false, null);
     private static final String OWN = "192.0.2.11:8800";
 
-    private final RunningServer server = new RunningServer();
+    private RunningServer server = new RunningServer();
 
     @AfterEach
     void close() {
@@ -49,6 +50,16 @@ class AdmissionTest {
     @Test
     void joinSucceedsAlthoughTwoOtherMachinesCannotReachEachOther() throws AgentCallException {
         tell(new BlockedPort("node-2", "node-3", "192.0.2.13:8800", "UDP"));
+
+        assertThat(join()).contains(ONE);
+    }
+
+    @Test
+    void joinWaitsForAnAgentThatIsSlowToAnswer() throws AgentCallException {
+        server.close();
+        server = new RunningServer(Duration.ofSeconds(3), Duration.ofMinutes(1));
+        tell();
+        server.plane.mood = FakeControlPlane.Mood.HANGS_ONCE;
 
         assertThat(join()).contains(ONE);
     }

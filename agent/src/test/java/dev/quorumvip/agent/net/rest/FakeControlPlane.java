@@ -70,6 +70,8 @@ public final class FakeControlPlane implements ControlPlane {
         NO_QUORUM,
         /** Waits until it is interrupted. */
         HANGS,
+        /** The same, but only in the next call. */
+        HANGS_ONCE,
         FAULTY
     }
 
@@ -447,7 +449,10 @@ public final class FakeControlPlane implements ControlPlane {
         if (mood == Mood.FAULTY) {
             throw new IllegalStateException("a fault with a secret in it");
         }
-        if (mood == Mood.HANGS) {
+        if (mood == Mood.HANGS || mood == Mood.HANGS_ONCE) {
+            if (mood == Mood.HANGS_ONCE) {
+                mood = Mood.WELL;
+            }
             try {
                 new CountDownLatch(1).await();
             } catch (InterruptedException e) {

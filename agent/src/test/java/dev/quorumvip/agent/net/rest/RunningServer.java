@@ -45,7 +45,7 @@ public final class RunningServer implements AutoCloseable {
      * @param handling how long a handler may take
      * @param writing how long a client may take to read a response
      */
-    RunningServer(Duration handling, Duration writing) {
+    public RunningServer(Duration handling, Duration writing) {
         this(Optional.empty(), Optional.empty(), handling, writing);
     }
 
