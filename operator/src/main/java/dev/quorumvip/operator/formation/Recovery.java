@@ -109,10 +109,7 @@ public final class Recovery {
     }
 
     private boolean choose(ConfigMap map, String cluster, QuorumView view) {
-        List<Answer> answers = ask(view.agents().stream()
-                .filter(sight -> sight.clusterId().equals(Optional.of(cluster)))
-                .filter(sight -> sight.state().equals(Optional.of(MembershipState.MEMBER)))
-                .toList());
+        List<Answer> answers = askMembers(cluster, view);
         Optional<String> best = answers.stream()
                 .filter(answer -> answer.refusal().isEmpty())
                 .max(Comparator.comparingLong(
@@ -127,6 +124,22 @@ public final class Recovery {
         }
         store.annotate(SURVIVOR, best.get());
         return recover(map, cluster, best.get(), view);
+    }
+
+    /** An agent that was only slow counts as unreached in the view. It may have the newest log, so it is asked too. */
+    private List<Answer> askMembers(String cluster, QuorumView view) {
+        List<AgentPod> members = view.agents().stream()
+                .filter(sight -> sight.clusterId().equals(Optional.of(cluster)))
+                .filter(sight -> sight.state().equals(Optional.of(MembershipState.MEMBER)))
+                .map(AgentSight::agent)
+                .toList();
+        List<AgentSight> asked = view.agents().stream()
+                .filter(sight -> members.contains(sight.agent()) || sight.standing().isEmpty())
+                .toList();
+        return ask(asked).stream()
+                .filter(answer -> members.contains(answer.agent())
+                        || answer.plan().map(RecoveryPlan::clusterId).equals(Optional.of(cluster)))
+                .toList();
     }
 
     private boolean recover(ConfigMap map, String cluster, String survivor, QuorumView view) {

@@ -407,7 +407,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
             // Asks the agent, because the view may be from before the deletion.
             Optional<VipStatus> there = agent.get().vip(name);
             if (there.isEmpty() || (there.get().confirmed() && !Statuses.belongs(there.get(), vip))) {
-                return DeleteControl.defaultDelete();
+                return onceOutOfView(vip);
             }
             if (!there.get().beingDeleted()) {
                 agent.get().deleteVip(name, Definitions.owner(vip));
@@ -415,7 +415,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
                         .addKeyValue("vip", name)
                         .log("VIP deleted; waiting until its addresses are removed from the nodes");
                 if (agent.get().vip(name).isEmpty()) {
-                    return DeleteControl.defaultDelete();
+                    return onceOutOfView(vip);
                 }
             }
         } catch (AgentCallException e) {
@@ -425,6 +425,17 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
                     .log("the VIP could not be deleted yet");
         }
         return DeleteControl.noFinalizerRemoval().rescheduleAfter(DELETION_POLL.toMillis() / 10);
+    }
+
+    /** While the view has a VIP, no Service gets its addresses. They must be free when the resource is gone. */
+    private DeleteControl onceOutOfView(VirtualIP vip) {
+        boolean inView = watch.view()
+                .vip(vip.getMetadata().getName())
+                .filter(status -> Statuses.belongs(status, vip))
+                .isPresent();
+        return inView
+                ? DeleteControl.noFinalizerRemoval().rescheduleAfter(DELETION_POLL)
+                : DeleteControl.defaultDelete();
     }
 
     private boolean agentsGone(QuorumView view) {

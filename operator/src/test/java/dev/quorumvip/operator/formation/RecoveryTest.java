@@ -80,6 +80,29 @@ class RecoveryTest {
     }
 
     @Test
+    void recoversOnASurvivorThatWasOnlySlowToAnswer() {
+        agents.silent.add(1);
+        agents.plans.put(2, plan(CLUSTER, null, 9));
+        store.annotate(Recovery.REQUEST, CLUSTER);
+
+        assertThat(advance(Samples.silent(1), Samples.silent(2))).isTrue();
+
+        assertThat(agents.asked).containsExactly("recover n2");
+    }
+
+    @Test
+    void neverRecoversOnASlowAgentOfAnotherCluster() {
+        agents.silent.add(1);
+        agents.plans.put(2, plan("another", null, 9));
+        store.annotate(Recovery.REQUEST, CLUSTER);
+
+        assertThat(advance(Samples.silent(1), Samples.silent(2))).isFalse();
+
+        assertThat(agents.asked).isEmpty();
+        assertThat(events).extracting(Notice::reason).containsExactly("RecoveryRefused");
+    }
+
+    @Test
     void neverTurnsToAnotherSurvivorAfterALostAnswer() {
         store.annotate(Recovery.REQUEST, CLUSTER);
         store.annotate(Recovery.SURVIVOR, "n2");

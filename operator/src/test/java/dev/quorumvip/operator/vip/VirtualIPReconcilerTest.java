@@ -225,6 +225,21 @@ class VirtualIPReconcilerTest {
         assertThat(agents.asked).contains("delete web of kubernetes/" + uid);
     }
 
+    /** These agents send no event for a deletion, so the view lags until it is read again. */
+    @Test
+    void keepsADeletedResourceUntilItsAddressesCountAsFree() {
+        create("{addresses: [192.0.2.5/24]}");
+        await().atMost(LIMIT)
+                .until(() -> !web().get().getMetadata().getFinalizers().isEmpty());
+        agentsHave(VipState.HELD, "n1");
+        awaitCondition(ConditionType.READY, "True Held");
+
+        web().delete();
+
+        await().atMost(LIMIT).until(() -> web().get() == null);
+        assertThat(watch.view().vip("web")).isEmpty();
+    }
+
     @Test
     void doesNotDeleteAVipOfAnotherOwner() {
         create("{addresses: [192.0.2.5/24]}");
