@@ -134,7 +134,8 @@ public final class Recovery {
                 .map(AgentSight::agent)
                 .toList();
         List<AgentSight> asked = view.agents().stream()
-                .filter(sight -> members.contains(sight.agent()) || sight.standing().isEmpty())
+                .filter(sight ->
+                        members.contains(sight.agent()) || sight.standing().isEmpty())
                 .toList();
         return ask(asked).stream()
                 .filter(answer -> members.contains(answer.agent())

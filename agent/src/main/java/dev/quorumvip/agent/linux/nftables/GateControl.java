@@ -31,6 +31,9 @@ final class GateControl {
     /** The kernel rounds both a time-out and its clock down to a tick. */
     private static final long ROUNDING_MILLIS = 2 * FenceTable.TICK.toMillis();
 
+    /** Limits the attempts of a process that is paused in each of them. */
+    private static final int MOST_PROBES = 12;
+
     enum Result {
         DONE,
         /** The deadline is too near, or the lease has expired. */
@@ -50,12 +53,15 @@ final class GateControl {
         this.clock = clock;
     }
 
-    /** Whether the family's rules carry out commands. */
+    /** Whether the family's rules carry out commands. A permit that may have expired during a pause proves little. */
     boolean obeys(PacketFamily family) throws NetlinkException {
-        for (int attempt = 0; attempt < CommandChain.PERMITS.size(); attempt++) {
-            if (permit(family, CommandChain.PERMITS.getLast()) != null) {
+        int millis = CommandChain.PERMITS.getLast();
+        for (int attempt = 0, missed = 0; attempt < MOST_PROBES && missed < CommandChain.PERMITS.size(); attempt++) {
+            long start = clock.nanos();
+            if (permit(family, millis) != null) {
                 return true;
             }
+            missed += Duration.ofNanos(clock.nanos() - start).toMillis() < millis ? 1 : 0;
         }
         return false;
     }

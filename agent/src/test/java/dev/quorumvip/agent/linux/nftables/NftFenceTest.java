@@ -456,4 +456,12 @@ class NftFenceTest {
     private static InetAddress ip(String text) {
         return InetAddress.ofLiteral(text);
     }
+
+    @Test
+    void pausesAtTheStartAreNotTakenForAKernelThatIgnoresCommands() {
+        int[] pauses = {5};
+        pauseAfter = () -> clock.advance(pauses[0]-- > 0 ? LEASE : Duration.ZERO);
+        assertThat(kernel.fence(LEASE, clock).isArmed()).isTrue();
+        assertThat(pauses[0]).isNegative();
+    }
 }
