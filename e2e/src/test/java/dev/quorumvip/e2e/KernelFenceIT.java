@@ -154,8 +154,8 @@ class KernelFenceIT extends ClusterFixture {
             assertThat(threads.map(KernelFenceIT::stat)
                             .filter(stat -> policy(stat).equals(SCHED_RR))
                             .map(stat -> stat.substring(stat.indexOf('(') + 1, stat.lastIndexOf(')'))))
-                    .hasSize(2)
-                    .contains("agent")
+                    .hasSize(3)
+                    .contains("agent", "stand-in")
                     .anyMatch(name -> name.startsWith("datagrams"));
         }
     }
