@@ -80,6 +80,12 @@ class AdministratorStormTest {
         assertThatNoException().isThrownBy(new AdministratorStorm(4459, AdministratorSabotage.NONE)::run);
     }
 
+    /** Raft had no majority. The lease of a spare at a former voter's address hid that, so the status gave no advice. */
+    @Test
+    void aSpareAtTheAddressOfAVoterDoesNotHideAStalledLog() {
+        assertThatNoException().isThrownBy(new AdministratorStorm(3412, AdministratorSabotage.NONE)::run);
+    }
+
     /** A change of the agent changes the storms. If the sabotage's seed no longer finds it, the following ones have to. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")

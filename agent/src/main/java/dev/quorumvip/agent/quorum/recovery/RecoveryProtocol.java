@@ -217,8 +217,10 @@ public final class RecoveryProtocol {
                     ? Outage.Kind.QUORUM_ELSEWHERE
                     : Outage.Kind.NO_MAJORITY;
         }
-        // A spare's lease does not show whether there is a leader.
-        if (survey.anyWithQuorum(survey.voters()).isPresent()) {
+        // A spare's lease does not show whether there is a leader. After a reset, a spare may have a voter's address.
+        if (survey.anyWithQuorum(
+                        survey.voters().stream().filter(survey::answers).toList())
+                .isPresent()) {
             return Outage.Kind.QUORUM_ELSEWHERE;
         }
         // Leases need no leader. If the others could renew them, only a notice that may be lost would end those leases.
