@@ -8,9 +8,9 @@ import dev.quorumvip.agent.simulation.RecoveryGrants.GrantWentBackError;
 enum AdministratorSabotage {
     NONE(0, AssertionError.class),
     /** The voters shrink for every agent that stops. */
-    STOP_COUNTS_AS_DRAIN(4, NotInPlaceError.class),
+    STOP_COUNTS_AS_DRAIN(5, NotInPlaceError.class),
     /** A cluster that was wholly down binds addresses that another machine has. */
-    NO_PROBE_AFTER_RESTART(2, TwoHoldersError.class),
+    NO_PROBE_AFTER_RESTART(11, TwoHoldersError.class),
     /** A cluster counts as working whenever a majority of its voters answers. */
     ANSWERS_COUNT_AS_QUORUM(24, NotInPlaceError.class),
     /** The table of members does not show whether a quorum confirms it. */
@@ -20,7 +20,7 @@ enum AdministratorSabotage {
     /** A node that rejoins discards its definitions without naming them. */
     REJOIN_NAMES_NOTHING(58, LostChangeError.class),
     /** A recovered cluster numbers its grants from 1. */
-    GRANTS_RESTART(2, GrantWentBackError.class);
+    GRANTS_RESTART(12, GrantWentBackError.class);
 
     /** A storm that finds it. {@code bin/simulate --administrator --sabotage} prints the first one. */
     final long seed;
