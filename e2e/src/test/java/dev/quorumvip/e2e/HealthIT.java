@@ -49,7 +49,7 @@ class HealthIT extends SharedClusterFixture {
         applications.clear();
     }
 
-    /** What a test wants otherwise, it says itself. Nothing that the last one did moves the VIP any more. */
+    /** Restores the default definition, and waits until the previous test can no longer move the VIP. */
     @BeforeEach
     void plain() {
         defineWith("");

@@ -56,7 +56,7 @@ class KeepIT extends SharedClusterFixture {
             move("kept", holder);
         }
         awaitTrue("both are on " + holder, () -> withKept().equals(List.of(holder)));
-        // A node binds a VIP on the leader's notice, and may learn only later that it is to be kept.
+        // A node binds a VIP on the leader's notice, and may learn of 'onQuorumLoss: keep' only later.
         awaitAtRest("kept");
         testStart = Instant.now();
     }

@@ -86,7 +86,7 @@ class AdministratorStormTest {
         assertThatNoException().isThrownBy(new AdministratorStorm(3412, AdministratorSabotage.NONE)::run);
     }
 
-    /** A change of the agent changes the storms. If the sabotage's seed no longer finds it, the following ones have to. */
+    /** Starts at the pinned seed. Changes to the agent alter each storm, so the search continues with the next seeds. */
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void aBrokenRuleIsFoundOut(AdministratorSabotage sabotage) {
