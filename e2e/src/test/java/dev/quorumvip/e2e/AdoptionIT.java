@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.kube.ControlPlane;
+import dev.quorumvip.e2e.kube.TestApiServer;
 import dev.quorumvip.e2e.net.Node;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -87,7 +87,7 @@ class AdoptionIT extends KubernetesFixture {
                         .run(
                                 "get",
                                 "configmaps",
-                                "--namespace=" + ControlPlane.NAMESPACE,
+                                "--namespace=" + TestApiServer.NAMESPACE,
                                 "--field-selector=metadata.name=quorum-vip-cluster",
                                 "-o",
                                 "jsonpath={.items[*].data.clusterId}")

@@ -2,8 +2,8 @@ package dev.quorumvip.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class ApplyIT extends SharedClusterFixture {
         assertThat(apply(renamed, false).exitCode()).isZero();
         awaitTrue("the new name", () -> names().equals(List.of("front")));
 
-        Command.Outcome manifest = apply(file("""
+        Programs.Outcome manifest = apply(file("""
                 apiVersion: quorumvip.io/v1alpha1
                 kind: VirtualIP
                 metadata: {name: web}
@@ -65,13 +65,13 @@ class ApplyIT extends SharedClusterFixture {
 
     private void assertRefused(Path path, String naming) {
         for (boolean dryRun : List.of(true, false)) {
-            Command.Outcome outcome = apply(path, dryRun);
+            Programs.Outcome outcome = apply(path, dryRun);
             assertThat(outcome.output()).contains("nothing was changed", naming);
             assertThat(outcome.succeeded()).isFalse();
         }
     }
 
-    private Command.Outcome apply(Path path, boolean dryRun) {
+    private Programs.Outcome apply(Path path, boolean dryRun) {
         return cluster.cli(node(1), "apply", "-f", path.toString(), "--prune", "--dry-run=" + dryRun);
     }
 

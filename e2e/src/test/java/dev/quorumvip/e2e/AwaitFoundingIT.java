@@ -3,8 +3,8 @@ package dev.quorumvip.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.HttpReply;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.fault.Fault;
 import dev.quorumvip.e2e.net.Node;
 import java.time.Duration;
@@ -188,7 +188,7 @@ class AwaitFoundingIT extends ClusterFixture {
     }
 
     private static String addresses(Stream<Node> nodes) {
-        return nodes.map(node -> "\"" + AgentOptions.clusterAddress(node) + "\"")
+        return nodes.map(node -> "\"" + StartOptions.clusterAddress(node) + "\"")
                 .collect(Collectors.joining(",", "[", "]"));
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.NetworkNamespace;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.RunName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -98,7 +98,7 @@ class AwsRouteExampleIT {
     private String expect(int status, Path settings, String action, String... addresses) {
         List<String> command = isolated(EXAMPLE.toString(), settings.toString(), action, "1");
         command.addAll(List.of(addresses));
-        Command.Outcome outcome = namespace.attempt(command, LIMIT);
+        Programs.Outcome outcome = namespace.attempt(command, LIMIT);
         assertThat(outcome.exitCode()).as("%s: %s", action, outcome.output()).isEqualTo(status);
         return outcome.output();
     }

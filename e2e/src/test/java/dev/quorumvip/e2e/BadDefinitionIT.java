@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.HttpReply;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -113,7 +113,7 @@ class BadDefinitionIT extends SharedClusterFixture {
                     .append('\n');
         }
         Path file = Files.writeString(cluster.directory().resolve("bad.yaml"), yaml);
-        Command.Outcome outcome = startWith(file);
+        Programs.Outcome outcome = startWith(file);
         assertThat(outcome.exitCode()).isEqualTo(2);
         SoftAssertions all = new SoftAssertions();
         for (int i = 0; i < table.size(); i++) {
@@ -139,7 +139,7 @@ class BadDefinitionIT extends SharedClusterFixture {
         String before = kept();
         List<String> arguments = new ArrayList<>(List.of("vip", "set", "default", "10.77.0.51/24"));
         arguments.addAll(List.of(options.split(" ", -1)));
-        Command.Outcome outcome = cluster.cli(node(1), arguments.toArray(String[]::new));
+        Programs.Outcome outcome = cluster.cli(node(1), arguments.toArray(String[]::new));
         assertThat(outcome.exitCode()).as(outcome.output()).isNotZero();
         assertThat(outcome.output()).contains(message);
         assertThat(kept()).isEqualTo(before);
@@ -153,7 +153,7 @@ class BadDefinitionIT extends SharedClusterFixture {
                 preemption: {mode: delayed}
                 lockDelay: 10
                 """);
-        Command.Outcome outcome = cluster.cli(node(1), "vip", "set", "default", "--file", file.toString());
+        Programs.Outcome outcome = cluster.cli(node(1), "vip", "set", "default", "--file", file.toString());
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.output()).contains("3 problems", "addresses[1]: ", "preemption.delay: ", "lockDelay: ");
         assertThat(kept()).isEqualTo(before);
@@ -182,7 +182,7 @@ class BadDefinitionIT extends SharedClusterFixture {
                   web: {address: 10.77.0.61/24}
                   rival: {addresses: [10.77.0.62/24, 10.77.0.61/32]}
                 """);
-        Command.Outcome outcome = startWith(file);
+        Programs.Outcome outcome = startWith(file);
         assertThat(outcome.exitCode()).isEqualTo(2);
         assertThat(outcome.output()).contains("vips.rival", "10.77.0.61", "'web'");
     }
@@ -198,11 +198,11 @@ class BadDefinitionIT extends SharedClusterFixture {
     }
 
     /** It must not get as far as to need any of this. */
-    private Command.Outcome startWith(Path file) {
+    private Programs.Outcome startWith(Path file) {
         List<String> arguments = new ArrayList<>(cluster.optionsAlone(node(1))
                 .storedIn(file.resolveSibling("unused"))
                 .arguments());
-        arguments.addAll(List.of("--config", file.toString(), "--join", AgentOptions.clusterAddress(node(2))));
+        arguments.addAll(List.of("--config", file.toString(), "--join", StartOptions.clusterAddress(node(2))));
         return cluster.cli(node(1), arguments.toArray(String[]::new));
     }
 }

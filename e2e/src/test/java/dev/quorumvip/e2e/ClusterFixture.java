@@ -7,12 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.AgentRest;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.agent.HttpReply;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.Answer;
-import dev.quorumvip.e2e.probe.Verdict;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.io.IOException;
 import java.time.Duration;
@@ -258,8 +258,8 @@ abstract class ClusterFixture {
     /** Fails unless this node, and no other, has answered every request since then. */
     void assertUninterrupted(Node holder, Instant since) {
         awaitServed(Instant.now());
-        Verdict verdict = verdictSince(since);
-        assertThat(verdict.holdings()).extracting(Verdict.Holding::mac).containsExactly(holder.mac());
+        RecordingVerdict verdict = verdictSince(since);
+        assertThat(verdict.holdings()).extracting(RecordingVerdict.Holding::mac).containsExactly(holder.mac());
         assertThat(verdict.unansweredRounds()).as("requests without an answer").isEmpty();
     }
 
@@ -302,8 +302,8 @@ abstract class ClusterFixture {
     }
 
     /** What the probe saw since then. */
-    Verdict verdictSince(Instant from) {
-        return new Verdict(probe.recording(from, Instant.now()));
+    RecordingVerdict verdictSince(Instant from) {
+        return new RecordingVerdict(probe.recording(from, Instant.now()));
     }
 
     /** The leader in the eyes of this node's agent, if it knows one. */
@@ -385,11 +385,11 @@ abstract class ClusterFixture {
     }
 
     /** Runs {@code nft} on a node. */
-    static Command.Outcome nft(Node node, String... arguments) {
+    static Programs.Outcome nft(Node node, String... arguments) {
         return nft(node.namespace(), arguments);
     }
 
-    static Command.Outcome nft(NetworkNamespace machine, String... arguments) {
+    static Programs.Outcome nft(NetworkNamespace machine, String... arguments) {
         List<String> command = new ArrayList<>(List.of("nft"));
         command.addAll(List.of(arguments));
         return machine.attempt(command, PATIENCE);

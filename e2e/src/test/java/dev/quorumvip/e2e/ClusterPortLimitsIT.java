@@ -3,7 +3,7 @@ package dev.quorumvip.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.io.IOException;
@@ -48,7 +48,7 @@ class ClusterPortLimitsIT extends ClusterFixture {
         settings.remove("--cluster-secret-file");
         cluster.start(
                 node(1),
-                new AgentOptions(settings, cluster.optionsAlone(node(1)).more()));
+                new StartOptions(settings, cluster.optionsAlone(node(1)).more()));
     }
 
     @Test
@@ -171,7 +171,7 @@ class ClusterPortLimitsIT extends ClusterFixture {
         });
         sockets.add(socket);
         socket.setSoTimeout(PATIENCE_MILLIS);
-        socket.connect(new InetSocketAddress(node(1).address(), AgentOptions.CLUSTER_PORT), PATIENCE_MILLIS);
+        socket.connect(new InetSocketAddress(node(1).address(), StartOptions.CLUSTER_PORT), PATIENCE_MILLIS);
         return socket;
     }
 

@@ -3,7 +3,7 @@ package dev.quorumvip.e2e;
 import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.probe.FrameTap;
 import java.net.InetSocketAddress;
@@ -36,7 +36,7 @@ class ClusterSecretIT extends SharedClusterFixture {
         try (FrameTap _ = FrameTap.open(
                 network.hub(),
                 follower.port(),
-                "tcp port " + AgentOptions.CLUSTER_PORT + " and greater 200",
+                "tcp port " + StartOptions.CLUSTER_PORT + " and greater 200",
                 (frame, at) -> frames.add(new String(frame, StandardCharsets.ISO_8859_1)))) {
             awaitAccepted(follower, "PUT", "/v1/vips/" + NAME, DEFINITION);
             awaitAccepted(follower, "DELETE", "/v1/vips/" + NAME, "");
@@ -57,7 +57,7 @@ class ClusterSecretIT extends SharedClusterFixture {
     void anAgentWithAnotherSecretGetsNothingThroughAndBothSidesSayWhy() throws Exception {
         Node leader = awaitLeader("a node leads", any -> true);
         Node odd = allBut(leader, holder()).getFirst();
-        AgentOptions usual = cluster.optionsAlone(odd).foundedBy(nodes());
+        StartOptions usual = cluster.optionsAlone(odd).foundedBy(nodes());
         Path other = Files.writeString(cluster.directory().resolve("other.secret"), "the secret of another cluster");
         cluster.agent(odd).kill();
         cluster.start(odd, usual.withSecret(other));
@@ -123,7 +123,7 @@ class ClusterSecretIT extends SharedClusterFixture {
         return network.client().call(() -> {
             try (Socket socket = new Socket()) {
                 socket.connect(
-                        new InetSocketAddress(node.address(), AgentOptions.CLUSTER_PORT), (int) PATIENCE.toMillis());
+                        new InetSocketAddress(node.address(), StartOptions.CLUSTER_PORT), (int) PATIENCE.toMillis());
                 socket.setSoTimeout((int) PATIENCE.toMillis());
                 try {
                     socket.getOutputStream().write(Http2Frames.greeting());

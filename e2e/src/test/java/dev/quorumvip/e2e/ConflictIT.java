@@ -8,7 +8,7 @@ import dev.quorumvip.e2e.agent.AgentRest;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
-import dev.quorumvip.e2e.probe.Announcement;
+import dev.quorumvip.e2e.probe.SeenAnnouncement;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,7 +120,7 @@ class ConflictIT {
             assertThat(conflict("defended").path("occasion").asText()).isEqualTo("WHILE_HELD");
             assertThat(conflict("defended").path("node").asText()).isEqualTo(holder.name());
             BooleanSupplier announced = () -> probe.recording(claimed, Instant.now()).announcements().stream()
-                    .map(Announcement::mac)
+                    .map(SeenAnnouncement::mac)
                     .anyMatch(holder.mac()::equals);
             assertThat(Cluster.await(BEFORE_REFRESH, announced))
                     .as("the holder announces it after the claim")

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.fault.Fault;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.PublishedService;
 import dev.quorumvip.e2e.probe.WaitingSockets;
@@ -72,16 +72,16 @@ class ConnectionsIT extends ClusterFixture {
                 table inet firewall {
                     chain input { type filter hook input priority 0; meta l4proto tcp ct state invalid drop; }
                 }
-                """)).matches(Command.Outcome::succeeded);
+                """)).matches(Programs.Outcome::succeeded);
     }
 
     private static void translate(Node node, String vip) {
         String inside = PublishedService.containerAddress(vip);
         String rule =
                 "add rule " + (vip.equals(VIP) ? "ip" : "ip6") + " docker published fib daddr type local tcp dport ";
-        assertThat(nft(node, rule + CONTAINER_PORT + " dnat to " + inside)).matches(Command.Outcome::succeeded);
+        assertThat(nft(node, rule + CONTAINER_PORT + " dnat to " + inside)).matches(Programs.Outcome::succeeded);
         assertThat(nft(node, rule + REDIRECTED_PORT + " redirect to :" + LOCAL_PORT))
-                .matches(Command.Outcome::succeeded);
+                .matches(Programs.Outcome::succeeded);
     }
 
     @Override

@@ -2,8 +2,8 @@ package dev.quorumvip.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -47,7 +47,7 @@ class CutLinkIT extends SharedClusterFixture {
     }
 
     private static void cut(Node node, Node from, String protocol) {
-        Command.Outcome outcome = nft(node, """
+        Programs.Outcome outcome = nft(node, """
                 table inet firewall {
                     chain input {
                         type filter hook input priority 0

@@ -1,8 +1,8 @@
 package dev.quorumvip.e2e;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
-import dev.quorumvip.e2e.net.MacAddress;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.NodeMac;
 import dev.quorumvip.e2e.probe.FrameTap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +47,7 @@ class DatagramIT extends SharedClusterFixture {
                 byte[] bytes = new byte[random.nextInt(0, 1_400)];
                 random.nextBytes(bytes);
                 stranger.send(new DatagramPacket(
-                        bytes, bytes.length, InetAddress.getByName(victim.address()), AgentOptions.CLUSTER_PORT));
+                        bytes, bytes.length, InetAddress.getByName(victim.address()), StartOptions.CLUSTER_PORT));
                 pause(victim, sent);
             }
         }
@@ -95,7 +95,7 @@ class DatagramIT extends SharedClusterFixture {
         try (FrameTap _ = FrameTap.open(
                 network.hub(),
                 victim.port(),
-                "udp dst port " + AgentOptions.CLUSTER_PORT,
+                "udp dst port " + StartOptions.CLUSTER_PORT,
                 (frame, at) -> held.add(frame))) {
             awaitTrue("datagrams to the cut off node are on the wire", () -> held.size() > 20);
         } finally {
@@ -116,9 +116,9 @@ class DatagramIT extends SharedClusterFixture {
     }
 
     /** Frames to the node's cluster port, as they pass the hub's side of its cable. */
-    private List<byte[]> record(Node to, MacAddress destination, int count) throws Exception {
+    private List<byte[]> record(Node to, NodeMac destination, int count) throws Exception {
         List<byte[]> frames = new CopyOnWriteArrayList<>();
-        String filter = "udp dst port " + AgentOptions.CLUSTER_PORT + " and ether dst " + destination;
+        String filter = "udp dst port " + StartOptions.CLUSTER_PORT + " and ether dst " + destination;
         try (FrameTap _ = FrameTap.open(network.hub(), to.port(), filter, (frame, at) -> frames.add(frame))) {
             awaitTrue("datagrams to record", () -> frames.size() >= count);
         }
@@ -147,7 +147,7 @@ class DatagramIT extends SharedClusterFixture {
 
     /** The bytes that wait at the agent's cluster port, by the columns of proc(5)'s {@code net/udp}. */
     private long unread(Node node) {
-        String port = String.format(Locale.ROOT, ":%04X", AgentOptions.CLUSTER_PORT);
+        String port = String.format(Locale.ROOT, ":%04X", StartOptions.CLUSTER_PORT);
         try (Stream<String> sockets =
                 Files.lines(Path.of("/proc", Long.toString(cluster.agent(node).pid()), "net", "udp"))) {
             return sockets.map(line -> line.trim().split("\\s+"))

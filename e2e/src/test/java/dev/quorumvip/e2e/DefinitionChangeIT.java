@@ -2,10 +2,10 @@ package dev.quorumvip.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.probe.Answer;
-import dev.quorumvip.e2e.probe.Verdict;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +46,7 @@ class DefinitionChangeIT extends SharedClusterFixture {
 
     @AfterEach
     void neverTwoOfTheOtherEither() {
-        Verdict verdict = new Verdict(other.recording(testStart, Instant.now()));
+        RecordingVerdict verdict = new RecordingVerdict(other.recording(testStart, Instant.now()));
         assertThat(verdict.doubleAnswers())
                 .as("answers of two nodes for " + OTHER)
                 .isEmpty();
@@ -107,8 +107,8 @@ class DefinitionChangeIT extends SharedClusterFixture {
         awaitAtRest("default");
         Instant until = Instant.now();
         awaitServed(until.plus(WireProbe.ECHO_PATIENCE));
-        Verdict verdict = new Verdict(probe.recording(at, until));
-        assertThat(verdict.holdings()).extracting(Verdict.Holding::mac).containsExactly(holder.mac());
+        RecordingVerdict verdict = new RecordingVerdict(probe.recording(at, until));
+        assertThat(verdict.holdings()).extracting(RecordingVerdict.Holding::mac).containsExactly(holder.mac());
         assertThat(verdict.lostEchoes()).isZero();
         assertThat(shown().path("transitions").asLong()).isEqualTo(before);
         set("", VIP);
@@ -166,7 +166,7 @@ class DefinitionChangeIT extends SharedClusterFixture {
             }
             awaitTrue("it answers", fine.answersFromNowOn(any -> true));
             awaitAtRest("default");
-            Command.Outcome deleted = cluster.cli(node(2), "vip", "delete", "default");
+            Programs.Outcome deleted = cluster.cli(node(2), "vip", "delete", "default");
             assertThat(deleted.exitCode()).as(deleted.output()).isZero();
             assertNoAnswerAfter(Instant.now(), fine);
             set("", VIP);
@@ -210,7 +210,7 @@ class DefinitionChangeIT extends SharedClusterFixture {
     void aPausedOneStaysAndIsGivenToNobodyUntilItIsUnpaused() throws Exception {
         Node holder = holder();
         set(",\"paused\":true", VIP);
-        Command.Outcome drained = cluster.cli(node(1), "node", "drain", holder.name());
+        Programs.Outcome drained = cluster.cli(node(1), "node", "drain", holder.name());
         assertThat(drained.exitCode()).as(drained.output()).isZero();
         Thread.sleep(1_000);
         assertThat(holder()).as("it stays").isEqualTo(holder);

@@ -3,9 +3,9 @@ package dev.quorumvip.e2e;
 import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.AgentProcess;
 import dev.quorumvip.e2e.agent.Launcher;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ abstract class DiskFixture extends ClusterFixture {
      * ip netns exec} gives each program a mount namespace of its own.
      */
     AgentProcess startAfter(Node node, String mount, String dataDir) {
-        AgentOptions options = cluster.optionsAlone(node).foundedBy(nodes()).storedIn(Path.of(dataDir));
+        StartOptions options = cluster.optionsAlone(node).foundedBy(nodes()).storedIn(Path.of(dataDir));
         List<String> command = new ArrayList<>(List.of(
                 "sh", "-c", mount + " && exec \"$0\" \"$@\"", Launcher.path().toString()));
         command.addAll(options.arguments());

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.e2e.agent.AgentProcess;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,7 +153,7 @@ class DqliteVipManualIT {
 
     private static void stops(Map<Node, AgentProcess> agents, Node node, String signal) {
         AgentProcess agent = requireNonNull(agents.get(node));
-        Command.run("kill", "-" + signal, String.valueOf(agent.pid()));
+        Programs.run("kill", "-" + signal, String.valueOf(agent.pid()));
         assertThat(agent.awaitEnd(PATIENCE)).as("by SIG" + signal).isEqualTo(OptionalInt.of(0));
         assertThat(shell(node, "ip -o address show to " + VIP)).doesNotContain(VIP);
     }

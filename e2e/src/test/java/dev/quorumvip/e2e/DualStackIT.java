@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.fault.Fault;
 import dev.quorumvip.e2e.net.Node;
-import dev.quorumvip.e2e.probe.Announcement;
-import dev.quorumvip.e2e.probe.Verdict;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
+import dev.quorumvip.e2e.probe.SeenAnnouncement;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.time.Instant;
 import java.util.List;
@@ -40,7 +40,7 @@ class DualStackIT extends SharedClusterFixture {
 
     @AfterEach
     void neverTwoOfTheOtherEither() {
-        Verdict verdict = new Verdict(probe6.recording(testStart, Instant.now()));
+        RecordingVerdict verdict = new RecordingVerdict(probe6.recording(testStart, Instant.now()));
         assertThat(verdict.doubleAnswers())
                 .as("answers of two nodes for " + VIP6)
                 .isEmpty();
@@ -89,10 +89,12 @@ class DualStackIT extends SharedClusterFixture {
         awaitBothOn(to);
         assertThat(to.namespace().ip("-oneline", "address", "show", "to", VIP6)).contains("nodad");
         awaitTrue("a burst of five", () -> announcements(at, to).size() >= 5);
-        assertThat(announcements(at, to)).extracting(Announcement::form).containsOnly(Announcement.Form.ADVERTISEMENT);
+        assertThat(announcements(at, to))
+                .extracting(SeenAnnouncement::form)
+                .containsOnly(SeenAnnouncement.Form.ADVERTISEMENT);
     }
 
-    private List<Announcement> announcements(Instant since, Node node) {
+    private List<SeenAnnouncement> announcements(Instant since, Node node) {
         return probe6.recording(since, Instant.now()).announcements().stream()
                 .filter(seen -> seen.mac().equals(node.mac()))
                 .toList();

@@ -2,8 +2,8 @@ package dev.quorumvip.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -45,7 +45,7 @@ class EgressIT extends SharedClusterFixture {
                 saved, "flush ruleset\n" + nft(last, "list", "ruleset").output());
         assertThat(nft(last, "-c", "-f", saved.toString()))
                 .as("nft reads what it lists")
-                .matches(Command.Outcome::succeeded);
+                .matches(Programs.Outcome::succeeded);
         assertThat(define("{\"address\":\"" + CIDR + "\"}").status()).isEqualTo(202);
         awaitTrue(
                 "no table is left",

@@ -9,8 +9,8 @@ import dev.quorumvip.e2e.fault.Fault;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.probe.Answer;
 import dev.quorumvip.e2e.probe.PublishedService;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
 import dev.quorumvip.e2e.probe.ServedRequests;
-import dev.quorumvip.e2e.probe.Verdict;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.time.Duration;
 import java.time.Instant;
@@ -259,8 +259,8 @@ class ElectBindIT extends ElectFixture {
         consul.restore();
     }
 
-    private Verdict verdict() {
-        return new Verdict(probe.recording(testStart, Instant.now()));
+    private RecordingVerdict verdict() {
+        return new RecordingVerdict(probe.recording(testStart, Instant.now()));
     }
 
     private void awaitServedBy(Node node) {

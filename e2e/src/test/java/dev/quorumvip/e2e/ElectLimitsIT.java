@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.consul.LimitedConsul;
 import dev.quorumvip.e2e.consul.LimitedConsul.Manner;
-import dev.quorumvip.e2e.probe.Verdict;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,14 +56,14 @@ class ElectLimitsIT extends ElectFixture {
             limited.limit(manner);
             Thread.sleep(LIMITED.dividedBy(MANNERS.size()));
         }
-        Verdict verdict = new Verdict(probe.recording(from, Instant.now()));
+        RecordingVerdict verdict = new RecordingVerdict(probe.recording(from, Instant.now()));
         System.out.printf(
                 "elect: --bind, %d s of limits, %d requests refused: longest outage %d ms%n",
                 LIMITED.toSeconds(),
                 limited.refused() - refused,
                 verdict.longestOutageSince(from).duration().toMillis());
         assertThat(electors.output(first())).doesNotContain("LOCK LOST");
-        assertThat(verdict.holdings()).extracting(Verdict.Holding::mac).containsExactly(first().mac());
+        assertThat(verdict.holdings()).extracting(RecordingVerdict.Holding::mac).containsExactly(first().mac());
         assertThat(limited.refused() - refused).isGreaterThan((int) LIMITED.toSeconds());
     }
 }

@@ -9,8 +9,8 @@ import dev.quorumvip.e2e.app.HttpApplication.Manner;
 import dev.quorumvip.e2e.consul.ConsulCluster;
 import dev.quorumvip.e2e.consul.Electors;
 import dev.quorumvip.e2e.consul.Snippet;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,7 +147,7 @@ class ElectTroubleIT extends ElectFixture {
                 "--lock-delay=1s");
         awaitLogged(first(), "*** LOCK ACQUIRED ***");
         assertThat(electors.output(first())).contains("WARN  SessionOpener Health check verification failed");
-        Command.Outcome key = consul.cli(first(), "kv", "get", Electors.KEY);
+        Programs.Outcome key = consul.cli(first(), "kv", "get", Electors.KEY);
         assertThat(key.output()).as("the host name without its domain").isEqualToIgnoringNewLines(first().name());
         assertThat(consul.cli(first(), "kv", "get", "-detailed", Electors.KEY).output())
                 .containsPattern("Flags +3304740253564472344")
@@ -187,7 +187,8 @@ class ElectTroubleIT extends ElectFixture {
         String printed = Snippet.named("unit", "/opt/quorumvip/bin/quorumvip", "/bin/true");
         for (String text : List.of(printed, printed.replace("[Install]", Snippet.named("unit-bind") + "[Install]"))) {
             Files.writeString(unit, text);
-            Command.Outcome verified = Command.attempt(List.of("systemd-analyze", "verify", unit.toString()), PATIENCE);
+            Programs.Outcome verified =
+                    Programs.attempt(List.of("systemd-analyze", "verify", unit.toString()), PATIENCE);
             assertThat(verified.exitCode()).isZero();
             assertThat(verified.output()).as("of this unit").doesNotContain("quorumvip-elect");
         }

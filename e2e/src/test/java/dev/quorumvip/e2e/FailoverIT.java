@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.e2e.fault.Fault;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.probe.Recording;
-import dev.quorumvip.e2e.probe.Verdict;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -134,8 +134,8 @@ class FailoverIT extends SharedClusterFixture {
         Instant until = Instant.now();
         awaitServed(until.plus(WireProbe.ECHO_PATIENCE));
         Recording recording = probe.recording(since, until);
-        Verdict verdict = new Verdict(recording);
-        assertThat(verdict.holdings()).extracting(Verdict.Holding::mac).containsExactly(holder.mac());
+        RecordingVerdict verdict = new RecordingVerdict(recording);
+        assertThat(verdict.holdings()).extracting(RecordingVerdict.Holding::mac).containsExactly(holder.mac());
         assertThat(verdict.lostEchoes()).as("echo requests without a reply").isZero();
     }
 }

@@ -2,9 +2,9 @@ package dev.quorumvip.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class FirewallIT extends SharedClusterFixture {
         Node lagging = holderAs("follower");
         Node other = allBut(lagging).getFirst();
         String rule = "table inet firewall { chain raft { type filter hook input priority 0; tcp dport %d drop; }; }";
-        assertThat(nft(lagging, rule.formatted(AgentOptions.CLUSTER_PORT)).succeeded())
+        assertThat(nft(lagging, rule.formatted(StartOptions.CLUSTER_PORT)).succeeded())
                 .isTrue();
         try {
             succeeds(other, "vip", "set", "late", "10.77.0.70/24");
@@ -65,7 +65,7 @@ class FirewallIT extends SharedClusterFixture {
     }
 
     private void succeeds(Node node, String... command) {
-        Command.Outcome outcome = cluster.cli(node, command);
+        Programs.Outcome outcome = cluster.cli(node, command);
         assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
     }
 
@@ -97,7 +97,7 @@ class FirewallIT extends SharedClusterFixture {
     }
 
     private static void drop(Node node, String hook, String protocols) {
-        Command.Outcome outcome = nft(node, """
+        Programs.Outcome outcome = nft(node, """
                 table inet firewall {
                     chain cluster {
                         type filter hook %1$s priority 0
@@ -105,7 +105,7 @@ class FirewallIT extends SharedClusterFixture {
                         meta l4proto { %2$s } th sport %3$d drop
                     }
                 }
-                """.formatted(hook, protocols, AgentOptions.CLUSTER_PORT));
+                """.formatted(hook, protocols, StartOptions.CLUSTER_PORT));
         assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
     }
 }

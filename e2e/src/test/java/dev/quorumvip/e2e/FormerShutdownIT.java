@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.packaging.FormerRelease;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ class FormerShutdownIT extends ClusterFixture {
         assertThat(rest(node(2)).get(RECOVERY).json().path("members"))
                 .as("both other machines")
                 .hasSize(2);
-        Command.Outcome recovered = cluster.cli(first, "recover", "--yes");
+        Programs.Outcome recovered = cluster.cli(first, "recover", "--yes");
         assertThat(recovered.succeeded()).as(recovered.output()).isTrue();
         assertThat(awaitServed(Instant.now())).isEqualTo(first);
 
@@ -73,7 +73,7 @@ class FormerShutdownIT extends ClusterFixture {
     /** Agents of 0.3.0 refuse the conditions that this release's command sends first. */
     private void applyAnotherVip(Node node) throws IOException {
         Path file = Files.writeString(cluster.directory().resolve("db.yaml"), "address: 10.77.0.51/24\n");
-        Command.Outcome applied = cluster.cli(node, "apply", "-f", file.toString());
+        Programs.Outcome applied = cluster.cli(node, "apply", "-f", file.toString());
         assertThat(applied.succeeded()).as(applied.output()).isTrue();
     }
 

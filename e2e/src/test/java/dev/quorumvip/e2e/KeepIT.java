@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.HttpReply;
 import dev.quorumvip.e2e.fault.Fault;
-import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.NodeMac;
 import dev.quorumvip.e2e.probe.Answer;
-import dev.quorumvip.e2e.probe.Verdict;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -112,7 +112,7 @@ class KeepIT extends SharedClusterFixture {
         Instant answered = Instant.now();
         Thread.sleep(Duration.ofSeconds(3));
         assertThat(kept.awaitAnswer(Instant.now(), PATIENCE)).isPresent();
-        assertThat(new Verdict(kept.recording(answered, Instant.now())).unansweredRounds())
+        assertThat(new RecordingVerdict(kept.recording(answered, Instant.now())).unansweredRounds())
                 .isEmpty();
 
         allBut(survivor).forEach(node -> Fault.PAUSE.mend(cluster, node));
@@ -155,11 +155,11 @@ class KeepIT extends SharedClusterFixture {
         Fault.PAUSE.mend(cluster, holder);
         awaitAllReady();
         awaitTrue("one node has it", () -> withKept().size() == 1);
-        assertThat(new Verdict(kept.recording(testStart, Instant.now())).doubleAnswers())
+        assertThat(new RecordingVerdict(kept.recording(testStart, Instant.now())).doubleAnswers())
                 .isEmpty();
     }
 
-    private Set<MacAddress> answeringSince(Instant from) {
+    private Set<NodeMac> answeringSince(Instant from) {
         return kept.recording(from, Instant.now()).answers().stream()
                 .map(Answer::mac)
                 .collect(Collectors.toSet());

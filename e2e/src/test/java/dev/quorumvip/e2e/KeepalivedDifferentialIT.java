@@ -3,8 +3,8 @@ package dev.quorumvip.e2e;
 import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -122,7 +122,7 @@ class KeepalivedDifferentialIT extends ClusterFixture {
             agree(4, "B has failed on n1");
         } finally {
             keepalived.forEach(Process::destroy);
-            keepalived.forEach(process -> Command.awaitEnd(process, PATIENCE));
+            keepalived.forEach(process -> Programs.awaitEnd(process, PATIENCE));
         }
     }
 
@@ -229,7 +229,7 @@ class KeepalivedDifferentialIT extends ClusterFixture {
     }
 
     private void run(String... arguments) {
-        Command.Outcome outcome = cluster.cli(node(1), arguments);
+        Programs.Outcome outcome = cluster.cli(node(1), arguments);
         assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
     }
 

@@ -3,8 +3,8 @@ package dev.quorumvip.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -186,7 +186,7 @@ class KeepalivedIT extends ClusterFixture {
     }
 
     private void run(String... arguments) {
-        Command.Outcome outcome = cluster.cli(node(1), arguments);
+        Programs.Outcome outcome = cluster.cli(node(1), arguments);
         assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
     }
 

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorumvip.e2e.agent.AgentOptions;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.fault.Fault;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.CpuGroup;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.Threads;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -47,7 +47,7 @@ class KernelFenceIT extends ClusterFixture {
     }
 
     /** Addresses live for whole seconds: with this lease for a second more, in which the fence is all that there is. */
-    private AgentOptions options(Node node) {
+    private StartOptions options(Node node) {
         return cluster.optionsAlone(node)
                 .foundedBy(nodes())
                 .with("--lease-duration", "2100ms", "--rt-priority", node.equals(node(1)) ? "1" : "0");
@@ -90,15 +90,15 @@ class KernelFenceIT extends ClusterFixture {
         Node holder = holder();
         Files.writeString(
                 saved, "flush ruleset\n" + nft(holder, "list", "ruleset").output());
-        assertThat(nft(holder, "-f", saved.toString())).matches(Command.Outcome::succeeded, "loads where it was");
+        assertThat(nft(holder, "-f", saved.toString())).matches(Programs.Outcome::succeeded, "loads where it was");
         NetworkNamespace rebooted = NetworkNamespace.create(network.hub().name() + "-boot");
         try {
             rebooted.ip("address", "add", VIP, "dev", "lo");
-            assertThat(nft(rebooted, "-f", saved.toString())).matches(Command.Outcome::succeeded, "loads at a boot");
+            assertThat(nft(rebooted, "-f", saved.toString())).matches(Programs.Outcome::succeeded, "loads at a boot");
             awaitTrue("the saved lease has run out", () -> !reaches(rebooted));
             String minutesLater = Files.readString(saved).replaceAll("expires \\w+", "expires 1ms");
             Files.writeString(saved, minutesLater);
-            assertThat(nft(rebooted, "-f", saved.toString())).matches(Command.Outcome::succeeded, "loads again");
+            assertThat(nft(rebooted, "-f", saved.toString())).matches(Programs.Outcome::succeeded, "loads again");
             awaitTrue("the gates have opened", () -> reaches(rebooted));
         } finally {
             rebooted.delete();
@@ -245,7 +245,7 @@ class KernelFenceIT extends ClusterFixture {
         Node holder = holder();
         Fault.KILL.inject(cluster, holder);
         awaitMovedFrom(holder);
-        AgentOptions options = options(holder);
+        StartOptions options = options(holder);
         cluster.start(holder, options.with("--kernel-fence", "off"));
         awaitAllReady();
         assertThat(nft(holder, "list", "tables").output()).doesNotContain(TABLE);
@@ -294,6 +294,6 @@ class KernelFenceIT extends ClusterFixture {
     private static void tc(NetworkNamespace machine, String arguments) {
         List<String> command = new ArrayList<>(List.of("tc"));
         command.addAll(List.of(arguments.split(" ")));
-        assertThat(machine.attempt(command, PATIENCE)).matches(Command.Outcome::succeeded, arguments);
+        assertThat(machine.attempt(command, PATIENCE)).matches(Programs.Outcome::succeeded, arguments);
     }
 }

@@ -7,9 +7,9 @@ import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.crd.HolderStatus;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPStatus;
-import dev.quorumvip.e2e.agent.AgentOptions;
-import dev.quorumvip.e2e.kube.ControlPlane;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.kube.OperatorReplica;
+import dev.quorumvip.e2e.kube.TestApiServer;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.kubetesting.KubeAssets;
@@ -41,12 +41,12 @@ abstract class KubernetesFixture extends ClusterFixture {
     /** Three voters and a spare. */
     private static final int MOST_NODES = 4;
 
-    private record Shared(TestNetwork network, ControlPlane kubernetes) {}
+    private record Shared(TestNetwork network, TestApiServer kubernetes) {}
 
     /** The end of the JVM removes the last one. */
     private static final Queue<Shared> UNUSED = new ConcurrentLinkedQueue<>();
 
-    ControlPlane kubernetes;
+    TestApiServer kubernetes;
     OperatorReplica operator;
     private Certificates certificates;
 
@@ -63,7 +63,7 @@ abstract class KubernetesFixture extends ClusterFixture {
         network = unused == null ? TestNetwork.create(MOST_NODES) : unused.network();
         cluster = newCluster();
         kubernetes = unused == null
-                ? ControlPlane.start(network, KubeAssets.ofEnvironment().orElseThrow(), cluster.directory())
+                ? TestApiServer.start(network, KubeAssets.ofEnvironment().orElseThrow(), cluster.directory())
                 : unused.kubernetes();
         kubernetes.keepLogsIn(cluster.directory());
     }
@@ -121,13 +121,13 @@ abstract class KubernetesFixture extends ClusterFixture {
         cluster.start(node, asOfTheDaemonSet(node));
     }
 
-    AgentOptions asOfTheDaemonSet(Node node) throws IOException {
+    StartOptions asOfTheDaemonSet(Node node) throws IOException {
         return secured(cluster.optionsAlone(node)).with("--await-founding", "true");
     }
 
     /** With a certificate, and served to the operator. */
-    AgentOptions secured(AgentOptions options) throws IOException {
-        return options.servingOn("0.0.0.0:" + AgentOptions.HTTP_PORT)
+    StartOptions secured(StartOptions options) throws IOException {
+        return options.servingOn("0.0.0.0:" + StartOptions.HTTP_PORT)
                 .with(certificates.optionsFor(options.nodeName(), TlsRole.AGENT));
     }
 

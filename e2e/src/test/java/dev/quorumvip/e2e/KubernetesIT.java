@@ -7,7 +7,7 @@ import dev.quorumvip.crd.HolderStatus;
 import dev.quorumvip.crd.TransitionStatus;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.kube.ControlPlane;
+import dev.quorumvip.e2e.kube.TestApiServer;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
@@ -280,7 +280,7 @@ class KubernetesIT extends KubernetesFixture {
         // As helm uninstall does, before the operator's Pod is told to stop.
         kubernetes
                 .kubectl()
-                .run("delete", "-n", ControlPlane.NAMESPACE, "clusterrolebinding,rolebinding", "quorum-vip-operator");
+                .run("delete", "-n", TestApiServer.NAMESPACE, "clusterrolebinding,rolebinding", "quorum-vip-operator");
         assertThat(operator.terminate()).isZero();
 
         assertThat(condition(NAME, ConditionType.READY)).isEqualTo("Unknown OperatorStopped");

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.marcnuri.helm.Helm;
 import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.kube.ControlPlane;
+import dev.quorumvip.e2e.kube.TestApiServer;
 import dev.quorumvip.e2e.net.Node;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.io.IOException;
@@ -87,14 +87,14 @@ class KubernetesQuorumIT extends KubernetesFixture {
         Helm chart =
                 new Helm(Launcher.path().resolveSibling("../charts/quorum-vip").normalize());
         chart.install()
-                .withName(ControlPlane.RELEASE)
-                .withNamespace(ControlPlane.NAMESPACE)
+                .withName(TestApiServer.RELEASE)
+                .withNamespace(TestApiServer.NAMESPACE)
                 .withKubeConfig(kubeconfig)
                 .call();
         kubernetes.kubectl().run("label", "--overwrite", "node", "n1", "vip=here");
         Runnable narrow = () -> chart.upgrade()
-                .withName(ControlPlane.RELEASE)
-                .withNamespace(ControlPlane.NAMESPACE)
+                .withName(TestApiServer.RELEASE)
+                .withNamespace(TestApiServer.NAMESPACE)
                 .withKubeConfig(kubeconfig)
                 .set("agent.nodeSelector.vip", "here")
                 .call();
@@ -147,7 +147,7 @@ class KubernetesQuorumIT extends KubernetesFixture {
                 .kubectl()
                 .run(
                         "-n",
-                        ControlPlane.NAMESPACE,
+                        TestApiServer.NAMESPACE,
                         "annotate",
                         "configmap",
                         CONFIG_MAP,
@@ -163,7 +163,7 @@ class KubernetesQuorumIT extends KubernetesFixture {
                                 .events()
                                 .v1()
                                 .events()
-                                .inNamespace(ControlPlane.NAMESPACE)
+                                .inNamespace(TestApiServer.NAMESPACE)
                                 .list()
                                 .getItems()
                                 .stream()
@@ -185,7 +185,7 @@ class KubernetesQuorumIT extends KubernetesFixture {
         return kubernetes
                 .client()
                 .configMaps()
-                .inNamespace(ControlPlane.NAMESPACE)
+                .inNamespace(TestApiServer.NAMESPACE)
                 .withName(CONFIG_MAP)
                 .require();
     }

@@ -3,8 +3,8 @@ package dev.quorumvip.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.bench.calm.DatagramLoss;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import org.junit.jupiter.api.Test;
 
 /** The holder misses many datagrams, and keeps its session. The cluster is not shared, because it avoids that node afterwards. */
@@ -19,7 +19,7 @@ class LossyLinkIT extends ClusterFixture {
     @Test
     void theVipMovesToANodeWithACleanLink() {
         Node holder = holder();
-        Command.Outcome outcome = nft(holder, DatagramLoss.script(40));
+        Programs.Outcome outcome = nft(holder, DatagramLoss.script(40));
         assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
         try {
             Node successor = awaitMovedFrom(holder);

@@ -2,8 +2,8 @@ package dev.quorumvip.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
-import dev.quorumvip.e2e.kube.ControlPlane;
+import dev.quorumvip.e2e.agent.StartOptions;
+import dev.quorumvip.e2e.kube.TestApiServer;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.tls.TlsFiles;
 import dev.quorumvip.tls.TlsIdentity;
@@ -45,7 +45,7 @@ class MadeSecretsIT extends KubernetesFixture {
                     node,
                     cluster.optionsAlone(node)
                             .withSecret(secrets.resolve("secret"))
-                            .servingOn("0.0.0.0:" + AgentOptions.HTTP_PORT)
+                            .servingOn("0.0.0.0:" + StartOptions.HTTP_PORT)
                             .with(Certificates.options(certificate))
                             .with("--await-founding", "true"));
             kubernetes.register(node);
@@ -92,7 +92,7 @@ class MadeSecretsIT extends KubernetesFixture {
         return Optional.ofNullable(kubernetes
                 .client()
                 .secrets()
-                .inNamespace(ControlPlane.NAMESPACE)
+                .inNamespace(TestApiServer.NAMESPACE)
                 .withName(name)
                 .get());
     }
@@ -113,7 +113,7 @@ class MadeSecretsIT extends KubernetesFixture {
         kubernetes
                 .client()
                 .secrets()
-                .inNamespace(ControlPlane.NAMESPACE)
+                .inNamespace(TestApiServer.NAMESPACE)
                 .withName(CLUSTER)
                 .delete();
 

@@ -4,8 +4,8 @@ import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.probe.FleetProbe;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +47,7 @@ class MaintenanceIT extends SharedClusterFixture {
     void aDrainedNodeHandsOverOneAfterTheOther() throws Exception {
         gather(node(1));
         Instant at = Instant.now();
-        Command.Outcome drain = cluster.cli(node(2), "node", "drain", "n1");
+        Programs.Outcome drain = cluster.cli(node(2), "node", "drain", "n1");
         assertThat(drain.exitCode()).as(drain.output()).isZero();
         awaitTrue("the others have all", () -> held().getOrDefault("n2", 0) + held().getOrDefault("n3", 0) == ALL);
         assertMovedTogether(1, "DRAINED", node(1), at);
@@ -87,7 +87,7 @@ class MaintenanceIT extends SharedClusterFixture {
             Thread.sleep(500);
             assertThat(held()).as("it stays so by itself").containsEntry("n3", ALL);
             Instant at = Instant.now();
-            Command.Outcome rebalance = cluster.cli(node(1), "rebalance", "--together", Integer.toString(together));
+            Programs.Outcome rebalance = cluster.cli(node(1), "rebalance", "--together", Integer.toString(together));
             assertThat(rebalance.exitCode()).as(rebalance.output()).isZero();
             awaitTrue("two on each", this::even);
             assertMovedTogether(together, "REBALANCED", node(3), at);
@@ -112,7 +112,7 @@ class MaintenanceIT extends SharedClusterFixture {
     }
 
     private void keepSpread(String policy) {
-        Command.Outcome set = cluster.cli(node(2), "rebalance", "--policy", policy);
+        Programs.Outcome set = cluster.cli(node(2), "rebalance", "--policy", policy);
         assertThat(set.exitCode()).as(set.output()).isZero();
     }
 

@@ -9,7 +9,7 @@ import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.FleetLog;
 import dev.quorumvip.e2e.probe.FleetProbe;
-import dev.quorumvip.e2e.probe.Verdict;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +33,7 @@ class ManyVipsIT {
     /** Of so many it is watched whether two nodes answer. */
     private static final int WATCHED = 6;
 
-    private final List<Verdict.DoubleAnswer> twice = new ArrayList<>();
+    private final List<RecordingVerdict.DoubleAnswer> twice = new ArrayList<>();
 
     private void neverTwo() {
         assertThat(twice).as("two nodes answered for one VIP").isEmpty();
@@ -75,7 +75,7 @@ class ManyVipsIT {
         } finally {
             for (WireProbe watch : watches) {
                 watch.close();
-                twice.addAll(new Verdict(watch.recording(begun, Instant.now())).doubleAnswers());
+                twice.addAll(new RecordingVerdict(watch.recording(begun, Instant.now())).doubleAnswers());
             }
         }
     }

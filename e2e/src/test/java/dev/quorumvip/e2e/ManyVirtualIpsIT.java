@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
@@ -140,7 +140,7 @@ class ManyVirtualIpsIT extends KubernetesFixture {
         try {
             Matcher port = Pattern.compile("http_port=\"(\\d+)\"").matcher(operator.output());
             assertThat(port.find()).isTrue();
-            Command.Outcome answer = network.observer()
+            Programs.Outcome answer = network.observer()
                     .attempt(
                             List.of("curl", "--silent", "http://127.0.0.1:" + port.group(1) + "/metrics"),
                             Duration.ofSeconds(10));

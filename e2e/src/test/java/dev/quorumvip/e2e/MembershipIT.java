@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.HttpReply;
 import dev.quorumvip.e2e.fault.Fault;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -132,7 +132,7 @@ class MembershipIT extends ClusterFixture {
         haveSixMembers();
         Node removed = holder();
         Node witness = allBut(removed).getFirst();
-        Command.Outcome outcome = cluster.cli(witness, "members", "remove", removed.name());
+        Programs.Outcome outcome = cluster.cli(witness, "members", "remove", removed.name());
         assertThat(outcome.exitCode()).as(outcome.output()).isZero();
         awaitMovedFrom(removed);
         awaitTrue(removed + " is no member", () -> !rolesSeenBy(witness).containsKey(removed.name()));

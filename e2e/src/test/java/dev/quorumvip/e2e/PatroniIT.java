@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.app.HttpApplication;
 import dev.quorumvip.e2e.app.HttpApplication.Manner;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.probe.Answer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -42,7 +42,7 @@ class PatroniIT extends SharedClusterFixture {
         String example = Files.readString(EXAMPLE);
         assertThat(example).contains(ADDRESS_IN_EXAMPLE);
         Files.writeString(file, example.replace(ADDRESS_IN_EXAMPLE, CIDR));
-        Command.Outcome set = cluster.cli(node(1), "vip", "set", "default", "--file", file.toString());
+        Programs.Outcome set = cluster.cli(node(1), "vip", "set", "default", "--file", file.toString());
         assertThat(set.exitCode()).as(set.output()).isZero();
         assertThat(awaitServed(Instant.now())).isEqualTo(node(1));
     }

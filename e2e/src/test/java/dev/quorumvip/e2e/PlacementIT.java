@@ -3,8 +3,8 @@ package dev.quorumvip.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.HttpReply;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -37,14 +37,14 @@ class PlacementIT extends ClusterFixture {
     void movesToTheNodeThatIsNamed() {
         Node holder = holder();
         Node to = allBut(holder).getFirst();
-        Command.Outcome move = cluster.cli(node(2), "vip", "move", "default", "--to", to.name());
+        Programs.Outcome move = cluster.cli(node(2), "vip", "move", "default", "--to", to.name());
         assertThat(move.exitCode()).as(move.output()).isZero();
         awaitTrue("it is on " + to, () -> holder().equals(to));
         awaitTrue(
                 "n1 knows why",
                 () -> shown().at("/lastTransition/reason").asText().equals("MOVED"));
 
-        Command.Outcome nowhere = cluster.cli(node(2), "vip", "move", "default", "--to", "n9");
+        Programs.Outcome nowhere = cluster.cli(node(2), "vip", "move", "default", "--to", "n9");
         assertThat(nowhere.exitCode()).isEqualTo(1);
         assertThat(nowhere.output()).contains("there is no member named 'n9'");
     }
@@ -57,7 +57,7 @@ class PlacementIT extends ClusterFixture {
         Node successor = awaitMovedFrom(holder);
         assertCameTo(successor, "DRAINED");
         assertThat(cluster.cli(node(1), "members", "list").output()).contains("drained");
-        Command.Outcome move = cluster.cli(node(2), "vip", "move", "default", "--to", holder.name());
+        Programs.Outcome move = cluster.cli(node(2), "vip", "move", "default", "--to", holder.name());
         assertThat(move.output()).contains("is drained");
 
         // The one that has it last: drained before, it would hand over to the third.

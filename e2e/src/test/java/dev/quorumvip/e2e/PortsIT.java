@@ -2,8 +2,8 @@ package dev.quorumvip.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -37,7 +37,7 @@ class PortsIT extends SharedClusterFixture {
                 saved, "flush ruleset\n" + nft(next, "list", "ruleset").output());
         assertThat(nft(next, "-c", "-f", saved.toString()))
                 .as("nft reads what it lists")
-                .matches(Command.Outcome::succeeded);
+                .matches(Programs.Outcome::succeeded);
 
         nft(next, "flush", "ruleset");
         awaitTrue("the limits are there again", () -> !answers(22));

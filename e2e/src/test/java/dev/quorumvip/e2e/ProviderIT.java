@@ -3,11 +3,11 @@ package dev.quorumvip.e2e;
 import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.agent.HttpReply;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.RoutedSegment;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.PublishedService;
@@ -51,7 +51,7 @@ class ProviderIT extends ClusterFixture {
                     node,
                     cluster.optionsAlone(node)
                             .foundedBy(nodes())
-                            .servingOn("0.0.0.0:" + AgentOptions.HTTP_PORT)
+                            .servingOn("0.0.0.0:" + StartOptions.HTTP_PORT)
                             .with("--config", config(node).toString()));
         }
         awaitFounded();
@@ -181,12 +181,12 @@ class ProviderIT extends ClusterFixture {
                 .isEqualTo(1);
         assertThat(check(node(1), HetznerStandIn.TOKEN, "2001:db8::1").exitCode())
                 .isEqualTo(2);
-        Command.Outcome refused = check(node(1), "wrong", FLOATING);
+        Programs.Outcome refused = check(node(1), "wrong", FLOATING);
         assertThat(refused.exitCode()).isEqualTo(2);
         assertThat(refused.output()).contains("401 unauthorized");
     }
 
-    private Command.Outcome check(Node node, String token, String address) throws IOException {
+    private Programs.Outcome check(Node node, String token, String address) throws IOException {
         String settings = settings(node, token).toString();
         return node.namespace()
                 .attempt(
@@ -225,7 +225,7 @@ class ProviderIT extends ClusterFixture {
 
     /** The body and status that a load balancer on another machine gets. */
     private String probe(Node node) {
-        String url = "http://" + node.address() + ":" + AgentOptions.HTTP_PORT + "/holder/default";
+        String url = "http://" + node.address() + ":" + StartOptions.HTTP_PORT + "/holder/default";
         return network.client()
                 .attempt(List.of("curl", "--silent", "--noproxy", "*", "--write-out", "%{http_code}", url), PATIENCE)
                 .output();

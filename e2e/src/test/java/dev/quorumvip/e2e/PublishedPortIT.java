@@ -8,9 +8,9 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.fault.Fault;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.PublishedService;
 import dev.quorumvip.e2e.probe.RequestClient;
@@ -83,7 +83,7 @@ class PublishedPortIT extends ClusterFixture {
                     }
                 }
                 """.formatted(vip, inside, PORT, STATELESS_PORT, INTERCEPTED_PORT);
-        assertThat(nft(machine, rules.replace("FAMILY", six ? "ip6" : "ip"))).matches(Command.Outcome::succeeded);
+        assertThat(nft(machine, rules.replace("FAMILY", six ? "ip6" : "ip"))).matches(Programs.Outcome::succeeded);
         machine.ip(six ? "-6" : "-4", "rule", "add", "fwmark", "1", "lookup", "100");
         machine.ip(six ? "-6" : "-4", "route", "add", "local", "default", "dev", "lo", "table", "100");
     }
@@ -175,7 +175,7 @@ class PublishedPortIT extends ClusterFixture {
                         elements = { %s . tcp . 80 : goto web }
                     }
                 }
-                """.formatted(VIP6))).matches(Command.Outcome::succeeded);
+                """.formatted(VIP6))).matches(Programs.Outcome::succeeded);
         List<Flow> flows = VIPS.stream()
                 .map(vip -> PublishedService.pinnedFlow(member, Kind.NEW_TCP, vip, NAMED_PORT))
                 .toList();
@@ -215,14 +215,14 @@ class PublishedPortIT extends ClusterFixture {
                 saved,
                 nft(member, "list", "table", "ip", "quorumvip_8800").output()
                         + nft(member, "list", "table", "ip6", "quorumvip_8800").output());
-        assertThat(cluster.cli(member, "clear")).matches(Command.Outcome::succeeded);
+        assertThat(cluster.cli(member, "clear")).matches(Programs.Outcome::succeeded);
         assertThat(cluster.cli(member, "doctor").output())
                 .containsPattern("WARN +NAT rules +this machine has NAT rules for .*" + VIP
                         + " \\(table ip docker, chain published");
         List<Flow> flows = List.of(PublishedService.pinnedFlow(member, Kind.NEW_UDP, VIP, NAMED_PORT));
         awaitServedBy(member, ask(network.observer(), flows));
 
-        assertThat(nft(member, "-f", saved.toString())).matches(Command.Outcome::succeeded, "a saved ruleset loads");
+        assertThat(nft(member, "-f", saved.toString())).matches(Programs.Outcome::succeeded, "a saved ruleset loads");
         awaitSilent(member);
         assertThat(cluster.cli(member, "doctor").output()).containsPattern("OK +NAT rules +the kernel fence covers");
         Fault.TERMINATE.mend(cluster, member);
@@ -323,6 +323,6 @@ class PublishedPortIT extends ClusterFixture {
     }
 
     private static String run(NetworkNamespace machine, String command) {
-        return Command.run(machine.inside(List.of(command.split(" "))));
+        return Programs.run(machine.inside(List.of(command.split(" "))));
     }
 }

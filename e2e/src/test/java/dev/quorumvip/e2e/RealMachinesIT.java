@@ -4,12 +4,12 @@ import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.AgentProcess;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.app.HttpApplication;
 import dev.quorumvip.e2e.app.HttpApplication.Manner;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,10 +149,10 @@ class RealMachinesIT extends ClusterFixture {
     void aCopyOfTheHolderLeavesItAloneAndSaysWhatToDo(boolean sameAddress) throws Exception {
         Node original = copiedHolder();
         long before = transitions();
-        AgentOptions options = cluster.optionsAlone(spare()).joining(members());
+        StartOptions options = cluster.optionsAlone(spare()).joining(members());
         if (sameAddress) {
             spare().namespace().ip("address", "add", original.address() + "/24", "dev", Node.INTERFACE);
-            options = options.at(AgentOptions.clusterAddress(original));
+            options = options.at(StartOptions.clusterAddress(original));
         }
         assertEndsForGood(cluster.start(spare(), options));
         if (sameAddress) {
@@ -193,7 +193,7 @@ class RealMachinesIT extends ClusterFixture {
     void aCopyBecomesANewMemberWhenItIsReset() throws Exception {
         Node original = copiedHolder();
         long id = rest(original).id();
-        Command.Outcome reset = cluster.cli(
+        Programs.Outcome reset = cluster.cli(
                 spare(), "reset", "--data-dir", cluster.dataDir(spare()).toString());
         assertThat(reset.exitCode()).as(reset.output()).isZero();
         cluster.start(spare(), cluster.optionsAlone(spare()).joining(members()));
@@ -248,8 +248,8 @@ class RealMachinesIT extends ClusterFixture {
     /** Also of an agent that runs: its files may go while they are copied. */
     private void copy(Path from, Path to) {
         awaitTrue(from + " is copied", () -> {
-            Command.run("rm", "-rf", to.toString());
-            return Command.attempt(List.of("cp", "-a", from.toString(), to.toString()), PATIENCE)
+            Programs.run("rm", "-rf", to.toString());
+            return Programs.attempt(List.of("cp", "-a", from.toString(), to.toString()), PATIENCE)
                     .succeeded();
         });
     }

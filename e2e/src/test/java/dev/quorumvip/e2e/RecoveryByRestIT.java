@@ -3,8 +3,8 @@ package dev.quorumvip.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.HttpReply;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
 import java.time.Instant;
 import java.util.List;
@@ -66,7 +66,7 @@ class RecoveryByRestIT extends ClusterFixture {
 
     private void instruct(Node node, String how, List<Node> addresses) {
         String body = addresses.stream()
-                .map(AgentOptions::clusterAddress)
+                .map(StartOptions::clusterAddress)
                 .collect(Collectors.joining("\",\"", "{\"" + how + "\":[\"", "\"]}"));
         awaitAccepted(node, "POST", "/v1/cluster", body);
     }

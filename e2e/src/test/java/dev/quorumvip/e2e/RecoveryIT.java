@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.HttpReply;
-import dev.quorumvip.e2e.net.Command.Outcome;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.HttpReply;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,7 +103,7 @@ class RestContractIT extends SharedClusterFixture {
 
     @Test
     void commandLineTellsTheRefusalAndFails() {
-        Command.Outcome outcome = cluster.cli(node(1), "vip", "set", "default", "10.77.0.255/24");
+        Programs.Outcome outcome = cluster.cli(node(1), "vip", "set", "default", "10.77.0.255/24");
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.output()).contains("error:", "broadcast");
     }

@@ -3,11 +3,11 @@ package dev.quorumvip.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.RoutedSegment;
-import dev.quorumvip.e2e.probe.Verdict;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -73,9 +73,9 @@ class RoutersIT extends ClusterFixture {
 
         Instant until = Instant.now();
         awaitServed(until.plus(WireProbe.ECHO_PATIENCE));
-        Verdict verdict = new Verdict(probe.recording(from, until));
+        RecordingVerdict verdict = new RecordingVerdict(probe.recording(from, until));
         assertThat(verdict.lostEchoes()).as("lost echoes").isZero();
-        assertThat(verdict.holdings()).extracting(Verdict.Holding::mac).containsExactly(first.mac());
+        assertThat(verdict.holdings()).extracting(RecordingVerdict.Holding::mac).containsExactly(first.mac());
 
         move("default", allBut(first).getFirst());
         Node second = awaitMovedFrom(first);
@@ -145,7 +145,7 @@ class RoutersIT extends ClusterFixture {
                 "onlink");
         network.client().ip("route", "add", "198.51.100.0/24", "via", node(1).address());
         network.client().ip("route", "add", "fd00:198::/64", "via", node(1).address6());
-        Command.Outcome masquerade = nft(
+        Programs.Outcome masquerade = nft(
                 router,
                 "add table inet wall; add chain inet wall out { type nat hook postrouting priority 100; };"
                         + " add rule inet wall out oifname " + RoutedSegment.INTERFACE + " masquerade");

@@ -10,10 +10,10 @@ import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPPoolStatus;
 import dev.quorumvip.e2e.app.HttpApplication;
 import dev.quorumvip.e2e.app.HttpApplication.Manner;
-import dev.quorumvip.e2e.kube.ControlPlane;
+import dev.quorumvip.e2e.kube.TestApiServer;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.probe.Answer;
-import dev.quorumvip.e2e.probe.Verdict;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
 import dev.quorumvip.e2e.probe.WireProbe;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
@@ -72,7 +72,7 @@ class ServiceIT extends KubernetesFixture {
 
     @AfterEach
     void nobodyAnswersForAnother() {
-        assertThat(new Verdict(wire.recording(testStart, Instant.now())).doubleAnswers())
+        assertThat(new RecordingVerdict(wire.recording(testStart, Instant.now())).doubleAnswers())
                 .as("answers of two nodes for a Service's address")
                 .isEmpty();
     }
@@ -560,7 +560,7 @@ class ServiceIT extends KubernetesFixture {
                 "the VirtualIP names the Pods",
                 () -> egress("shop").from().equals(List.of("10.244.1.7", "10.244.2.3")));
         assertThat(egress("shop").except())
-                .containsAll(nodes().stream().map(ControlPlane::podNetwork).toList());
+                .containsAll(nodes().stream().map(TestApiServer::podNetwork).toList());
         awaitTrue(
                 "the agents know them",
                 () -> rest(node(1)).get("/v1/vips").body().contains("10.244.2.3"));

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
-import dev.quorumvip.e2e.probe.Announcement;
+import dev.quorumvip.e2e.net.Programs;
+import dev.quorumvip.e2e.probe.SeenAnnouncement;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -44,7 +44,7 @@ class ServingIT extends SharedClusterFixture {
                 return shown.path("state").asText().equals("HELD")
                         && shown.at("/holder/name").asText().equals(holder.name());
             });
-            Command.Outcome outcome = cluster.cli(node, "status", "-o", "json");
+            Programs.Outcome outcome = cluster.cli(node, "status", "-o", "json");
             assertThat(outcome.exitCode()).as(outcome.output()).isZero();
             JsonNode vip = vipIn(JSON.readTree(outcome.output()));
             assertThat(vip.path("state").asText()).isEqualTo("HELD");
@@ -63,10 +63,10 @@ class ServingIT extends SharedClusterFixture {
         assertThat(rest(node(1)).putVip(CIDR).status()).isEqualTo(202);
         Node holder = awaitServed(Instant.now());
         awaitTrue("gratuitous ARP as request and as reply", () -> {
-            Set<Announcement.Form> forms = probe.recording(start, Instant.now()).announcements().stream()
+            Set<SeenAnnouncement.Form> forms = probe.recording(start, Instant.now()).announcements().stream()
                     .filter(seen -> seen.mac().equals(holder.mac()))
-                    .map(Announcement::form)
-                    .collect(Collectors.toCollection(() -> EnumSet.noneOf(Announcement.Form.class)));
+                    .map(SeenAnnouncement::form)
+                    .collect(Collectors.toCollection(() -> EnumSet.noneOf(SeenAnnouncement.Form.class)));
             return forms.size() == 2;
         });
         awaitKnown();
@@ -74,7 +74,7 @@ class ServingIT extends SharedClusterFixture {
 
     @Test
     void commandLineSetsListsAndDeletesAVip() {
-        Command.Outcome set = cluster.cli(node(2), "vip", "set", "second", "10.77.0.60/24");
+        Programs.Outcome set = cluster.cli(node(2), "vip", "set", "second", "10.77.0.60/24");
         assertThat(set.exitCode()).as(set.output()).isZero();
         awaitTrue("n3 knows it", () -> rest(node(3)).get("/v1/vips/second").status() == 200);
         assertThat(cluster.cli(node(3), "vip", "list").output()).contains("10.77.0.60", VIP);
@@ -84,7 +84,7 @@ class ServingIT extends SharedClusterFixture {
                         .at("/addresses/0")
                         .asText())
                 .isEqualTo("10.77.0.60/24");
-        Command.Outcome delete = cluster.cli(node(1), "vip", "delete", "second");
+        Programs.Outcome delete = cluster.cli(node(1), "vip", "delete", "second");
         assertThat(delete.exitCode()).as(delete.output()).isZero();
         awaitTrue(
                 "the second VIP is gone",

@@ -3,11 +3,11 @@ package dev.quorumvip.e2e;
 import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.AgentProcess;
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,8 +100,8 @@ class SharedMachineIT extends ClusterFixture {
         Path changes = cluster.directory().resolve("changes.log");
         Process monitor = node.namespace().start(List.of("ip", "monitor", "address", "route", "rule"), changes);
         int logged = cluster.agent(node).output().length();
-        AgentOptions options = cluster.optionsAlone(node)
-                .at(OTHER_AGENT + ":" + AgentOptions.CLUSTER_PORT)
+        StartOptions options = cluster.optionsAlone(node)
+                .at(OTHER_AGENT + ":" + StartOptions.CLUSTER_PORT)
                 .storedIn(cluster.directory().resolve("other"))
                 .servingOn(OTHER_HTTP);
         AgentProcess other =
@@ -109,13 +109,13 @@ class SharedMachineIT extends ClusterFixture {
         try {
             awaitTrue("the other agent is ready", () -> other.output().contains("the lease is valid"));
             assertThat(cluster.cli(node, "vip", "set", "other", OTHER_VIP + "/24", "--http", OTHER_HTTP))
-                    .matches(Command.Outcome::succeeded);
+                    .matches(Programs.Outcome::succeeded);
             awaitTrue("it holds its VIP", () -> hasAddress(node, OTHER_VIP));
             assertThat(nft(node, "list", "set", "ip", TABLE, "guarded").output())
                     .contains(VIP)
                     .doesNotContain(OTHER_VIP);
             assertThat(cluster.cli(node, "vip", "delete", "other", "--http", OTHER_HTTP))
-                    .matches(Command.Outcome::succeeded);
+                    .matches(Programs.Outcome::succeeded);
             awaitTrue("its VIP is gone", () -> !hasAddress(node, OTHER_VIP));
             other.terminate();
             assertThat(other.awaitEnd(PATIENCE)).hasValue(0);
@@ -154,6 +154,6 @@ class SharedMachineIT extends ClusterFixture {
     }
 
     private String run(String command) {
-        return Command.run(node(1).namespace().inside(List.of(command.split(" "))));
+        return Programs.run(node(1).namespace().inside(List.of(command.split(" "))));
     }
 }

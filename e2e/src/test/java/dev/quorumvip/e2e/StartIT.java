@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.e2e.agent.AgentProcess;
 import dev.quorumvip.e2e.agent.Installation;
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -47,7 +47,7 @@ class StartIT extends ClusterFixture {
 
     @Test
     void reportsAllProblemsOfTheConfigurationAtOnce() {
-        Command.Outcome outcome = cluster.cli(
+        Programs.Outcome outcome = cluster.cli(
                 node(2),
                 "start",
                 "--bind-cluster",
@@ -136,7 +136,7 @@ class StartIT extends ClusterFixture {
         try {
             awaitReady(List.of(node(2)));
             List<String> fill = List.of("dd", "if=/dev/zero", "of=" + pipe, "oflag=nonblock", "bs=1", "count=9M");
-            assertThat(Command.attempt(fill, PATIENCE).succeeded())
+            assertThat(Programs.attempt(fill, PATIENCE).succeeded())
                     .as("the pipe takes more")
                     .isFalse();
 

@@ -3,8 +3,8 @@ package dev.quorumvip.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.AgentProcess;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -36,8 +36,8 @@ class StorageIT extends DiskFixture {
 
     private void keepData() {
         cluster.agent(victim).kill();
-        Command.run("rm", "-rf", backup.toString());
-        Command.run("cp", "-a", cluster.dataDir(victim).toString(), backup.toString());
+        Programs.run("rm", "-rf", backup.toString());
+        Programs.run("cp", "-a", cluster.dataDir(victim).toString(), backup.toString());
     }
 
     @AfterEach

@@ -8,7 +8,7 @@ import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.Answer;
-import dev.quorumvip.e2e.probe.Verdict;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.time.Duration;
 import java.time.Instant;
@@ -75,7 +75,7 @@ class StrayAddressIT {
         watched.keySet().forEach(WireProbe::close);
         assertThat(watched)
                 .allSatisfy((probe, since) -> assertThat(
-                                new Verdict(probe.recording(since, Instant.now())).doubleAnswers())
+                                new RecordingVerdict(probe.recording(since, Instant.now())).doubleAnswers())
                         .as("answers of two nodes for one address")
                         .isEmpty());
     }

@@ -3,9 +3,9 @@ package dev.quorumvip.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorumvip.e2e.agent.AgentOptions;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 class ThirdMachineIT extends ClusterFixture {
 
     /** The long lease keeps the cluster at two voters for long enough. */
-    private AgentOptions options(Node node) {
-        AgentOptions alone = cluster.optionsAlone(node);
+    private StartOptions options(Node node) {
+        StartOptions alone = cluster.optionsAlone(node);
         return node.equals(node(1)) ? alone : alone.joining(List.of(node(1)));
     }
 
@@ -53,7 +53,7 @@ class ThirdMachineIT extends ClusterFixture {
     void aFirewallOnTheJoinerIsNamedWithMachineAndPort() {
         firewall("input", "tcp, udp");
         cluster.start(node(3), options(node(3)));
-        String joiner = AgentOptions.clusterAddress(node(3));
+        String joiner = StartOptions.clusterAddress(node(3));
         awaitBlocked(Set.of("n1 -> " + joiner + " TCP", "n1 -> " + joiner + " UDP"));
 
         List<String> warnings = List.of(
@@ -67,7 +67,7 @@ class ThirdMachineIT extends ClusterFixture {
         doctor.remove("start");
         doctor.addFirst("doctor");
         awaitAsserted(() -> {
-            Command.Outcome findings = cluster.cli(node(3), doctor.toArray(String[]::new));
+            Programs.Outcome findings = cluster.cli(node(3), doctor.toArray(String[]::new));
             assertThat(findings.output()).contains(warnings);
             assertThat(findings.exitCode()).isEqualTo(1);
         });
@@ -81,8 +81,8 @@ class ThirdMachineIT extends ClusterFixture {
         // A voter's own firewall, on the way out. The next test of an open port is due within 15 s.
         firewall("output", "tcp");
         awaitBlocked(Set.of(
-                "n3 -> " + AgentOptions.clusterAddress(node(1)) + " TCP",
-                "n3 -> " + AgentOptions.clusterAddress(node(2)) + " TCP"));
+                "n3 -> " + StartOptions.clusterAddress(node(1)) + " TCP",
+                "n3 -> " + StartOptions.clusterAddress(node(2)) + " TCP"));
     }
 
     /** Waits until the founder and the joiner report exactly these ports. */
@@ -105,7 +105,7 @@ class ThirdMachineIT extends ClusterFixture {
 
     /** A stateful firewall on the third machine, which admits nothing new to the cluster port. */
     private void firewall(String hook, String protocols) {
-        Command.Outcome outcome = nft(node(3), """
+        Programs.Outcome outcome = nft(node(3), """
                 table inet firewall {
                     chain cluster {
                         type filter hook %s priority 0
@@ -113,7 +113,7 @@ class ThirdMachineIT extends ClusterFixture {
                         meta l4proto { %s } th dport %d drop
                     }
                 }
-                """.formatted(hook, protocols, AgentOptions.CLUSTER_PORT));
+                """.formatted(hook, protocols, StartOptions.CLUSTER_PORT));
         assertThat(outcome.succeeded()).as(outcome.output()).isTrue();
     }
 }

@@ -3,11 +3,11 @@ package dev.quorumvip.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.AgentRest;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.fault.Fault;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.tls.TlsFiles;
 import dev.quorumvip.tls.TlsIdentity;
 import dev.quorumvip.tls.TlsRole;
@@ -191,10 +191,10 @@ class TlsIT extends ClusterFixture {
         assertThat(cli(node, asOperator, "vip", "set", "spare", "10.77.0.60/24").exitCode())
                 .isZero();
         assertThat(cli(node, asAgent, "vip", "list").output()).contains("spare");
-        Command.Outcome refused = cli(node, asAgent, "vip", "delete", "spare");
+        Programs.Outcome refused = cli(node, asAgent, "vip", "delete", "spare");
         assertThat(refused.exitCode()).isEqualTo(1);
         assertThat(refused.output()).contains("allows only reading");
-        Command.Outcome inClear = cli(node, new String[0], "status");
+        Programs.Outcome inClear = cli(node, new String[0], "status");
         assertThat(inClear.exitCode()).isEqualTo(1);
         assertThat(inClear.output()).contains("does it require HTTPS?");
         assertThat(cli(node, asOperator, "vip", "delete", "spare").exitCode()).isZero();
@@ -204,7 +204,7 @@ class TlsIT extends ClusterFixture {
         return cluster.directory().resolve(node.name() + "-tls");
     }
 
-    private static AgentOptions secured(AgentOptions options, TlsFiles files) {
+    private static StartOptions secured(StartOptions options, TlsFiles files) {
         return options.with(Certificates.options(files));
     }
 
@@ -245,7 +245,7 @@ class TlsIT extends ClusterFixture {
         return Issued.filesIn(directory);
     }
 
-    private Command.Outcome cli(Node node, String[] tls, String... arguments) {
+    private Programs.Outcome cli(Node node, String[] tls, String... arguments) {
         List<String> all = new ArrayList<>(List.of(arguments));
         all.addAll(List.of(tls));
         all.addAll(List.of("--timeout", HANDSHAKE_MILLIS + "ms"));
@@ -269,7 +269,7 @@ class TlsIT extends ClusterFixture {
                 socket.setSoTimeout(HANDSHAKE_MILLIS);
                 try (SSLSocket secured = (SSLSocket) Certificates.contextOf(caller)
                         .getSocketFactory()
-                        .createSocket(socket, node.address(), AgentOptions.CLUSTER_PORT, true)) {
+                        .createSocket(socket, node.address(), StartOptions.CLUSTER_PORT, true)) {
                     SSLParameters parameters = secured.getSSLParameters();
                     parameters.setApplicationProtocols(new String[] {"h2"});
                     secured.setSSLParameters(parameters);
@@ -294,7 +294,7 @@ class TlsIT extends ClusterFixture {
     }
 
     private static InetSocketAddress raftPort(Node node) {
-        return new InetSocketAddress(node.address(), AgentOptions.CLUSTER_PORT);
+        return new InetSocketAddress(node.address(), StartOptions.CLUSTER_PORT);
     }
 
     /** RFC 9113 §3.4: the client's preface, which an HTTP/2 server answers with a SETTINGS frame, of type 4. */

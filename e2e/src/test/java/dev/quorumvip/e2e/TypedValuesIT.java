@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ class TypedValuesIT extends SharedClusterFixture {
     }
 
     private String apply(String text) {
-        Command.Outcome outcome = node(1).namespace()
+        Programs.Outcome outcome = node(1).namespace()
                 .attempt(
                         List.of(
                                 "sh",

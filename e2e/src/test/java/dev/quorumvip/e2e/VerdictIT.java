@@ -4,10 +4,10 @@ import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.net.Command.Outcome;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs.Outcome;
 import dev.quorumvip.e2e.net.Relay;
 import dev.quorumvip.testing.Browser;
 import java.io.IOException;
@@ -92,7 +92,7 @@ class VerdictIT extends ClusterFixture {
         awaitFindings(asked, TROUBLES);
         try (Relay relay = Relay.to(
                         asked.namespace(),
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), AgentOptions.HTTP_PORT));
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), StartOptions.HTTP_PORT));
                 Browser browser = new Browser(driver.get())) {
             browser.open("http://127.0.0.1:" + relay.port() + "/");
             assertShownEverywhere(asked, browser, TROUBLES);

@@ -3,8 +3,8 @@ package dev.quorumvip.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -77,7 +77,7 @@ class VoteHandoverIT extends ClusterFixture {
         Node first = rest(node(1)).voters().contains(rest(node(1)).id()) ? node(1) : node(2);
         Node second = allBut(first, node(3)).getFirst();
 
-        Command.Outcome drain = cluster.cli(first, "node", "drain", first.name());
+        Programs.Outcome drain = cluster.cli(first, "node", "drain", first.name());
         assertThat(drain.succeeded()).as(drain.output()).isTrue();
         cluster.kill(first);
         assertServesAlone(second);

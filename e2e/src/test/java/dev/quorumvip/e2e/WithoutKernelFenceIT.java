@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.fault.Fault;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +26,7 @@ class WithoutKernelFenceIT extends ClusterFixture {
         for (Node node : nodes()) {
             var options = cluster.optionsAlone(node).foundedBy(nodes());
             if (node.equals(node(3))) {
-                assertThat(nft(node, DROP_COMMANDS)).matches(Command.Outcome::succeeded);
+                assertThat(nft(node, DROP_COMMANDS)).matches(Programs.Outcome::succeeded);
             }
             cluster.start(node, node.equals(node(2)) ? options.with("--kernel-fence", "off") : options);
         }

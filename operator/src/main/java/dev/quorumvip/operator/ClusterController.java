@@ -11,7 +11,7 @@ import dev.quorumvip.operator.failures.Reason;
 import dev.quorumvip.operator.formation.FormationPlanner;
 import dev.quorumvip.operator.formation.FormationStep;
 import dev.quorumvip.operator.formation.Founding;
-import dev.quorumvip.operator.formation.FoundingStore;
+import dev.quorumvip.operator.formation.FoundingRecordStore;
 import dev.quorumvip.operator.loops.Loop;
 import dev.quorumvip.operator.members.MemberStep;
 import dev.quorumvip.operator.members.NodeConditions;
@@ -71,7 +71,7 @@ final class ClusterController extends Loop {
     private final AgentPods pods;
     private final AgentSwitchboard agents;
     private final NodeSource nodes;
-    private final FoundingStore store;
+    private final FoundingRecordStore store;
     private final Predicate<QuorumView> recovery;
     private final FormationPlanner formation;
     private final String zoneLabel;
@@ -106,7 +106,7 @@ final class ClusterController extends Loop {
             AgentPods pods,
             AgentSwitchboard agents,
             NodeSource nodes,
-            FoundingStore store,
+            FoundingRecordStore store,
             Predicate<QuorumView> recovery,
             OperatorSettings settings,
             Orphans orphans,

@@ -167,7 +167,7 @@ public final class Operator implements Callable<Integer> {
     private int tlsValidityDays = 3650;
 
     @Option(names = "--log-format", description = "the log format: ${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}")
-    private LogSetup.Format logFormat = LogSetup.Format.text;
+    private OperatorLogSetup.Format logFormat = OperatorLogSetup.Format.text;
 
     @Option(
             names = "--log-level",
@@ -187,7 +187,7 @@ public final class Operator implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         OperatorSettings settings = settings();
-        LogSetup.apply(logFormat, logLevel);
+        OperatorLogSetup.apply(logFormat, logLevel);
         Logger log = LoggerFactory.getLogger(Operator.class);
         Thread.setDefaultUncaughtExceptionHandler((thread, e) -> log.atError()
                 .setCause(e)

@@ -14,7 +14,7 @@ import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.crd.NodeExpression;
 import dev.quorumvip.operator.formation.Founding;
-import dev.quorumvip.operator.formation.FoundingStore;
+import dev.quorumvip.operator.formation.FoundingRecordStore;
 import dev.quorumvip.operator.members.NodeFacts;
 import dev.quorumvip.operator.members.NodeSource;
 import dev.quorumvip.operator.quorum.FakeAgents;
@@ -273,7 +273,7 @@ class ClusterControllerTest {
         }
     }
 
-    private static final class Store implements FoundingStore {
+    private static final class Store implements FoundingRecordStore {
         private @Nullable Founding known;
 
         @Override

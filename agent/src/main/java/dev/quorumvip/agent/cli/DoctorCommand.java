@@ -3,9 +3,9 @@ package dev.quorumvip.agent.cli;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.cli.doctor.Check;
+import dev.quorumvip.agent.cli.doctor.CheckOutcome;
+import dev.quorumvip.agent.cli.doctor.CheckOutcome.Level;
 import dev.quorumvip.agent.cli.doctor.Checks;
-import dev.quorumvip.agent.cli.doctor.Finding;
-import dev.quorumvip.agent.cli.doctor.Finding.Level;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -49,7 +49,7 @@ public final class DoctorCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         boolean failed = false;
         for (Check check : checks.apply(loader.inspect(AgentOptions.flags(spec)))) {
-            Finding finding = check.run();
+            CheckOutcome finding = check.run();
             failed |= finding.level() == Level.FAIL;
             out.println(finding);
             out.flush(); // A check may wait for a peer: show what is known already.

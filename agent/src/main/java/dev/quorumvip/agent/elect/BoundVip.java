@@ -3,7 +3,7 @@ package dev.quorumvip.agent.elect;
 import dev.quorumvip.agent.app.config.KernelFenceMode;
 import dev.quorumvip.agent.elect.config.ElectConfig;
 import dev.quorumvip.agent.elect.hold.HoldTiming;
-import dev.quorumvip.agent.elect.hold.OwnAddress;
+import dev.quorumvip.agent.elect.hold.OwnAddressCheck;
 import dev.quorumvip.agent.elect.hold.VipHold;
 import dev.quorumvip.agent.linux.frames.PcapFramePorts;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
@@ -174,7 +174,7 @@ final class BoundVip implements AutoCloseable {
 
     /** If the VIP is the machine's own address, removing it would make the machine unreachable. */
     private void refuseOwnAddress() throws IOException, ElectStartException {
-        Optional<BoundAddress> own = OwnAddress.among(addresses.list(), bind.vip());
+        Optional<BoundAddress> own = OwnAddressCheck.among(addresses.list(), bind.vip());
         if (own.isPresent()) {
             String name = links.list().stream()
                     .filter(link -> link.index() == own.get().interfaceIndex())

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.raft;
 
-import dev.quorumvip.agent.storage.Obstacle;
 import dev.quorumvip.agent.storage.WholeFile;
+import dev.quorumvip.agent.storage.WriteObstacle;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -113,7 +113,7 @@ final class SnapshotFiles {
             write(file, at, bytes);
             skipped = false;
         } catch (IOException e) {
-            if (Obstacle.of(file.toPath(), e).isEmpty()) {
+            if (WriteObstacle.of(file.toPath(), e).isEmpty()) {
                 throw e;
             }
             if (!skipped) {

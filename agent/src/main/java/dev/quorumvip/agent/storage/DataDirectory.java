@@ -81,7 +81,7 @@ public final class DataDirectory implements AutoCloseable {
                 if (!succeeds && (records.any() || hasRaftState(directory))) {
                     throw missing(records.identity());
                 }
-                records.identity().write(NodeIdentity.create(random, clock.instant()));
+                records.identity().write(StoredIdentity.create(random, clock.instant()));
             }
             completeOrRefuse(directory, records, succeeds);
             long boots = records.bootCounter().value().map(StoredCounter::count).orElse(0L);
@@ -147,7 +147,7 @@ public final class DataDirectory implements AutoCloseable {
         return path.resolve(RAFT_DIRECTORY);
     }
 
-    public NodeIdentity identity() {
+    public StoredIdentity identity() {
         return records.identity().value().orElseThrow();
     }
 

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** The records of a data directory, each in the file of its name. */
 record RecordSet(
-        DurableRecord<NodeIdentity> identity,
+        DurableRecord<StoredIdentity> identity,
         DurableRecord<StoredCounter> bootCounter,
         DurableRecord<Membership> membership,
         DurableRecord<StoredCounter> sessionSequence,
@@ -34,7 +34,7 @@ record RecordSet(
      */
     static RecordSet open(Path directory) {
         return new RecordSet(
-                DurableRecord.open(directory, "identity", 1, NodeIdentity.class),
+                DurableRecord.open(directory, "identity", 1, StoredIdentity.class),
                 DurableRecord.open(directory, "boot-counter", 1, StoredCounter.class),
                 DurableRecord.open(directory, "membership", 1, Membership.class),
                 DurableRecord.open(directory, "session-sequence", 1, StoredCounter.class),

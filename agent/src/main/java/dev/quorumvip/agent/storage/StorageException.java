@@ -78,8 +78,8 @@ public final class StorageException extends RuntimeException {
                 || String.valueOf(cause.getMessage()).contains("Not a directory")) {
             return What.NOT_A_DIRECTORY;
         }
-        return Obstacle.of(path, cause)
-                .map(obstacle -> obstacle == Obstacle.FULL ? What.FULL : What.READ_ONLY)
+        return WriteObstacle.of(path, cause)
+                .map(obstacle -> obstacle == WriteObstacle.FULL ? What.FULL : What.READ_ONLY)
                 .orElse(What.IO);
     }
 }

@@ -18,7 +18,7 @@ record Succession(List<Long> former) {
         boolean belonged = records.membership().value().isPresent();
         return new Succession(
                 belonged
-                        ? records.identity().value().map(NodeIdentity::nodeId).stream()
+                        ? records.identity().value().map(StoredIdentity::nodeId).stream()
                                 .toList()
                         : records.incarnation().value().map(Incarnation::former).orElse(List.of()));
     }

@@ -25,7 +25,7 @@ public final class WaitingWrite {
     }
 
     /**
-     * Repeats a write while it meets an {@link Obstacle}. Any other failure is thrown at once.
+     * Repeats a write while it meets a {@link WriteObstacle}. Any other failure is thrown at once.
      *
      * @param directory on that disk
      * @param wanted false ends the wait with the write's failure; so does an interrupt
@@ -39,7 +39,7 @@ public final class WaitingWrite {
             } catch (Exception e) {
                 Throwable cause = e instanceof IOException ? e : e.getCause();
                 if (!(cause instanceof IOException io)
-                        || Obstacle.of(directory, io).isEmpty()
+                        || WriteObstacle.of(directory, io).isEmpty()
                         || !wanted.getAsBoolean()) {
                     throw e;
                 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.cli.doctor.Check;
+import dev.quorumvip.agent.cli.doctor.CheckOutcome;
+import dev.quorumvip.agent.cli.doctor.CheckOutcome.Level;
 import dev.quorumvip.agent.cli.doctor.Checks;
-import dev.quorumvip.agent.cli.doctor.Finding;
-import dev.quorumvip.agent.cli.doctor.Finding.Level;
 import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
 import dev.quorumvip.agent.net.rest.RunningServer;
 import dev.quorumvip.agent.testkit.Ports;
@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DoctorCommandTest {
-    private static final Check FINE = () -> new Finding(Level.OK, "java", "25", "");
-    private static final Check DOUBTFUL = () -> new Finding(Level.WARN, "disk", "slow", "buy a faster one");
-    private static final Check BROKEN = () -> new Finding(Level.FAIL, "cable", "loose", "plug it in");
+    private static final Check FINE = () -> new CheckOutcome(Level.OK, "java", "25", "");
+    private static final Check DOUBTFUL = () -> new CheckOutcome(Level.WARN, "disk", "slow", "buy a faster one");
+    private static final Check BROKEN = () -> new CheckOutcome(Level.FAIL, "cable", "loose", "plug it in");
 
     @Test
     void printsOneLineACheckAndSucceedsWithoutAFailure() {

@@ -3,7 +3,7 @@ package dev.quorumvip.agent.simulation;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.member.ClusterStatusReport;
-import dev.quorumvip.agent.app.recovery.Definitions;
+import dev.quorumvip.agent.app.recovery.SavedDefinitionViews;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.MacAddress;
@@ -237,7 +237,7 @@ final class SimulatedNode extends SimulatedLife implements NodeHost<ClusterMembe
     @Override
     public ClusterMember newMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner) {
         ClusterMember member = new ClusterMember(clusterId, voters, Objects.requireNonNull(parts), owner);
-        member.onLeaderView(view -> save(Definitions.of(clusterId, self, machine.labels(), view)));
+        member.onLeaderView(view -> save(SavedDefinitionViews.of(clusterId, self, machine.labels(), view)));
         return member;
     }
 

@@ -73,7 +73,7 @@ class DataDirectoryTest {
         }
 
         try (DataDirectory directory = DataDirectory.open(path, new Random(), () -> NOW.plusSeconds(9))) {
-            assertThat(directory.identity()).isEqualTo(new NodeIdentity(nodeId, NOW));
+            assertThat(directory.identity()).isEqualTo(new StoredIdentity(nodeId, NOW));
             assertThat(directory.boot()).isEqualTo(2);
             assertThat(directory.membership().value()).contains(membership);
             assertThat(directory.voterPromises().value()).contains(promises);
@@ -165,7 +165,7 @@ class DataDirectoryTest {
 
     @Test
     void completesAFirstStartThatCrashed() throws IOException {
-        NodeIdentity identity;
+        StoredIdentity identity;
         try (DataDirectory directory = open()) {
             identity = directory.identity();
         }

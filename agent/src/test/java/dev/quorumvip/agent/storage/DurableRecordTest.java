@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class DurableRecordTest {
     static final List<Record> RECORDS = List.of(
-            new NodeIdentity(NodeId.MAX_VALUE, Instant.parse("2026-01-02T03:04:05.678Z")),
+            new StoredIdentity(NodeId.MAX_VALUE, Instant.parse("2026-01-02T03:04:05.678Z")),
             new StoredCounter(Long.MAX_VALUE),
             new Membership(UUID.fromString("0f0e0d0c-0b0a-4908-8706-050403020100"), List.of("192.0.2.1:8800"), 3, true),
             new VoterPromises(Map.of(7L, 8L, NodeId.MAX_VALUE, 9L), 4, 500_000_000),

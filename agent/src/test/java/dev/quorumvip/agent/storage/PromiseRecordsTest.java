@@ -43,10 +43,10 @@ class PromiseRecordsTest {
     void nodeIdsSurviveADouble() {
         Random random = new Random(7);
         for (int i = 0; i < 1000; i++) {
-            long id = NodeIdentity.create(random, Instant.EPOCH).nodeId();
+            long id = StoredIdentity.create(random, Instant.EPOCH).nodeId();
             assertThat((long) (double) id).isEqualTo(id).isPositive();
         }
-        assertThatIllegalArgumentException().isThrownBy(() -> new NodeIdentity(0, Instant.EPOCH));
-        assertThatIllegalArgumentException().isThrownBy(() -> new NodeIdentity(1L << 53, Instant.EPOCH));
+        assertThatIllegalArgumentException().isThrownBy(() -> new StoredIdentity(0, Instant.EPOCH));
+        assertThatIllegalArgumentException().isThrownBy(() -> new StoredIdentity(1L << 53, Instant.EPOCH));
     }
 }

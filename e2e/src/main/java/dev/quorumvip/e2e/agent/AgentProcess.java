@@ -1,11 +1,11 @@
 package dev.quorumvip.e2e.agent;
 
-import static dev.quorumvip.e2e.net.Libc.C;
+import static dev.quorumvip.e2e.net.TestSyscalls.C;
 
 import dev.quorumvip.e2e.fault.Service;
-import dev.quorumvip.e2e.net.Command;
-import dev.quorumvip.e2e.net.Libc;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
+import dev.quorumvip.e2e.net.TestSyscalls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -33,7 +33,7 @@ public final class AgentProcess implements Service {
     }
 
     /** Starts an agent of this checkout. */
-    public static AgentProcess start(Node node, AgentOptions options, String javaOptions, Path log) {
+    public static AgentProcess start(Node node, StartOptions options, String javaOptions, Path log) {
         return start(node, Launcher.path(), options, javaOptions, log);
     }
 
@@ -44,7 +44,7 @@ public final class AgentProcess implements Service {
      * @param javaOptions more options of the JVM; empty for none
      * @param log both output streams are appended to it
      */
-    public static AgentProcess start(Node node, Path launcher, AgentOptions options, String javaOptions, Path log) {
+    public static AgentProcess start(Node node, Path launcher, StartOptions options, String javaOptions, Path log) {
         List<String> command = new ArrayList<>();
         if (!javaOptions.isBlank()) {
             command.addAll(List.of("env", "JAVA_OPTS=" + javaOptions));
@@ -78,23 +78,23 @@ public final class AgentProcess implements Service {
 
     @Override
     public void kill() {
-        signal(Libc.SIGKILL);
+        signal(TestSyscalls.SIGKILL);
         awaitEnd(Duration.ofSeconds(10));
     }
 
     @Override
     public void terminate() {
-        signal(Libc.SIGTERM);
+        signal(TestSyscalls.SIGTERM);
     }
 
     @Override
     public void pause() {
-        signal(Libc.SIGSTOP);
+        signal(TestSyscalls.SIGSTOP);
     }
 
     @Override
     public void resume() {
-        signal(Libc.SIGCONT);
+        signal(TestSyscalls.SIGCONT);
     }
 
     /** Sends SIGHUP. */
@@ -110,7 +110,7 @@ public final class AgentProcess implements Service {
 
     @Override
     public OptionalInt awaitEnd(Duration limit) {
-        return Command.awaitEnd(process, limit);
+        return Programs.awaitEnd(process, limit);
     }
 
     /** What this life has written so far. */

@@ -22,7 +22,7 @@ public final class AgentRest {
     private static final int MOST_READS = 5;
 
     private static final InetSocketAddress SERVER =
-            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), AgentOptions.HTTP_PORT);
+            new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), StartOptions.HTTP_PORT);
 
     private final Node node;
     private final Optional<SSLContext> tls;

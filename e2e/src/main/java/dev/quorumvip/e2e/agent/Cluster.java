@@ -1,9 +1,9 @@
 package dev.quorumvip.e2e.agent;
 
 import dev.quorumvip.e2e.fault.Services;
-import dev.quorumvip.e2e.net.Command;
-import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.NodeMac;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -43,7 +43,7 @@ public final class Cluster implements Services, AutoCloseable {
     private final Path directory;
     private final Path secret;
     private final Map<Node, AgentProcess> agents = new HashMap<>();
-    private final Map<Node, AgentOptions> options = new HashMap<>();
+    private final Map<Node, StartOptions> options = new HashMap<>();
     private final Map<Node, Path> launchers = new HashMap<>();
     private String javaOptions = "";
     private String[] common = {};
@@ -111,8 +111,8 @@ public final class Cluster implements Services, AutoCloseable {
     }
 
     /** The options of an agent that founds a cluster alone on this node. */
-    public AgentOptions optionsAlone(Node node) {
-        return AgentOptions.alone(node, dataDir(node), secret).with(common);
+    public StartOptions optionsAlone(Node node) {
+        return StartOptions.alone(node, dataDir(node), secret).with(common);
     }
 
     /** Starts agents on these nodes that found the cluster together. */
@@ -137,14 +137,14 @@ public final class Cluster implements Services, AutoCloseable {
         return launchers.getOrDefault(node, Launcher.path());
     }
 
-    public AgentProcess start(Node node, AgentOptions chosen) {
+    public AgentProcess start(Node node, StartOptions chosen) {
         options.put(node, chosen);
         return start(node);
     }
 
     /** Starts the node's agent as it was started last. */
     public AgentProcess start(Node node) {
-        AgentOptions chosen = options.get(node);
+        StartOptions chosen = options.get(node);
         if (chosen == null) {
             throw new IllegalStateException("no agent was ever started on " + node);
         }
@@ -202,7 +202,7 @@ public final class Cluster implements Services, AutoCloseable {
     }
 
     /** Runs {@code bin/quorumvip} on a node to its end. */
-    public Command.Outcome cli(Node node, String... arguments) {
+    public Programs.Outcome cli(Node node, String... arguments) {
         List<String> command = new ArrayList<>(List.of(Launcher.path().toString()));
         command.addAll(List.of(arguments));
         return node.namespace().attempt(command, PATIENCE);
@@ -223,12 +223,12 @@ public final class Cluster implements Services, AutoCloseable {
         return Optional.empty();
     }
 
-    public Optional<Node> nodeOf(MacAddress mac) {
+    public Optional<Node> nodeOf(NodeMac mac) {
         return network.nodeOf(mac);
     }
 
     /** The name of the node with that address, or the address. */
-    public String nameOf(MacAddress mac) {
+    public String nameOf(NodeMac mac) {
         return nodeOf(mac).map(Node::name).orElse(mac.toString());
     }
 

@@ -1,8 +1,8 @@
 package dev.quorumvip.e2e.bgp;
 
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,7 +86,7 @@ public final class Bgp {
             arguments.addAll(
                     List.of("--bfd", "--password-file=" + Files.writeString(file("bgp.password"), PASSWORD + "\n")));
         }
-        Command.Outcome written = cluster.cli(node, arguments.toArray(String[]::new));
+        Programs.Outcome written = cluster.cli(node, arguments.toArray(String[]::new));
         if (!written.succeeded()) {
             throw new IllegalStateException(written.output());
         }

@@ -1,8 +1,8 @@
 package dev.quorumvip.e2e.bgp;
 
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.NetworkNamespace;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,13 +58,13 @@ public enum Daemon {
     /** Sends a command to a BIRD that {@link #start} has started. */
     static String birdc(Process bird, String command) {
         String socket = "/proc/" + bird.pid() + "/root/run/bird.ctl";
-        return Command.attempt(List.of(assets() + "/usr/sbin/birdc", "-s", socket, command), Duration.ofSeconds(30))
+        return Programs.attempt(List.of(assets() + "/usr/sbin/birdc", "-s", socket, command), Duration.ofSeconds(30))
                 .output();
     }
 
     private static synchronized Path assets() {
         if (assets == null) {
-            Command.Outcome fetched = Command.attempt(
+            Programs.Outcome fetched = Programs.attempt(
                     List.of(Launcher.path().resolveSibling("lib/bgp-assets").toString()), Duration.ofMinutes(10));
             if (!fetched.succeeded()) {
                 throw new IllegalStateException("there is no BIRD and no FRR: " + fetched.output());

@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.demo;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.Cluster;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.WireProbe;
@@ -97,7 +97,7 @@ public final class Demo {
                 "  " + inside + " bin/quorumvip members list",
                 "  " + inside + " bin/quorumvip vip set second 10.77.0.60/24",
                 "  " + inside + " ip address show dev eth0",
-                "  " + inside + " curl -s http://127.0.0.1:" + AgentOptions.HTTP_PORT + "/v1/status",
+                "  " + inside + " curl -s http://127.0.0.1:" + StartOptions.HTTP_PORT + "/v1/status",
                 "  ip netns exec " + cluster.network().client().name() + " ping " + Performance.VIP,
                 "",
                 "The nodes are " + PREFIX + "-n1 to -n3; data and logs are in " + DIRECTORY + ".",

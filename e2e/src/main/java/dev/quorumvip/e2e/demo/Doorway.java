@@ -1,6 +1,6 @@
 package dev.quorumvip.e2e.demo;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Relay;
 import java.io.IOException;
@@ -26,7 +26,7 @@ final class Doorway {
      */
     public static void main(String[] arguments) throws Exception {
         NetworkNamespace namespace = new NetworkNamespace(arguments[0]);
-        InetSocketAddress agent = new InetSocketAddress(InetAddress.getLoopbackAddress(), AgentOptions.HTTP_PORT);
+        InetSocketAddress agent = new InetSocketAddress(InetAddress.getLoopbackAddress(), StartOptions.HTTP_PORT);
         try (Relay relay = Relay.to(namespace, agent)) {
             System.out.println(relay.port());
             while (namespace.exists()) {

@@ -5,7 +5,7 @@ import dev.quorumvip.e2e.fault.Fault;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.probe.Answer;
 import dev.quorumvip.e2e.probe.Recording;
-import dev.quorumvip.e2e.probe.Verdict;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -110,8 +110,8 @@ final class Performance {
     }
 
     private void tellOutcome(Fault fault, Instant at) {
-        Verdict verdict =
-                new Verdict(probe.recording(at.minus(LOOK), Instant.now().minus(WireProbe.ECHO_PATIENCE)));
+        RecordingVerdict verdict = new RecordingVerdict(
+                probe.recording(at.minus(LOOK), Instant.now().minus(WireProbe.ECHO_PATIENCE)));
         String holder =
                 probe.answering(Duration.ofSeconds(1)).map(cluster::nameOf).orElse("nobody");
         String result = String.format(
@@ -141,7 +141,7 @@ final class Performance {
         timeline.print(out);
         heading("Summary");
         results.forEach(out::println);
-        List<Verdict.DoubleAnswer> doubles = new Verdict(recording).doubleAnswers();
+        List<RecordingVerdict.DoubleAnswer> doubles = new RecordingVerdict(recording).doubleAnswers();
         doubles.forEach(found -> out.println("TWO NODES ANSWERED: " + found));
         troubles.forEach(trouble -> out.println("TROUBLE: " + trouble));
         boolean good = doubles.isEmpty() && troubles.isEmpty();

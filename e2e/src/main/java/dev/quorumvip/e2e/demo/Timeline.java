@@ -1,10 +1,10 @@
 package dev.quorumvip.e2e.demo;
 
-import dev.quorumvip.e2e.net.MacAddress;
-import dev.quorumvip.e2e.probe.Announcement;
+import dev.quorumvip.e2e.net.NodeMac;
 import dev.quorumvip.e2e.probe.Echo;
 import dev.quorumvip.e2e.probe.Recording;
-import dev.quorumvip.e2e.probe.Verdict;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
+import dev.quorumvip.e2e.probe.SeenAnnouncement;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -38,9 +38,9 @@ final class Timeline {
     }
 
     /** @param nameOf a node's name by its address */
-    void saw(Recording recording, Function<MacAddress, String> nameOf) {
-        List<Verdict.Holding> holdings = new Verdict(recording).holdings();
-        for (Verdict.Holding holding : holdings) {
+    void saw(Recording recording, Function<NodeMac, String> nameOf) {
+        List<RecordingVerdict.Holding> holdings = new RecordingVerdict(recording).holdings();
+        for (RecordingVerdict.Holding holding : holdings) {
             String name = nameOf.apply(holding.mac());
             entries.add(new Entry(holding.from(), "   " + name + " answers for the VIP"));
             boolean goesOn = holding.to().isAfter(recording.to().minus(WireProbe.INTERVAL.multipliedBy(5)));
@@ -50,9 +50,9 @@ final class Timeline {
         losses(recording);
     }
 
-    private void announcementsOf(Verdict.Holding holding, Recording recording, String name) {
-        List<Announcement> burst = new ArrayList<>();
-        for (Announcement seen : recording.announcements()) {
+    private void announcementsOf(RecordingVerdict.Holding holding, Recording recording, String name) {
+        List<SeenAnnouncement> burst = new ArrayList<>();
+        for (SeenAnnouncement seen : recording.announcements()) {
             boolean ofThisMove = seen.mac().equals(holding.mac())
                     && seen.at().isAfter(holding.from().minus(NEWS))
                     && seen.at().isBefore(holding.from().plus(NEWS));
@@ -62,7 +62,7 @@ final class Timeline {
         }
         if (!burst.isEmpty()) {
             long requests = burst.stream()
-                    .filter(seen -> seen.form() == Announcement.Form.REQUEST)
+                    .filter(seen -> seen.form() == SeenAnnouncement.Form.REQUEST)
                     .count();
             entries.add(new Entry(
                     burst.getFirst().at(),
@@ -75,7 +75,7 @@ final class Timeline {
         }
     }
 
-    private static Duration gap(Announcement earlier, Announcement later) {
+    private static Duration gap(SeenAnnouncement earlier, SeenAnnouncement later) {
         return Duration.between(earlier.at(), later.at());
     }
 

@@ -1,8 +1,8 @@
 package dev.quorumvip.e2e.kube;
 
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.NetworkNamespace;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ public final class OperatorReplica implements AutoCloseable {
                 "env",
                 "KUBECONFIG=" + kubeconfig,
                 home.resolve("bin/quorumvip-operator").toString(),
-                "--namespace=" + ControlPlane.NAMESPACE,
+                "--namespace=" + TestApiServer.NAMESPACE,
                 "--identity=" + identity,
                 "--http-port=0"));
         command.addAll(List.of(arguments));
@@ -63,13 +63,13 @@ public final class OperatorReplica implements AutoCloseable {
     /** {@code kill -9}. */
     public void kill() {
         process.destroyForcibly();
-        Command.awaitEnd(process, Duration.ofSeconds(10));
+        Programs.awaitEnd(process, Duration.ofSeconds(10));
     }
 
     /** SIGTERM, and its exit code; kills it if it does not end. */
     public int terminate() {
         process.destroy();
-        int code = Command.awaitEnd(process, Cluster.PATIENCE).orElse(-1);
+        int code = Programs.awaitEnd(process, Cluster.PATIENCE).orElse(-1);
         close();
         return code;
     }

@@ -1,6 +1,6 @@
 package dev.quorumvip.e2e.net;
 
-import static dev.quorumvip.e2e.net.Libc.C;
+import static dev.quorumvip.e2e.net.TestSyscalls.C;
 
 import com.sun.jna.LastErrorException;
 import java.io.IOException;
@@ -25,7 +25,7 @@ public record NetworkNamespace(String name) {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     public static NetworkNamespace create(String name) {
-        Command.run("ip", "netns", "add", name);
+        Programs.run("ip", "netns", "add", name);
         NetworkNamespace namespace = new NetworkNamespace(name);
         namespace.ip("link", "set", "lo", "up");
         return namespace;
@@ -53,7 +53,7 @@ public record NetworkNamespace(String name) {
 
     /** The processes that live in it; none if another run has just removed it. */
     public List<Integer> processes() {
-        Command.Outcome listed = Command.attempt(List.of("ip", "netns", "pids", name), LIMIT);
+        Programs.Outcome listed = Programs.attempt(List.of("ip", "netns", "pids", name), LIMIT);
         if (listed.succeeded()) {
             return listed.output()
                     .lines()
@@ -74,12 +74,12 @@ public record NetworkNamespace(String name) {
         }
         for (int pid : processes()) {
             try {
-                C.kill(pid, Libc.SIGKILL);
+                C.kill(pid, TestSyscalls.SIGKILL);
             } catch (LastErrorException alreadyGone) {
                 // It ended between the listing and the signal, which is what was wanted.
             }
         }
-        Command.Outcome outcome = Command.attempt(List.of("ip", "netns", "delete", name), LIMIT);
+        Programs.Outcome outcome = Programs.attempt(List.of("ip", "netns", "delete", name), LIMIT);
         // One that is gone meanwhile is what was wanted, too.
         if (!outcome.succeeded() && exists()) {
             throw new IllegalStateException("cannot remove the namespace " + name + ": "
@@ -91,12 +91,12 @@ public record NetworkNamespace(String name) {
     public String ip(String... arguments) {
         List<String> command = new ArrayList<>(List.of("ip", "-n", name));
         command.addAll(List.of(arguments));
-        return Command.run(command);
+        return Programs.run(command);
     }
 
     /** Sets one of the kernel's parameters, such as {@code net.ipv4.ip_forward=1}. Throws if that fails. */
     public void sysctl(String setting) {
-        Command.Outcome outcome = attempt(List.of("sysctl", "-qw", setting), Duration.ofSeconds(5));
+        Programs.Outcome outcome = attempt(List.of("sysctl", "-qw", setting), Duration.ofSeconds(5));
         if (!outcome.succeeded()) {
             throw new IllegalStateException("sysctl " + setting + ": " + outcome.output());
         }
@@ -122,8 +122,8 @@ public record NetworkNamespace(String name) {
     }
 
     /** Runs a program inside to its end. */
-    public Command.Outcome attempt(List<String> command, Duration limit) {
-        return Command.attempt(inside(command), limit);
+    public Programs.Outcome attempt(List<String> command, Duration limit) {
+        return Programs.attempt(inside(command), limit);
     }
 
     /**
@@ -150,9 +150,9 @@ public record NetworkNamespace(String name) {
     }
 
     private void enter() {
-        int descriptor = C.open(file().toString(), Libc.O_RDONLY | Libc.O_CLOEXEC);
+        int descriptor = C.open(file().toString(), TestSyscalls.O_RDONLY | TestSyscalls.O_CLOEXEC);
         try {
-            C.setns(descriptor, Libc.CLONE_NEWNET);
+            C.setns(descriptor, TestSyscalls.CLONE_NEWNET);
         } finally {
             C.close(descriptor);
         }

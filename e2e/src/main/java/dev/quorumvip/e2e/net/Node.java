@@ -9,7 +9,7 @@ import java.util.Locale;
  * @param name {@code n1}, {@code n2}, ...
  * @param port its veth's other end, on the bridge in the hub's namespace
  */
-public record Node(int number, String name, NetworkNamespace namespace, String port, String address, MacAddress mac) {
+public record Node(int number, String name, NetworkNamespace namespace, String port, String address, NodeMac mac) {
     public static final String INTERFACE = "eth0";
 
     static Node numbered(int number, String prefix) {
@@ -20,7 +20,7 @@ public record Node(int number, String name, NetworkNamespace namespace, String p
                 new NetworkNamespace(prefix + "-" + name),
                 "port" + number,
                 TestNetwork.SUBNET + (10 + number),
-                MacAddress.parse(String.format(Locale.ROOT, "02:4d:00:00:00:%02x", 10 + number)));
+                NodeMac.parse(String.format(Locale.ROOT, "02:4d:00:00:00:%02x", 10 + number)));
     }
 
     /** The same in a subnet of its own, {@code 10.77.NUMBER.0/24}. */

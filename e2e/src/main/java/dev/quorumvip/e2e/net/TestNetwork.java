@@ -19,12 +19,12 @@ public final class TestNetwork implements AutoCloseable {
     public static final String SUBNET = "10.77.0.";
     public static final String SUBNET6 = "fd00:77::";
     public static final String CLIENT_ADDRESS = SUBNET + "100";
-    public static final MacAddress CLIENT_MAC = MacAddress.parse("02:4d:00:00:00:64");
+    public static final NodeMac CLIENT_MAC = NodeMac.parse("02:4d:00:00:00:64");
     public static final String OBSERVER_ADDRESS = SUBNET + "101";
     private static final String CLIENT_ADDRESS6 = SUBNET6 + "100";
     private static final String OBSERVER_ADDRESS6 = SUBNET6 + "101";
-    public static final MacAddress OBSERVER_MAC = MacAddress.parse("02:4d:00:00:00:65");
-    private static final MacAddress NOBODY = MacAddress.parse("02:4d:00:00:00:ff");
+    public static final NodeMac OBSERVER_MAC = NodeMac.parse("02:4d:00:00:00:65");
+    private static final NodeMac NOBODY = NodeMac.parse("02:4d:00:00:00:ff");
     private static final boolean HAS_IPV6 = Files.exists(Path.of("/proc/net/if_inet6"));
     private static final String BRIDGE = "segment";
     private static final String CLIENT_PORT = "client";
@@ -34,8 +34,8 @@ public final class TestNetwork implements AutoCloseable {
     private final NetworkNamespace client;
     private final NetworkNamespace observer;
     private final List<Node> nodes;
-    private final PortFilter filter;
-    private final Optional<Router> router;
+    private final BridgeFilter filter;
+    private final Optional<HubRouter> router;
     private final Thread removal = new Thread(this::remove, "remove-test-network");
 
     private TestNetwork(String prefix, int nodeCount, boolean routed) {
@@ -47,8 +47,8 @@ public final class TestNetwork implements AutoCloseable {
                 .mapToObj(number -> Node.numbered(number, prefix))
                 .map(node -> routed ? node.inOwnSubnet() : node)
                 .toList();
-        this.filter = new PortFilter(hub);
-        this.router = routed ? Optional.of(new Router(hub)) : Optional.empty();
+        this.filter = new BridgeFilter(hub);
+        this.router = routed ? Optional.of(new HubRouter(hub)) : Optional.empty();
     }
 
     /** A segment for this run alone; also removes the segments of runs that were killed. */
@@ -93,7 +93,7 @@ public final class TestNetwork implements AutoCloseable {
 
     private void build() {
         NetworkNamespace.create(hub.name());
-        router.ifPresent(Router::prepare);
+        router.ifPresent(HubRouter::prepare);
         hub.ip("link", "add", BRIDGE, "type", "bridge", "forward_delay", "0", "mcast_snooping", "0");
         hub.ip("link", "set", BRIDGE, "up");
         for (Node node : nodes) {
@@ -113,7 +113,7 @@ public final class TestNetwork implements AutoCloseable {
         return router.isPresent();
     }
 
-    private void plug(NetworkNamespace namespace, String port, MacAddress mac, String address, String address6) {
+    private void plug(NetworkNamespace namespace, String port, NodeMac mac, String address, String address6) {
         NetworkNamespace.create(namespace.name());
         if (isRouted()) {
             // Forwarded packets wait for a link-local address, and BGP sessions too.
@@ -122,7 +122,7 @@ public final class TestNetwork implements AutoCloseable {
         attach(namespace, port, mac, address, address6);
     }
 
-    private void attach(NetworkNamespace namespace, String port, MacAddress mac, String address, String address6) {
+    private void attach(NetworkNamespace namespace, String port, NodeMac mac, String address, String address6) {
         hub.ip("link", "add", port, "type", "veth", "peer", "name", Node.INTERFACE, "netns", namespace.name());
         hub.ip("link", "set", port, "master", BRIDGE, "up");
         namespace.ip("link", "set", Node.INTERFACE, "address", mac.toString(), "up");
@@ -153,7 +153,7 @@ public final class TestNetwork implements AutoCloseable {
     }
 
     /** The node with that address on the segment. */
-    public Optional<Node> nodeOf(MacAddress mac) {
+    public Optional<Node> nodeOf(NodeMac mac) {
         return nodes.stream().filter(node -> node.mac().equals(mac)).findFirst();
     }
 
@@ -220,8 +220,8 @@ public final class TestNetwork implements AutoCloseable {
      * alone still reaches it, to see what it does on its side. Needs the program {@code nft}.
      */
     public void isolate(Node node) {
-        List<PortFilter.Port> others = new ArrayList<>(peerPorts(node));
-        others.add(new PortFilter.Port(CLIENT_PORT, CLIENT_MAC));
+        List<BridgeFilter.Port> others = new ArrayList<>(peerPorts(node));
+        others.add(new BridgeFilter.Port(CLIENT_PORT, CLIENT_MAC));
         router.ifPresentOrElse(
                 routing -> routing.isolate(node, CLIENT_ADDRESS, CLIENT_ADDRESS6),
                 () -> filter.part(port(node), others));
@@ -240,12 +240,12 @@ public final class TestNetwork implements AutoCloseable {
         router.ifPresentOrElse(routing -> routing.rejoin(node), () -> filter.rejoin(port(node)));
     }
 
-    private List<PortFilter.Port> peerPorts(Node node) {
+    private List<BridgeFilter.Port> peerPorts(Node node) {
         return peersOf(node).stream().map(TestNetwork::port).toList();
     }
 
-    private static PortFilter.Port port(Node node) {
-        return new PortFilter.Port(node.port(), node.mac());
+    private static BridgeFilter.Port port(Node node) {
+        return new BridgeFilter.Port(node.port(), node.mac());
     }
 
     private List<Node> peersOf(Node node) {

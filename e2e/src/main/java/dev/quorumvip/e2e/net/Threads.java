@@ -1,6 +1,6 @@
 package dev.quorumvip.e2e.net;
 
-import static dev.quorumvip.e2e.net.Libc.C;
+import static dev.quorumvip.e2e.net.TestSyscalls.C;
 
 import com.sun.jna.LastErrorException;
 import java.io.File;
@@ -22,7 +22,7 @@ public final class Threads {
     /** Their nice values, by thread id. Empty if the process has ended. */
     public static Map<Integer, Integer> niceValues(long pid) {
         Map<Integer, Integer> values = new HashMap<>();
-        forEach(pid, thread -> values.put(thread, C.getpriority(Libc.PRIO_PROCESS, thread)));
+        forEach(pid, thread -> values.put(thread, C.getpriority(TestSyscalls.PRIO_PROCESS, thread)));
         return values;
     }
 

@@ -1,6 +1,6 @@
 package dev.quorumvip.e2e.probe;
 
-import dev.quorumvip.e2e.net.MacAddress;
+import dev.quorumvip.e2e.net.NodeMac;
 import java.time.Instant;
 
 /**
@@ -11,4 +11,4 @@ import java.time.Instant;
  * @param sentAt when the request left, by the kernel's clock
  * @param answeredAt when the reply came, by the same clock
  */
-public record Answer(MacAddress mac, long round, Instant sentAt, Instant answeredAt) {}
+public record Answer(NodeMac mac, long round, Instant sentAt, Instant answeredAt) {}

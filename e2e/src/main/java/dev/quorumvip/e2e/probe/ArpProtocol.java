@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.probe;
 
-import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.NetworkNamespace;
+import dev.quorumvip.e2e.net.NodeMac;
 import dev.quorumvip.e2e.probe.Frames.Arp;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,11 +26,11 @@ record ArpProtocol(String dotted, int vip) implements Protocol {
     }
 
     @Override
-    public byte[] question(MacAddress destination, MacAddress sender, long round) {
+    public byte[] question(NodeMac destination, NodeMac sender, long round) {
         // The target MAC address means nothing in a request (RFC 826), and the probe's own tap reads the round
         // from it.
         int senderIp = FIRST_SENDER + Protocol.slotOfRound(round);
-        return new Arp(destination, Arp.REQUEST, sender, senderIp, new MacAddress(round), vip).encode();
+        return new Arp(destination, Arp.REQUEST, sender, senderIp, new NodeMac(round), vip).encode();
     }
 
     @Override
@@ -56,7 +56,7 @@ record ArpProtocol(String dotted, int vip) implements Protocol {
         if (arp.isGratuitous()) {
             return Optional.of(new Seen.Announced(
                     arp.senderMac(),
-                    arp.operation() == Arp.REQUEST ? Announcement.Form.REQUEST : Announcement.Form.REPLY));
+                    arp.operation() == Arp.REQUEST ? SeenAnnouncement.Form.REQUEST : SeenAnnouncement.Form.REPLY));
         }
         int slot = slotOf(arp.targetIp());
         return slot >= 0 && arp.operation() == Arp.REPLY

@@ -1,10 +1,10 @@
 package dev.quorumvip.e2e.probe;
 
-import static dev.quorumvip.e2e.net.Libc.C;
+import static dev.quorumvip.e2e.net.TestSyscalls.C;
 
 import com.sun.jna.LastErrorException;
-import dev.quorumvip.e2e.net.Libc;
 import dev.quorumvip.e2e.net.NetworkNamespace;
+import dev.quorumvip.e2e.net.TestSyscalls;
 import java.net.Inet6Address;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -30,10 +30,11 @@ final class EchoSocket implements AutoCloseable {
     }
 
     static EchoSocket openIpv4(NetworkNamespace namespace, int destinationIp) throws Exception {
-        int descriptor = namespace.call(() -> C.socket(Libc.AF_INET, Libc.SOCK_RAW, Libc.IPPROTO_ICMP));
+        int descriptor =
+                namespace.call(() -> C.socket(TestSyscalls.AF_INET, TestSyscalls.SOCK_RAW, TestSyscalls.IPPROTO_ICMP));
         byte[] address = ByteBuffer.allocate(16) // struct sockaddr_in: family in host order, port, address
                 .order(ByteOrder.nativeOrder())
-                .putShort((short) Libc.AF_INET)
+                .putShort((short) TestSyscalls.AF_INET)
                 .order(ByteOrder.BIG_ENDIAN)
                 .putShort((short) 0)
                 .putInt(destinationIp)
@@ -42,11 +43,12 @@ final class EchoSocket implements AutoCloseable {
     }
 
     static EchoSocket openIpv6(NetworkNamespace namespace, Inet6Address destinationIp) throws Exception {
-        int descriptor = namespace.call(() -> C.socket(Libc.AF_INET6, Libc.SOCK_RAW, Libc.IPPROTO_ICMPV6));
+        int descriptor = namespace.call(
+                () -> C.socket(TestSyscalls.AF_INET6, TestSyscalls.SOCK_RAW, TestSyscalls.IPPROTO_ICMPV6));
         byte[] address = ByteBuffer.allocate(
                         28) // struct sockaddr_in6: family in host order, port, flow, address, scope
                 .order(ByteOrder.nativeOrder())
-                .putShort((short) Libc.AF_INET6)
+                .putShort((short) TestSyscalls.AF_INET6)
                 .order(ByteOrder.BIG_ENDIAN)
                 .putShort((short) 0)
                 .putInt(0)
@@ -58,7 +60,7 @@ final class EchoSocket implements AutoCloseable {
     void send(int identifier, int sequence) {
         byte[] message = requests.of(identifier, sequence);
         try {
-            C.sendto(descriptor, message, message.length, Libc.MSG_DONTWAIT, destination, destination.length);
+            C.sendto(descriptor, message, message.length, TestSyscalls.MSG_DONTWAIT, destination, destination.length);
         } catch (LastErrorException unreachable) {
             // EHOSTUNREACH while nobody answers for the address: the request is lost, and counts as that.
         }

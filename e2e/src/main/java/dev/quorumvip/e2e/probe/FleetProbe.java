@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.probe;
 
-import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.NodeMac;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.time.Duration;
 import java.util.Arrays;
@@ -74,7 +74,7 @@ public final class FleetProbe implements AutoCloseable {
     }
 
     /** Those that this node announced last. */
-    public int[] indexesOf(MacAddress mac) {
+    public int[] indexesOf(NodeMac mac) {
         int[] found = new int[fleet.size()];
         int count = 0;
         for (int i = 0; i < fleet.size(); i++) {
@@ -108,12 +108,12 @@ public final class FleetProbe implements AutoCloseable {
         for (int i = part; i < fleet.size(); i += beatsInRound) {
             long mac = neighbours.get(i);
             if (mac != UNKNOWN) {
-                ask(new MacAddress(mac), i);
+                ask(new NodeMac(mac), i);
             }
         }
     }
 
-    private void ask(MacAddress to, int index) {
+    private void ask(NodeMac to, int index) {
         socket.send(Frames.echoRequestFrame(
                 to, TestNetwork.CLIENT_MAC, client, first + index, (int) (round & 0xffff), IDENTIFIER));
     }

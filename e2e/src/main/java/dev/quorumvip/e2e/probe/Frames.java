@@ -1,6 +1,6 @@
 package dev.quorumvip.e2e.probe;
 
-import dev.quorumvip.e2e.net.MacAddress;
+import dev.quorumvip.e2e.net.NodeMac;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
@@ -21,13 +21,7 @@ final class Frames {
     private Frames() {}
 
     /** ARP for IPv4 on Ethernet; addresses are IPv4 as unsigned 32 bits in an int. */
-    record Arp(
-            MacAddress destination,
-            int operation,
-            MacAddress senderMac,
-            int senderIp,
-            MacAddress targetMac,
-            int targetIp) {
+    record Arp(NodeMac destination, int operation, NodeMac senderMac, int senderIp, NodeMac targetMac, int targetIp) {
         static final int REQUEST = 1;
         static final int REPLY = 2;
 
@@ -61,10 +55,10 @@ final class Frames {
                     || buffer.getInt(ETHERNET_HEADER) != (1 << 16 | TYPE_IPV4)) {
                 return Optional.empty();
             }
-            MacAddress destination = mac(buffer, 0);
+            NodeMac destination = mac(buffer, 0);
             int operation = buffer.getShort(ETHERNET_HEADER + 6) & 0xffff;
-            MacAddress senderMac = mac(buffer, ETHERNET_HEADER + 8);
-            MacAddress targetMac = mac(buffer, ETHERNET_HEADER + 18);
+            NodeMac senderMac = mac(buffer, ETHERNET_HEADER + 8);
+            NodeMac targetMac = mac(buffer, ETHERNET_HEADER + 18);
             return Optional.of(new Arp(
                     destination,
                     operation,
@@ -76,7 +70,7 @@ final class Frames {
     }
 
     /** An ICMP echo reply. */
-    record EchoReply(MacAddress senderMac, int senderIp, int identifier, int sequence) {
+    record EchoReply(NodeMac senderMac, int senderIp, int identifier, int sequence) {
         /** Empty when the frame is something else. */
         static Optional<EchoReply> parse(byte[] frame) {
             ByteBuffer buffer = ByteBuffer.wrap(frame);
@@ -112,8 +106,7 @@ final class Frames {
     }
 
     /** The same as a whole frame with IPv4 around it (RFC 791), for who keeps a neighbour table of his own. */
-    static byte[] echoRequestFrame(
-            MacAddress to, MacAddress from, int senderIp, int targetIp, int sequence, int identifier) {
+    static byte[] echoRequestFrame(NodeMac to, NodeMac from, int senderIp, int targetIp, int sequence, int identifier) {
         byte[] message = echoRequest(identifier, sequence);
         byte[] header = ByteBuffer.allocate(IPV4_HEADER)
                 .put((byte) 0x45)
@@ -157,7 +150,7 @@ final class Frames {
         }
     }
 
-    private static MacAddress mac(ByteBuffer buffer, int offset) {
-        return new MacAddress(buffer.getLong(offset) >>> 16);
+    private static NodeMac mac(ByteBuffer buffer, int offset) {
+        return new NodeMac(buffer.getLong(offset) >>> 16);
     }
 }

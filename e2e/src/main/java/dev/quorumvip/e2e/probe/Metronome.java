@@ -1,9 +1,9 @@
 package dev.quorumvip.e2e.probe;
 
-import static dev.quorumvip.e2e.net.Libc.C;
+import static dev.quorumvip.e2e.net.TestSyscalls.C;
 
 import com.sun.jna.LastErrorException;
-import dev.quorumvip.e2e.net.Libc;
+import dev.quorumvip.e2e.net.TestSyscalls;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
@@ -51,7 +51,7 @@ final class Metronome implements AutoCloseable {
     /** Probing must be punctual on a machine that the agents keep busy; without the privilege it is merely less so. */
     private static void preferThisThread() {
         try {
-            C.sched_setscheduler(0, Libc.SCHED_RR, new int[] {REAL_TIME_PRIORITY});
+            C.sched_setscheduler(0, TestSyscalls.SCHED_RR, new int[] {REAL_TIME_PRIORITY});
         } catch (LastErrorException e) {
             log.atDebug().addKeyValue("errno", e.getErrorCode()).log("the probe runs without real-time priority");
         }

@@ -1,6 +1,6 @@
 package dev.quorumvip.e2e.probe;
 
-import dev.quorumvip.e2e.net.MacAddress;
+import dev.quorumvip.e2e.net.NodeMac;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -39,7 +39,7 @@ final class NdpFrames {
      *
      * @param tag in the 32 bits that receivers ignore
      */
-    record Solicitation(MacAddress destination, MacAddress source, Inet6Address sender, Inet6Address target, long tag) {
+    record Solicitation(NodeMac destination, NodeMac source, Inet6Address sender, Inet6Address target, long tag) {
 
         byte[] encode() {
             byte[] group = target.getAddress();
@@ -82,7 +82,7 @@ final class NdpFrames {
     }
 
     /** A neighbour advertisement. */
-    record Advertisement(MacAddress source, Inet6Address receiver, Inet6Address target, boolean solicited) {
+    record Advertisement(NodeMac source, Inet6Address receiver, Inet6Address target, boolean solicited) {
         /** Empty when the frame is something else. */
         static Optional<Advertisement> parse(byte[] frame) {
             if (!isIcmpv6(frame, ADVERTISEMENT, ND_LENGTH)) {
@@ -160,7 +160,7 @@ final class NdpFrames {
         }
     }
 
-    private static MacAddress mac(byte[] frame, int at) {
-        return new MacAddress(ByteBuffer.wrap(frame).getLong(at) >>> 16);
+    private static NodeMac mac(byte[] frame, int at) {
+        return new NodeMac(ByteBuffer.wrap(frame).getLong(at) >>> 16);
     }
 }

@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.probe;
 
-import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.NetworkNamespace;
+import dev.quorumvip.e2e.net.NodeMac;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.net.Inet6Address;
 import java.util.List;
@@ -26,7 +26,7 @@ record NdpProtocol(Inet6Address vip) implements Protocol {
     }
 
     @Override
-    public byte[] question(MacAddress destination, MacAddress sender, long round) {
+    public byte[] question(NodeMac destination, NodeMac sender, long round) {
         return new NdpFrames.Solicitation(destination, sender, SENDERS.get(Protocol.slotOfRound(round)), vip, round)
                 .encode();
     }
@@ -45,7 +45,7 @@ record NdpProtocol(Inet6Address vip) implements Protocol {
 
     private static Optional<Seen> ofHolder(NdpFrames.Advertisement told) {
         if (told.receiver().isMulticastAddress()) {
-            return Optional.of(new Seen.Announced(told.source(), Announcement.Form.ADVERTISEMENT));
+            return Optional.of(new Seen.Announced(told.source(), SeenAnnouncement.Form.ADVERTISEMENT));
         }
         int slot = SENDERS.indexOf(told.receiver());
         return slot >= 0 && told.solicited() ? Optional.of(new Seen.Reply(told.source(), slot)) : Optional.empty();

@@ -2,8 +2,8 @@ package dev.quorumvip.e2e.probe;
 
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Native;
-import dev.quorumvip.e2e.net.Libc;
 import dev.quorumvip.e2e.net.NetworkNamespace;
+import dev.quorumvip.e2e.net.TestSyscalls;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
@@ -31,7 +31,7 @@ final class PacketSocket implements AutoCloseable {
     private final byte[] buffer = new byte[READ_BYTES];
     private long dropped;
 
-    /** Mapped directly, which costs a fraction of a call through {@link Libc}. */
+    /** Mapped directly, which costs a fraction of a call through {@link TestSyscalls}. */
     private static final class Calls {
         static {
             Native.register(Calls.class, "c");
@@ -48,11 +48,12 @@ final class PacketSocket implements AutoCloseable {
 
     static PacketSocket open(NetworkNamespace namespace, String interfaceName) throws Exception {
         return namespace.call(() -> {
-            int index = Libc.C.if_nametoindex(interfaceName);
+            int index = TestSyscalls.C.if_nametoindex(interfaceName);
             if (index == 0) { // bind(2) would take that for all interfaces
                 throw new IllegalArgumentException("there is no interface " + interfaceName);
             }
-            PacketSocket socket = new PacketSocket(Libc.C.socket(AF_PACKET, Libc.SOCK_RAW | Libc.O_CLOEXEC, 0));
+            PacketSocket socket = new PacketSocket(
+                    TestSyscalls.C.socket(AF_PACKET, TestSyscalls.SOCK_RAW | TestSyscalls.O_CLOEXEC, 0));
             try {
                 socket.bind(index);
                 return socket;
@@ -72,19 +73,19 @@ final class PacketSocket implements AutoCloseable {
                 .order(ByteOrder.nativeOrder())
                 .putInt(interfaceIndex)
                 .array();
-        Libc.C.setsockopt(descriptor, SOL_SOCKET, SO_RCVBUFFORCE, new int[] {BUFFER_BYTES}, Integer.BYTES);
-        Libc.C.bind(descriptor, address, address.length);
+        TestSyscalls.C.setsockopt(descriptor, SOL_SOCKET, SO_RCVBUFFORCE, new int[] {BUFFER_BYTES}, Integer.BYTES);
+        TestSyscalls.C.bind(descriptor, address, address.length);
     }
 
     /** A frame that the kernel refuses is lost. */
     void send(byte[] frame) {
-        Calls.send(descriptor, frame, frame.length, Libc.MSG_DONTWAIT);
+        Calls.send(descriptor, frame, frame.length, TestSyscalls.MSG_DONTWAIT);
     }
 
     /** Hands over the start of each frame that waits, except those sent here. For one thread only. */
     void drain(Consumer<byte[]> listener) {
         long length;
-        while ((length = Calls.recv(descriptor, buffer, buffer.length, Libc.MSG_DONTWAIT)) >= 0) {
+        while ((length = Calls.recv(descriptor, buffer, buffer.length, TestSyscalls.MSG_DONTWAIT)) >= 0) {
             listener.accept(Arrays.copyOf(buffer, (int) length));
         }
     }
@@ -92,13 +93,14 @@ final class PacketSocket implements AutoCloseable {
     /** Frames that the kernel has dropped so far because the buffer was full. */
     synchronized long dropped() {
         int[] sinceLastAsked = new int[2]; // struct tpacket_stats: received, dropped
-        Libc.C.getsockopt(descriptor, SOL_PACKET, PACKET_STATISTICS, sinceLastAsked, new int[] {2 * Integer.BYTES});
+        TestSyscalls.C.getsockopt(
+                descriptor, SOL_PACKET, PACKET_STATISTICS, sinceLastAsked, new int[] {2 * Integer.BYTES});
         dropped += sinceLastAsked[1];
         return dropped;
     }
 
     @Override
     public void close() {
-        Libc.C.close(descriptor);
+        TestSyscalls.C.close(descriptor);
     }
 }

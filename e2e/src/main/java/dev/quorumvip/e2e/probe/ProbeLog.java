@@ -13,7 +13,7 @@ final class ProbeLog {
 
     private final List<Round> rounds = new ArrayList<>();
     private final List<Answer> answers = new ArrayList<>();
-    private final List<Announcement> announcements = new ArrayList<>();
+    private final List<SeenAnnouncement> announcements = new ArrayList<>();
 
     /** The number of the first round that is still remembered. */
     private long firstRound;
@@ -49,7 +49,7 @@ final class ProbeLog {
         notifyAll();
     }
 
-    synchronized void add(Announcement announcement) {
+    synchronized void add(SeenAnnouncement announcement) {
         announcements.add(announcement);
     }
 

@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.probe;
 
-import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.NetworkNamespace;
+import dev.quorumvip.e2e.net.NodeMac;
 import java.util.Optional;
 
 /** How a virtual IP of one IP version is asked for and pinged, and what the frames say that are seen meanwhile. */
@@ -19,13 +19,13 @@ sealed interface Protocol permits ArpProtocol, NdpProtocol {
          *
          * @param slot which of the sender's addresses it is from
          */
-        record Question(MacAddress destination, int slot, long round) implements Seen {}
+        record Question(NodeMac destination, int slot, long round) implements Seen {}
 
         /** A node's reply to a question. */
-        record Reply(MacAddress mac, int slot) implements Seen {}
+        record Reply(NodeMac mac, int slot) implements Seen {}
 
         /** A node tells everybody that it has the virtual IP. */
-        record Announced(MacAddress mac, Announcement.Form form) implements Seen {}
+        record Announced(NodeMac mac, SeenAnnouncement.Form form) implements Seen {}
 
         /** The virtual IP replied to a ping. */
         record EchoReply(int identifier, int sequence) implements Seen {}
@@ -43,7 +43,7 @@ sealed interface Protocol permits ArpProtocol, NdpProtocol {
     String echoFilter();
 
     /** Asks one node alone whether it has the virtual IP. */
-    byte[] question(MacAddress destination, MacAddress sender, long round);
+    byte[] question(NodeMac destination, NodeMac sender, long round);
 
     /** Empty when the frame is about something else. */
     Optional<Seen> read(byte[] frame);

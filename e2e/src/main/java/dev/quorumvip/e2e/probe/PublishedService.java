@@ -1,8 +1,8 @@
 package dev.quorumvip.e2e.probe;
 
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.RequestClient.Flow;
 import dev.quorumvip.e2e.probe.RequestClient.Kind;
@@ -112,7 +112,7 @@ public final class PublishedService implements AutoCloseable {
                     chain forward { type filter hook forward priority 0; iifname "%6$s" oifname "%6$s" drop; }
                 }
                 """.formatted(PORT, NAMED_PORT, six ? "[" + inside + "]" : inside, vip, inside, Node.INTERFACE);
-        Command.run(machine.inside(List.of("nft", rules.replace("FAMILY", six ? "ip6" : "ip"))));
+        Programs.run(machine.inside(List.of("nft", rules.replace("FAMILY", six ? "ip6" : "ip"))));
     }
 
     /** Routes what the node's client sends to the VIP through the node. */

@@ -14,7 +14,7 @@ public record Recording(
         Instant to,
         List<Instant> rounds,
         List<Answer> answers,
-        List<Announcement> announcements,
+        List<SeenAnnouncement> announcements,
         List<Echo> echoes) {
 
     /** The longest time for which the probe itself did not ask: shorter events may have gone unseen. */

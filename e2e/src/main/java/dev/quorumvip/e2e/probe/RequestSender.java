@@ -1,6 +1,6 @@
 package dev.quorumvip.e2e.probe;
 
-import dev.quorumvip.e2e.net.MacAddress;
+import dev.quorumvip.e2e.net.NodeMac;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.pcap4j.core.NotOpenException;
@@ -14,11 +14,11 @@ final class RequestSender implements LongConsumer, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RequestSender.class);
 
     private final PcapHandle handle;
-    private final MacAddress sender;
-    private final List<MacAddress> targets;
+    private final NodeMac sender;
+    private final List<NodeMac> targets;
     private final Protocol protocol;
 
-    RequestSender(PcapHandle handle, MacAddress sender, List<MacAddress> targets, Protocol protocol) {
+    RequestSender(PcapHandle handle, NodeMac sender, List<NodeMac> targets, Protocol protocol) {
         this.handle = handle;
         this.sender = sender;
         this.targets = List.copyOf(targets);
@@ -33,7 +33,7 @@ final class RequestSender implements LongConsumer, AutoCloseable {
         }
     }
 
-    private void ask(MacAddress target, long round) {
+    private void ask(NodeMac target, long round) {
         try {
             handle.sendPacket(protocol.question(target, sender, round));
         } catch (PcapNativeException e) {

@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.probe;
 
-import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.NodeMac;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.Protocol.Seen;
 import java.time.Duration;
@@ -32,7 +32,7 @@ public final class WireProbe implements AutoCloseable {
     private final Protocol protocol;
     private final int echoIdentifier = ThreadLocalRandom.current().nextInt(1, 1 << 16);
     private final ProbeLog log = new ProbeLog();
-    private final Map<MacAddress, @Nullable Request[]> asked = new HashMap<>();
+    private final Map<NodeMac, @Nullable Request[]> asked = new HashMap<>();
     private final FrameBuffer observerFrames;
     private final FrameBuffer clientFrames;
     private final RequestSender asking;
@@ -89,9 +89,9 @@ public final class WireProbe implements AutoCloseable {
 
     private void observed(byte[] frame, Instant at) {
         switch (protocol.read(frame).orElse(null)) {
-            case Seen.Question(MacAddress destination, int slot, long round) ->
+            case Seen.Question(NodeMac destination, int slot, long round) ->
                 slotsOf(destination)[slot] = new Request(round, at);
-            case Seen.Reply(MacAddress mac, int slot) -> {
+            case Seen.Reply(NodeMac mac, int slot) -> {
                 Request request = slotsOf(mac)[slot];
                 if (request != null) {
                     log.add(new Answer(mac, request.round(), request.sentAt(), at));
@@ -101,13 +101,14 @@ public final class WireProbe implements AutoCloseable {
         }
     }
 
-    private @Nullable Request[] slotsOf(MacAddress mac) {
+    private @Nullable Request[] slotsOf(NodeMac mac) {
         return asked.computeIfAbsent(mac, unknown -> new Request[Protocol.SLOTS]);
     }
 
     private void received(byte[] frame, Instant at) {
         switch (protocol.read(frame).orElse(null)) {
-            case Seen.Announced(MacAddress mac, Announcement.Form form) -> log.add(new Announcement(mac, form, at));
+            case Seen.Announced(NodeMac mac, SeenAnnouncement.Form form) ->
+                log.add(new SeenAnnouncement(mac, form, at));
             case Seen.EchoReply(int identifier, int sequence)
             when identifier == echoIdentifier -> log.echoReply(sequence, at);
             case null, default -> {}
@@ -118,7 +119,7 @@ public final class WireProbe implements AutoCloseable {
      * The latest answer to a request sent within the last {@code age}: who holds the virtual IP now, as the wire has
      * it.
      */
-    public Optional<MacAddress> answering(Duration age) {
+    public Optional<NodeMac> answering(Duration age) {
         return answeringSince(Instant.now().minus(age));
     }
 
@@ -126,7 +127,7 @@ public final class WireProbe implements AutoCloseable {
      * A condition to wait for: the latest answer is to a request sent from now on, and is of such a node. Unlike {@link
      * #answering} with a short age, it also comes true on a busy machine, where the probe may be late.
      */
-    public BooleanSupplier answersFromNowOn(Predicate<MacAddress> node) {
+    public BooleanSupplier answersFromNowOn(Predicate<NodeMac> node) {
         Instant since = Instant.now();
         return () -> answeringSince(since).filter(node).isPresent();
     }
@@ -136,7 +137,7 @@ public final class WireProbe implements AutoCloseable {
         return log.silentRounds();
     }
 
-    private Optional<MacAddress> answeringSince(Instant since) {
+    private Optional<NodeMac> answeringSince(Instant since) {
         return log.latest().filter(answer -> answer.sentAt().isAfter(since)).map(Answer::mac);
     }
 

@@ -1,6 +1,6 @@
 package dev.quorumvip.e2e.soak;
 
-import dev.quorumvip.e2e.probe.Verdict.DoubleAnswer;
+import dev.quorumvip.e2e.probe.RecordingVerdict.DoubleAnswer;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;

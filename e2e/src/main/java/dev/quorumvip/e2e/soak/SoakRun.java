@@ -6,8 +6,8 @@ import dev.quorumvip.e2e.fault.Fault;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.ProcessorWaits;
 import dev.quorumvip.e2e.probe.Recording;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
 import dev.quorumvip.e2e.probe.ServedRequests;
-import dev.quorumvip.e2e.probe.Verdict;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -186,12 +186,12 @@ final class SoakRun {
 
     private Duration outageSince(Instant at) {
         Recording recording = probe.recording(at.minus(OVERLAP), Instant.now());
-        return new Verdict(recording).longestOutageSince(at).duration();
+        return new RecordingVerdict(recording).longestOutageSince(at).duration();
     }
 
     private void judge(Instant until) {
         Recording recording = probe.recording(judgedUntil.minus(OVERLAP), until);
-        List<Verdict.DoubleAnswer> found = new Verdict(recording).doubleAnswers();
+        List<RecordingVerdict.DoubleAnswer> found = new RecordingVerdict(recording).doubleAnswers();
         found.forEach(clash -> out.println("DOUBLE ANSWER: " + clash));
         report.doubleAnswers(found);
         judgeRequests(until);

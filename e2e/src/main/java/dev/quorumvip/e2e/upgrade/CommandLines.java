@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.upgrade;
 
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,7 +68,7 @@ record CommandLines(String name, List<String> program, List<List<String>> comman
             List<String> command = new ArrayList<>(program);
             command.addAll(each.subList(1, each.size()));
             command.addAll(options);
-            Command.Outcome outcome = node.namespace().attempt(command, LIMIT);
+            Programs.Outcome outcome = node.namespace().attempt(command, LIMIT);
             if (!outcome.succeeded() || !outcome.output().contains(each.getFirst())) {
                 troubles.add("'" + String.join(" ", each.subList(1, each.size())) + "' ended with " + outcome.exitCode()
                         + ": " + outcome.output().strip());

@@ -1,10 +1,10 @@
 package dev.quorumvip.e2e.upgrade;
 
 import dev.quorumvip.crd.HolderStatus;
-import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.kube.ControlPlane;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.kube.OperatorReplica;
+import dev.quorumvip.e2e.kube.TestApiServer;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.kubetesting.KubeAssets;
@@ -36,13 +36,13 @@ final class Operators {
         Path place = directory.resolve("operator-of-" + operators.home().getFileName());
         try (TestNetwork network = TestNetwork.create(1);
                 Cluster cluster = Cluster.on(network, place);
-                ControlPlane kubernetes = ControlPlane.start(network, assets, place)) {
+                TestApiServer kubernetes = TestApiServer.start(network, assets, place)) {
             Node node = cluster.nodes().getFirst();
             cluster.install(node, agents.launcher());
             cluster.start(
                     node,
                     cluster.optionsAlone(node)
-                            .servingOn("0.0.0.0:" + AgentOptions.HTTP_PORT)
+                            .servingOn("0.0.0.0:" + StartOptions.HTTP_PORT)
                             .with("--await-founding", "true", "--failover-profile", "conservative"));
             kubernetes.register(node);
             try (OperatorReplica operator = kubernetes.operatorOf(operators.home(), "operator")) {
@@ -60,7 +60,7 @@ final class Operators {
         }
     }
 
-    private static String holder(ControlPlane kubernetes) {
+    private static String holder(TestApiServer kubernetes) {
         return kubernetes
                 .status(NAME)
                 .flatMap(status -> Optional.ofNullable(status.holder()))

@@ -1,10 +1,10 @@
 package dev.quorumvip.e2e.upgrade;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.AgentProcess;
 import dev.quorumvip.e2e.agent.AgentRest;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.agent.HttpReply;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.fault.Fault;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.ProcessorWaits;
@@ -279,7 +279,7 @@ final class Replacement {
         awaitReady();
     }
 
-    AgentProcess start(Node node, Release release, AgentOptions options) {
+    AgentProcess start(Node node, Release release, StartOptions options) {
         started.put(node, release);
         staleSince.remove(node);
         cluster.install(node, release.launcher());

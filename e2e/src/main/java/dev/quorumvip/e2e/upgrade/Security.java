@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.upgrade;
 
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.tls.TlsFiles;
 import dev.quorumvip.tls.TlsFilesException;
 import dev.quorumvip.tls.TlsIdentity;
@@ -47,7 +47,7 @@ record Security(List<String> ofAgents, List<String> ofClients) {
 
     private static TlsFiles issue(Path directory, TlsRole role) {
         String name = role.name().toLowerCase(Locale.ROOT);
-        Command.run("sh", "-c", ISSUE, directory.toString(), name, role.dnsName());
+        Programs.run("sh", "-c", ISSUE, directory.toString(), name, role.dnsName());
         return new TlsFiles(
                 directory.resolve(name + ".crt"), directory.resolve(name + ".key"), directory.resolve("ca.crt"));
     }

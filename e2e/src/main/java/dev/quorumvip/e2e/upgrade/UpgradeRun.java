@@ -63,7 +63,7 @@ final class UpgradeRun {
         replacement.mixed(present, former);
         addSpare();
         SortedMap<String, JsonNode> wanted = configuration();
-        try (Load load = new Load(cluster)) {
+        try (WriteLoad load = new WriteLoad(cluster)) {
             replacement.all(present, First.HOLDER);
             speak(CommandLines.of(former), present);
             speak(CommandLines.of(former, present), present);

@@ -1,12 +1,12 @@
 package dev.quorumvip.e2e.upgrade;
 
-import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.NodeMac;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.Echo;
 import dev.quorumvip.e2e.probe.Recording;
-import dev.quorumvip.e2e.probe.Verdict;
-import dev.quorumvip.e2e.probe.Verdict.DoubleAnswer;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
+import dev.quorumvip.e2e.probe.RecordingVerdict.DoubleAnswer;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.time.Duration;
 import java.time.Instant;
@@ -69,7 +69,7 @@ final class Watch implements AutoCloseable {
     boolean allSteady() {
         Instant until = Instant.now().minus(WireProbe.ECHO_PATIENCE);
         return probes.values().stream()
-                .map(probe -> new Verdict(probe.recording(until.minus(STEADY), until)))
+                .map(probe -> new RecordingVerdict(probe.recording(until.minus(STEADY), until)))
                 .allMatch(verdict -> verdict.holdings().size() == 1 && verdict.lostEchoes() == 0);
     }
 
@@ -78,9 +78,9 @@ final class Watch implements AutoCloseable {
         List<Seen> seen = new ArrayList<>();
         probes.forEach((vip, probe) -> {
             Recording recording = probe.recording(from, to);
-            Verdict verdict = new Verdict(recording);
+            RecordingVerdict verdict = new RecordingVerdict(recording);
             List<Node> holders = verdict.holdings().stream()
-                    .map(Verdict.Holding::mac)
+                    .map(RecordingVerdict.Holding::mac)
                     .map(this::nodeOf)
                     .toList();
             List<Instant> lostAt = recording.echoes().stream()
@@ -93,7 +93,7 @@ final class Watch implements AutoCloseable {
         return seen;
     }
 
-    private Node nodeOf(MacAddress mac) {
+    private Node nodeOf(NodeMac mac) {
         return network.nodeOf(mac).orElseThrow(() -> new IllegalStateException(mac + " answered, which is no node's"));
     }
 

@@ -17,7 +17,7 @@ import java.util.List;
 /** Follows {@code /v1/events} of the agent on one node, from within it, until either side ends it. */
 public final class EventFollower implements AutoCloseable {
     private static final InetSocketAddress SERVER =
-            new InetSocketAddress(InetAddress.getLoopbackAddress(), AgentOptions.HTTP_PORT);
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), StartOptions.HTTP_PORT);
 
     /** Two heartbeats, and some more. */
     private static final Duration SILENCE = Duration.ofSeconds(40);

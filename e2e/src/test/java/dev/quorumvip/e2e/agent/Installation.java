@@ -1,6 +1,6 @@
 package dev.quorumvip.e2e.agent;
 
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -26,13 +26,13 @@ public final class Installation implements AutoCloseable {
             Path directory = Files.createTempDirectory("quorumvip-installed-");
             Path home = Launcher.path().resolve("../..").normalize();
             // The JVM uses the ahead-of-time caches only if the jars keep their relative paths and modification times.
-            Command.run(
+            Programs.run(
                     "sh",
                     "-c",
                     "cd \"$0\" && cp -a --parents " + PROGRAM + " \"$1\"",
                     home.toString(),
                     directory.toString());
-            Command.run("chmod", "-R", "go+rX", directory.toString());
+            Programs.run("chmod", "-R", "go+rX", directory.toString());
             return new Installation(directory);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -50,8 +50,8 @@ public final class Installation implements AutoCloseable {
 
     /** Gives a file or directory, with all that is in it, to the user without rights alone. */
     public static void giveAway(Path path) {
-        Command.run("chown", "-R", NOBODY + ":" + NOBODY, path.toString());
-        Command.run("chmod", "-R", "go-rwx", path.toString());
+        Programs.run("chown", "-R", NOBODY + ":" + NOBODY, path.toString());
+        Programs.run("chmod", "-R", "go-rwx", path.toString());
     }
 
     /**
@@ -75,6 +75,6 @@ public final class Installation implements AutoCloseable {
 
     @Override
     public void close() {
-        Command.run("rm", "-rf", directory.toString());
+        Programs.run("rm", "-rf", directory.toString());
     }
 }

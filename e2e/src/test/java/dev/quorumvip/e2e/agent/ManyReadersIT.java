@@ -43,7 +43,7 @@ class ManyReadersIT {
                                     .filter(vip -> vip.path("state").asText().equals("HELD"))
                                     .count()
                             == VIPS);
-            InetSocketAddress rest = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), AgentOptions.HTTP_PORT);
+            InetSocketAddress rest = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), StartOptions.HTTP_PORT);
             while (readers.size() < READERS) {
                 HttpExchange reader = HttpExchange.open(node.namespace(), rest, Optional.empty(), LIMIT);
                 readers.add(reader);

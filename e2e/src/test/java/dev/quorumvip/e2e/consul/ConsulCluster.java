@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorumvip.e2e.agent.HttpExchange;
 import dev.quorumvip.e2e.agent.HttpReply;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.tls.PemContext;
 import java.io.IOException;
@@ -189,7 +189,7 @@ public final class ConsulCluster implements AutoCloseable {
         Process process = running.remove(node);
         if (process != null) {
             process.destroyForcibly();
-            Command.awaitEnd(process, Duration.ofSeconds(10));
+            Programs.awaitEnd(process, Duration.ofSeconds(10));
         }
     }
 
@@ -275,7 +275,7 @@ public final class ConsulCluster implements AutoCloseable {
         String output = "";
         for (String line : Snippet.named("policy-commands").lines().toList()) {
             String command = "cd " + directory + " && " + program + line.replaceFirst("^consul", "");
-            Command.Outcome outcome = inEnvironment(node, List.of("sh", "-c", command));
+            Programs.Outcome outcome = inEnvironment(node, List.of("sh", "-c", command));
             if (!outcome.succeeded()) {
                 throw new IllegalStateException(line + ": " + outcome.output());
             }
@@ -332,13 +332,13 @@ public final class ConsulCluster implements AutoCloseable {
     }
 
     /** Consul's command line on a node, with the management token. */
-    public Command.Outcome cli(Node node, String... arguments) {
+    public Programs.Outcome cli(Node node, String... arguments) {
         List<String> command = new ArrayList<>(List.of(program.toString()));
         command.addAll(List.of(arguments));
         return inEnvironment(node, command);
     }
 
-    private Command.Outcome inEnvironment(Node node, List<String> command) {
+    private Programs.Outcome inEnvironment(Node node, List<String> command) {
         List<String> all = new ArrayList<>(List.of(
                 "env",
                 "CONSUL_HTTP_ADDR=https://127.0.0.1:" + PORT,

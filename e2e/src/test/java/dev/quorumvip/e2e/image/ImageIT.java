@@ -3,8 +3,8 @@ package dev.quorumvip.e2e.image;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.NetworkNamespace;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.packaging.Shipped;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ class ImageIT {
         List<String> diff =
                 List.of("diff", "--brief", "--recursive", "--no-dereference", one.toString(), two.toString());
         return "the images in " + kept.toAbsolutePath() + "\n"
-                + Command.attempt(diff, START).output();
+                + Programs.attempt(diff, START).output();
     }
 
     @Test
@@ -111,13 +111,13 @@ class ImageIT {
     void hasNoShellAndNoProgramThatMakesAnybodyRoot() throws IOException {
         assertThat(image.files().stream().map(file -> file.getFileName().toString()))
                 .doesNotContain("sh", "bash", "dash", "busybox", "apt", "dpkg", "su", "mount");
-        assertThat(Command.run("find", image.root().toString(), "-perm", "/6000", "-type", "f"))
+        assertThat(Programs.run("find", image.root().toString(), "-perm", "/6000", "-type", "f"))
                 .isEmpty();
     }
 
     @Test
     void oneProgramGivesTheNetworksCapabilitiesAndNoOther() {
-        assertThat(Command.run(
+        assertThat(Programs.run(
                                 "getfattr",
                                 "--absolute-names",
                                 "-R",
@@ -155,7 +155,7 @@ class ImageIT {
 
     @Test
     void tellsItsVersion() throws IOException {
-        Command.Outcome outcome = Command.attempt(
+        Programs.Outcome outcome = Programs.attempt(
                 image.command(UnpackedImage.AGENT_RIGHTS, dataDirectory("version"), "--version"), START);
         assertThat(outcome.output()).isEqualTo("quorumvip " + Shipped.buildId() + "\n");
         assertThat(outcome.exitCode()).isZero();
@@ -163,14 +163,14 @@ class ImageIT {
 
     @Test
     void keepsTextOutsideAscii() throws IOException {
-        Command.Outcome outcome =
-                Command.attempt(image.command(UnpackedImage.AGENT_RIGHTS, dataDirectory("text"), "--größe"), START);
+        Programs.Outcome outcome =
+                Programs.attempt(image.command(UnpackedImage.AGENT_RIGHTS, dataDirectory("text"), "--größe"), START);
         assertThat(outcome.output()).contains("--größe");
     }
 
     @Test
     void withoutTheCapabilitiesItSaysWhatIsMissing() throws IOException {
-        Command.Outcome outcome = Command.attempt(image.command("-all", dataDirectory("none"), "--version"), START);
+        Programs.Outcome outcome = Programs.attempt(image.command("-all", dataDirectory("none"), "--version"), START);
         assertThat(outcome.exitCode()).isNotZero();
         assertThat(outcome.output()).contains("setpriv", "cap");
     }
@@ -215,7 +215,7 @@ class ImageIT {
                     .until(() -> namespace.ip("addr", "show", "dev", "eth0").contains("192.0.2.5/32"));
         } finally {
             agent.destroy();
-            Command.awaitEnd(agent, START);
+            Programs.awaitEnd(agent, START);
         }
         assertThat(namespace.ip("addr", "show", "dev", "eth0")).doesNotContain("192.0.2.5/32");
     }
@@ -252,12 +252,12 @@ class ImageIT {
             assertThat(operator.isAlive()).as(Files.readString(log)).isTrue();
         } finally {
             operator.destroy();
-            Command.awaitEnd(operator, START);
+            Programs.awaitEnd(operator, START);
         }
         assertThat(Files.readString(log)).contains("operator started").doesNotContain("NoClassDefFound", "[warning]");
     }
 
-    private static Command.Outcome http(NetworkNamespace namespace, String path, String... options) {
+    private static Programs.Outcome http(NetworkNamespace namespace, String path, String... options) {
         List<String> command = new ArrayList<>(List.of("curl", "-sf", "-m", "5"));
         command.addAll(List.of(options));
         command.add("http://127.0.0.1:9900" + path);
@@ -275,7 +275,7 @@ class ImageIT {
     /** Of the image's user, as the node's own is. */
     private Path dataDirectory(String name) throws IOException {
         Path data = Files.createDirectories(directory.resolve("data-" + name));
-        Command.run("chown", "65532:65532", data.toString());
+        Programs.run("chown", "65532:65532", data.toString());
         return data;
     }
 }

@@ -2,7 +2,7 @@ package dev.quorumvip.e2e.image;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -26,11 +26,11 @@ record UnpackedImage(Path root, JsonNode config) {
     static UnpackedImage of(Path archive, Path directory) throws IOException {
         Path blobs = Files.createDirectories(directory.resolve("archive"));
         Path root = Files.createDirectories(directory.resolve("root"));
-        Command.run("tar", "--extract", "--file", archive.toString(), "--directory", blobs.toString());
+        Programs.run("tar", "--extract", "--file", archive.toString(), "--directory", blobs.toString());
         JsonNode manifest =
                 JSON.readTree(blobs.resolve("manifest.json").toFile()).get(0);
         for (JsonNode layer : manifest.get("Layers")) {
-            Command.run(
+            Programs.run(
                     "tar",
                     "--extract",
                     "--preserve-permissions",

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.packaging.Shipped;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -122,7 +122,7 @@ abstract class InstallationScenario {
                 join(execCommand(client), "timeout", "2", "bash", "-c", ": < /dev/tcp/" + vip + "/10250");
         awaitTrue(
                 client + " reaches the VIP",
-                () -> Command.attempt(connect, PATIENCE).succeeded());
+                () -> Programs.attempt(connect, PATIENCE).succeeded());
     }
 
     private boolean has(String node, String vip) {
@@ -151,7 +151,7 @@ abstract class InstallationScenario {
 
     /** Runs a command that must succeed, and returns its output. */
     static String run(List<String> command, String... arguments) {
-        Command.Outcome outcome = Command.attempt(join(command, arguments), COMMAND_LIMIT);
+        Programs.Outcome outcome = Programs.attempt(join(command, arguments), COMMAND_LIMIT);
         assertThat(outcome.exitCode())
                 .as("%s: %s", outcome.command(), outcome.output())
                 .isZero();

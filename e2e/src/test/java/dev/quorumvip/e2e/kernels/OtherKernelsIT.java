@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,10 +35,10 @@ class OtherKernelsIT {
     @Timeout(value = 40, unit = TimeUnit.MINUTES)
     void theFenceWorks(String suite, String version) throws IOException {
         assumeTrue(System.getProperty("os.arch").equals("amd64"), "skipped: the emulated machine runs amd64 programs");
-        Command.Outcome fetched = Command.attempt(List.of(script("debian-kernel"), suite), TO_FETCH);
+        Programs.Outcome fetched = Programs.attempt(List.of(script("debian-kernel"), suite), TO_FETCH);
         assumeTrue(fetched.succeeded(), () -> "skipped: cannot fetch Linux " + version + ": " + fetched.output());
 
-        // Unlike Command, timeout(1) also ends the emulator.
+        // Unlike Programs, timeout(1) also ends the emulator.
         List<String> command = new ArrayList<>(List.of(
                 "timeout",
                 TO_RUN.toSeconds() + "s",
@@ -55,7 +55,7 @@ class OtherKernelsIT {
                 CHECKOUT.resolve("agent/target/test-classes") + ":" + System.getProperty("java.class.path"),
                 Guest.class.getName()));
         command.addAll(TESTS);
-        Command.Outcome guest = Command.attempt(command, TO_RUN.plusMinutes(1));
+        Programs.Outcome guest = Programs.attempt(command, TO_RUN.plusMinutes(1));
 
         Path consoles = Files.createDirectories(Path.of("target", "e2e", "kernels"));
         Files.writeString(consoles.resolve(suite + ".log"), guest.output());

@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.packaging;
 
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +15,7 @@ final class DebianRoot {
     /** Their directory, or this machine's own root if mmdebstrap cannot make them. */
     static Path of(String suite) {
         Path script = Launcher.path().resolveSibling("lib").resolve("debian-root");
-        Command.Outcome made = Command.attempt(List.of(script.toString(), suite), LIMIT);
+        Programs.Outcome made = Programs.attempt(List.of(script.toString(), suite), LIMIT);
         if (!made.succeeded()) {
             System.out.println(
                     "Debian " + suite + " is SKIPPED, this machine's files take its place: " + made.output());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,14 +45,14 @@ public record FormerRelease(String version) {
     }
 
     private String lastLine(String script) {
-        Command.Outcome outcome = attempt(script, version);
+        Programs.Outcome outcome = attempt(script, version);
         assertThat(outcome.exitCode()).as(outcome.output()).isZero();
         return outcome.output().lines().toList().getLast();
     }
 
-    private static Command.Outcome attempt(String script, String argument) {
+    private static Programs.Outcome attempt(String script, String argument) {
         String prelude = "source \"$0/toolchain.sh\"; source \"$0/release.sh\"; ";
         String scripts = Launcher.path().resolveSibling("lib").toString();
-        return Command.attempt(List.of("bash", "-euo", "pipefail", "-c", prelude + script, scripts, argument), LIMIT);
+        return Programs.attempt(List.of("bash", "-euo", "pipefail", "-c", prelude + script, scripts, argument), LIMIT);
     }
 }

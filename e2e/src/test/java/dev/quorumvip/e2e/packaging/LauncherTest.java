@@ -3,7 +3,7 @@ package dev.quorumvip.e2e.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,15 +113,15 @@ class LauncherTest {
         write("etc/classpath", "");
         assertThat(java.toFile().setExecutable(true)).isTrue();
 
-        assertThat(Command.run("env", "-i", given, launcher.toString(), "status"))
+        assertThat(Programs.run("env", "-i", given, launcher.toString(), "status"))
                 .contains("locale " + locale);
     }
 
     @Test
     void saysWhatToDoWhenItWasCopiedAlone() {
         Path copy = installed.resolve("usr/local/bin/quorumvip");
-        Command.run("install", "-Dm755", launcher.toString(), copy.toString());
-        Command.Outcome outcome = Command.attempt(List.of(copy.toString(), "start"), Duration.ofSeconds(10));
+        Programs.run("install", "-Dm755", launcher.toString(), copy.toString());
+        Programs.Outcome outcome = Programs.attempt(List.of(copy.toString(), "start"), Duration.ofSeconds(10));
         assertThat(outcome.exitCode()).isEqualTo(1);
         assertThat(outcome.output())
                 .contains("is a copy of the launcher alone")
@@ -133,7 +133,7 @@ class LauncherTest {
     }
 
     private String call(String word) {
-        Command.Outcome outcome = Command.attempt(
+        Programs.Outcome outcome = Programs.attempt(
                 List.of("env", "JAVA_HOME=" + installed.resolve("jvm"), launcher.toString(), word),
                 Duration.ofSeconds(10));
         assertThat(outcome.exitCode()).as(outcome.output()).isZero();

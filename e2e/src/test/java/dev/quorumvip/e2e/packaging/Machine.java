@@ -3,8 +3,8 @@ package dev.quorumvip.e2e.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -116,24 +116,24 @@ final class Machine implements AutoCloseable {
     /** Copies the files of a directory here into /root there. */
     void receive(Path source) {
         long first = running.orElseThrow().children().findFirst().orElseThrow().pid();
-        Command.run("cp", "--recursive", source + "/.", "/proc/" + first + "/root/root/");
+        Programs.run("cp", "--recursive", source + "/.", "/proc/" + first + "/root/root/");
     }
 
     /** What a command line prints there, which has to succeed. */
     String run(String commandLine) {
-        Command.Outcome outcome = attempt(commandLine);
+        Programs.Outcome outcome = attempt(commandLine);
         assertThat(outcome.exitCode())
                 .as("%s: %s: %s", node, commandLine, outcome.output())
                 .isZero();
         return outcome.output();
     }
 
-    Command.Outcome attempt(String commandLine) {
+    Programs.Outcome attempt(String commandLine) {
         Optional<ProcessHandle> first =
                 running.flatMap(process -> process.toHandle().children().findFirst());
         return first.isEmpty()
-                ? new Command.Outcome(List.of(commandLine), 1, "it does not run")
-                : Command.attempt(
+                ? new Programs.Outcome(List.of(commandLine), 1, "it does not run")
+                : Programs.attempt(
                         List.of(
                                 "nsenter",
                                 "--target",
@@ -156,7 +156,7 @@ final class Machine implements AutoCloseable {
             List<ProcessHandle> inside = process.descendants().toList();
             process.toHandle().children().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
-            Command.awaitEnd(process, LIMIT);
+            Programs.awaitEnd(process, LIMIT);
             // They use the machine's files and ports until they have ended. One that nobody reaps has no command.
             Cluster.await(
                     Cluster.PATIENCE,

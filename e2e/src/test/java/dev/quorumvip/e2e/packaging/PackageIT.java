@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -96,7 +96,7 @@ class PackageIT {
     @Test
     @Order(4)
     void doesNotPutItsFilesIntoACheckout() {
-        Command.Outcome refused =
+        Programs.Outcome refused =
                 attempt("mkdir -p /opt/quorumvip && touch /opt/quorumvip/pom.xml && dpkg --install /dist/*.deb");
         assertThat(refused.exitCode()).isNotZero();
         assertThat(refused.output()).contains("/opt/quorumvip is a checkout");
@@ -122,7 +122,7 @@ class PackageIT {
     void refusesAJdkThatCannotLinkBeforeItBuilds(@TempDir Path jdk) throws IOException {
         Files.createSymbolicLink(Files.createDirectory(jdk.resolve("bin")).resolve("java"), Path.of("/bin/true"));
         String script = Launcher.path().resolveSibling("package").toString();
-        Command.Outcome refused = Command.attempt(List.of(script, "--jdk", jdk.toString()), Duration.ofMinutes(1));
+        Programs.Outcome refused = Programs.attempt(List.of(script, "--jdk", jdk.toString()), Duration.ofMinutes(1));
         assertThat(refused.exitCode()).isNotZero();
         assertThat(refused.output())
                 .contains("--jdk: no runtime can be linked from " + jdk)
@@ -140,8 +140,8 @@ class PackageIT {
                 lay_out_jars "$1" "$2" agent
                 """;
         String scripts = Launcher.path().resolveSibling("lib").toString();
-        Command.Outcome outcome =
-                Command.attempt(List.of("bash", "-ec", layOut, scripts, arch, tree.toString()), LIMIT);
+        Programs.Outcome outcome =
+                Programs.attempt(List.of("bash", "-ec", layOut, scripts, arch, tree.toString()), LIMIT);
         assertThat(outcome.exitCode()).as(outcome.output()).isZero();
 
         byte[] library = Files.readAllBytes(tree.resolve("opt/quorumvip/lib/libjnidispatch-" + jnaArch + ".so"));
@@ -149,13 +149,13 @@ class PackageIT {
     }
 
     private String inCopy(String command) {
-        Command.Outcome outcome = attempt(command);
+        Programs.Outcome outcome = attempt(command);
         assertThat(outcome.exitCode()).as(outcome.output()).isZero();
         return outcome.output();
     }
 
-    private Command.Outcome attempt(String command) {
-        return Command.attempt(
+    private Programs.Outcome attempt(String command) {
+        return Programs.attempt(
                 List.of(
                         "unshare",
                         "--mount",

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -122,7 +122,7 @@ class ProviderExamplesTest {
                 action,
                 "1",
                 address));
-        return Command.attempt(command, Duration.ofMinutes(1)).exitCode();
+        return Programs.attempt(command, Duration.ofMinutes(1)).exitCode();
     }
 
     private static String floatingIp(String ip, int server, boolean blocked) {

@@ -3,7 +3,7 @@ package dev.quorumvip.e2e.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -44,13 +44,13 @@ public final class Shipped {
 
     /** What {@code --version} prints after the program's name: the version, and the commit if git knows it. */
     public static String buildId() {
-        return Command.run("bash", "-c", "source \"$0\" && build_id", script("toolchain.sh"))
+        return Programs.run("bash", "-c", "source \"$0\" && build_id", script("toolchain.sh"))
                 .strip();
     }
 
     /** The N of the glibc 2.N that the .deb depends on. */
     static int glibcMinor() {
-        String depends = Command.run(
+        String depends = Programs.run(
                 "sh", "-c", "dpkg-deb --field \"$0\"/*.deb Depends", packages().toString());
         Matcher glibc = Pattern.compile("libc6 \\(>= 2\\.([0-9]+)").matcher(depends);
         assertThat(glibc.find()).as(depends).isTrue();
@@ -65,7 +65,7 @@ public final class Shipped {
     private static String build(String... options) {
         List<String> command =
                 Stream.concat(Stream.of(script("shipped")), Stream.of(options)).toList();
-        Command.Outcome outcome = Command.attempt(command, Duration.ofMinutes(LIMIT_MINUTES));
+        Programs.Outcome outcome = Programs.attempt(command, Duration.ofMinutes(LIMIT_MINUTES));
         assertThat(outcome.exitCode()).as(outcome.output()).isZero();
         return outcome.output();
     }

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorumvip.e2e.agent.AgentRest;
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.net.Command;
-import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.NodeMac;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.nio.file.Files;
@@ -282,7 +282,7 @@ class ThreeMachinesIT {
                 .toList();
         assertThat(commands).hasSizeGreaterThan(5);
         for (String command : commands) {
-            Command.Outcome outcome = machine(1).attempt("timeout --preserve-status --signal=INT 4 " + command);
+            Programs.Outcome outcome = machine(1).attempt("timeout --preserve-status --signal=INT 4 " + command);
             // Some go on until somebody stops them.
             assertThat(outcome.exitCode())
                     .as("%s: %s", command, outcome.output())
@@ -324,21 +324,21 @@ class ThreeMachinesIT {
 
     /** Runs a command that has to succeed. The test's output shows it, as in a terminal. */
     private static String typed(Machine machine, String command) {
-        Command.Outcome outcome = shown(machine, command);
+        Programs.Outcome outcome = shown(machine, command);
         assertThat(outcome.exitCode()).as("%s: %s", command, outcome.output()).isZero();
         return outcome.output();
     }
 
     /** The same for one that has to fail. */
     private static String mistake(Machine machine, String command) {
-        Command.Outcome outcome = shown(machine, command);
+        Programs.Outcome outcome = shown(machine, command);
         assertThat(outcome.exitCode()).as("%s: %s", command, outcome.output()).isEqualTo(1);
         return outcome.output();
     }
 
-    private static Command.Outcome shown(Machine machine, String command) {
+    private static Programs.Outcome shown(Machine machine, String command) {
         Instant begun = Instant.now();
-        Command.Outcome outcome = machine.attempt(command);
+        Programs.Outcome outcome = machine.attempt(command);
         System.out.printf(
                 "%s# %s%n%s[exit %d after %d ms]%n%n",
                 machine.node().name(),
@@ -373,7 +373,7 @@ class ThreeMachinesIT {
 
     /** The last one to answer, unless that is longer ago. */
     private Optional<Machine> answering(Duration age) {
-        Optional<MacAddress> mac = probe.answering(age);
+        Optional<NodeMac> mac = probe.answering(age);
         return machines.stream()
                 .filter(machine -> mac.equals(Optional.of(machine.node().mac())))
                 .findFirst();

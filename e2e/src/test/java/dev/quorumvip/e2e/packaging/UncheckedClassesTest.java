@@ -2,7 +2,7 @@ package dev.quorumvip.e2e.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +67,7 @@ class UncheckedClassesTest {
 
     /** The modules whose classes a test run keeps after these builds. */
     private List<String> keptAfter(String builds) {
-        Command.run("env", "--chdir=" + root, "bash", "-c", PRELUDE + builds + "; check_what_was_not");
+        Programs.run("env", "--chdir=" + root, "bash", "-c", PRELUDE + builds + "; check_what_was_not");
         return MODULES.stream().filter(each -> Files.exists(mainClass(each))).toList();
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,14 +33,14 @@ class UnpackedAnywhereIT {
     @BeforeEach
     @Timeout(value = Shipped.LIMIT_MINUTES, unit = TimeUnit.MINUTES)
     void unpack() {
-        Command.run(
+        Programs.run(
                 "sh",
                 "-c",
                 "mkdir \"$1\" && tar -C \"$1\" -xzf \"$0\"/*.tar.gz",
                 Shipped.packages().toString(),
                 root.toString());
         assumeTrue(
-                Command.attempt(List.of(root + "/opt/quorumvip/jre/bin/java", "-version"), Duration.ofMinutes(1))
+                Programs.attempt(List.of(root + "/opt/quorumvip/jre/bin/java", "-version"), Duration.ofMinutes(1))
                         .succeeded(),
                 "skipped: the packages' runtime needs a newer C library than this machine has");
     }
@@ -89,7 +89,7 @@ class UnpackedAnywhereIT {
     }
 
     private String run(String commandLine) {
-        Command.Outcome outcome = Command.attempt(
+        Programs.Outcome outcome = Programs.attempt(
                 List.of("env", "--unset=JAVA_OPTS", "--chdir=" + root, "sh", "-c", commandLine), Duration.ofMinutes(3));
         assertThat(outcome.exitCode())
                 .as("%s: %s", commandLine, outcome.output())

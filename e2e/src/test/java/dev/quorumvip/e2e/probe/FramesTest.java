@@ -2,7 +2,7 @@ package dev.quorumvip.e2e.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.net.MacAddress;
+import dev.quorumvip.e2e.net.NodeMac;
 import dev.quorumvip.e2e.probe.Frames.Arp;
 import dev.quorumvip.e2e.probe.Frames.EchoReply;
 import java.util.Arrays;
@@ -10,7 +10,7 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 class FramesTest {
-    private static final MacAddress HOLDER = MacAddress.parse("02:4d:00:00:00:0b");
+    private static final NodeMac HOLDER = NodeMac.parse("02:4d:00:00:00:0b");
 
     @Test
     void arpReplyHasItsFieldsWhereRfc826Has() {
@@ -28,14 +28,14 @@ class FramesTest {
                         + "0a4d0032"); // 10.77.0.50
         Arp arp = Arp.parse(frame).orElseThrow();
         int vip = Frames.ipv4("10.77.0.50");
-        assertThat(arp).isEqualTo(new Arp(MacAddress.BROADCAST, Arp.REPLY, HOLDER, vip, HOLDER, vip));
+        assertThat(arp).isEqualTo(new Arp(NodeMac.BROADCAST, Arp.REPLY, HOLDER, vip, HOLDER, vip));
         assertThat(arp.isGratuitous()).isTrue();
         assertThat(arp.encode()).isEqualTo(frame);
     }
 
     @Test
     void framesThatAreNoArpForIpv4AreNone() {
-        byte[] request = new Arp(HOLDER, Arp.REQUEST, HOLDER, 1, MacAddress.UNKNOWN, 2).encode();
+        byte[] request = new Arp(HOLDER, Arp.REQUEST, HOLDER, 1, NodeMac.UNKNOWN, 2).encode();
         assertThat(Arp.parse(Arrays.copyOf(request, request.length - 1))).isEmpty();
         byte[] otherHardware = request.clone();
         otherHardware[15] = 6;

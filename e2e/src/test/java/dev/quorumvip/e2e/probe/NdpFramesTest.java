@@ -2,7 +2,7 @@ package dev.quorumvip.e2e.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.net.MacAddress;
+import dev.quorumvip.e2e.net.NodeMac;
 import dev.quorumvip.e2e.probe.Protocol.Seen;
 import java.net.Inet6Address;
 import java.util.Arrays;
@@ -10,8 +10,8 @@ import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
 class NdpFramesTest {
-    private static final MacAddress HOLDER = MacAddress.parse("02:4d:00:00:00:0b");
-    private static final MacAddress OBSERVER = MacAddress.parse("02:4d:00:00:00:65");
+    private static final NodeMac HOLDER = NodeMac.parse("02:4d:00:00:00:0b");
+    private static final NodeMac OBSERVER = NodeMac.parse("02:4d:00:00:00:65");
     private static final Inet6Address VIP = NdpFrames.ipv6("fd00:77::50");
     private static final Inet6Address SENDER = NdpFrames.ipv6("fd00:77::203");
 
@@ -43,7 +43,8 @@ class NdpFramesTest {
         byte[] announcement = advertisement("ff020000000000000000000000000001", "20");
         byte[] toAnotherAsker = advertisement("fd000077000000000000000000000100", "60");
         assertThat(protocol.read(reply)).contains(new Seen.Reply(HOLDER, 3));
-        assertThat(protocol.read(announcement)).contains(new Seen.Announced(HOLDER, Announcement.Form.ADVERTISEMENT));
+        assertThat(protocol.read(announcement))
+                .contains(new Seen.Announced(HOLDER, SeenAnnouncement.Form.ADVERTISEMENT));
         assertThat(protocol.read(toAnotherAsker)).isEmpty();
         assertThat(Protocol.of("fd00:77::51").read(reply)).isEmpty();
     }

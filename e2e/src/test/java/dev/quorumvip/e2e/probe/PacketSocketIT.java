@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.NodeMac;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -24,7 +24,7 @@ class PacketSocketIT {
     @Test
     void aFrameReachesTheOtherEndAndNotItsSender() throws Exception {
         ByteBuffer frame = ByteBuffer.wrap(ByteBuffer.allocate(60)
-                .put(MacAddress.BROADCAST.bytes())
+                .put(NodeMac.BROADCAST.bytes())
                 .put(TestNetwork.CLIENT_MAC.bytes())
                 .putShort(EXPERIMENTAL)
                 .array());

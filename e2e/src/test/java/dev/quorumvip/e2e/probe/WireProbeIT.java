@@ -67,9 +67,9 @@ class WireProbeIT {
         await(() -> probe.silentRounds() > 30);
 
         Recording recording = probe.recording(start, Instant.now());
-        Verdict verdict = new Verdict(recording);
+        RecordingVerdict verdict = new RecordingVerdict(recording);
         assertThat(verdict.doubleAnswers()).isEmpty();
-        assertThat(verdict.holdings()).extracting(Verdict.Holding::mac).containsExactly(node.mac());
+        assertThat(verdict.holdings()).extracting(RecordingVerdict.Holding::mac).containsExactly(node.mac());
         assertThat(recording.answers()).hasSizeGreaterThan(30);
         assertThat(recording.echoes()).filteredOn(Echo::answered).hasSizeGreaterThan(30);
         assertThat(verdict.lostEchoes()).isGreaterThan(10);
@@ -83,13 +83,13 @@ class WireProbeIT {
         Instant start = Instant.now();
         give(first);
         give(second);
-        await(() -> !new Verdict(probe.recording(start, Instant.now()))
+        await(() -> !new RecordingVerdict(probe.recording(start, Instant.now()))
                 .doubleAnswers()
                 .isEmpty());
         take(first);
         take(second);
 
-        Verdict verdict = new Verdict(probe.recording(start, Instant.now()));
+        RecordingVerdict verdict = new RecordingVerdict(probe.recording(start, Instant.now()));
         assertThat(verdict.doubleAnswers()).isNotEmpty();
         assertThat(verdict.doubleAnswers())
                 .allSatisfy(found -> assertThat(found.before().mac())
@@ -112,12 +112,14 @@ class WireProbeIT {
         take(second);
 
         Instant end = probe.recording(start, Instant.now()).answers().getLast().sentAt();
-        Verdict verdict = new Verdict(probe.recording(start, end));
+        RecordingVerdict verdict = new RecordingVerdict(probe.recording(start, end));
         assertThat(verdict.doubleAnswers()).isEmpty();
         assertThat(verdict.unansweredRounds()).hasSizeGreaterThanOrEqualTo(30);
         assertThat(verdict.longestOutageSince(fault).from()).isBefore(given);
         assertThat(verdict.longestOutageSince(fault).to()).isAfter(given);
-        assertThat(verdict.holdings()).extracting(Verdict.Holding::mac).containsExactly(first.mac(), second.mac());
+        assertThat(verdict.holdings())
+                .extracting(RecordingVerdict.Holding::mac)
+                .containsExactly(first.mac(), second.mac());
     }
 
     private static void await(BooleanSupplier condition) {

@@ -3,7 +3,7 @@ package dev.quorumvip.e2e.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.e2e.agent.Launcher;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.packaging.FormerRelease;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ class UpgradeIT {
                 "conservative",
                 from.version()));
         command.addAll(List.of(options));
-        Command.Outcome upgrade = Command.attempt(command, Duration.ofMinutes(LIMIT_MINUTES));
+        Programs.Outcome upgrade = Programs.attempt(command, Duration.ofMinutes(LIMIT_MINUTES));
         System.out.println(upgrade.output());
         assertThat(upgrade.exitCode()).as(upgrade.output()).isZero();
     }

@@ -73,5 +73,5 @@ public interface AgentApi {
      *
      * @param after which event to begin after; empty for the oldest that is remembered
      */
-    EventStream follow(Optional<String> after) throws AgentCallException;
+    EventSubscription follow(Optional<String> after) throws AgentCallException;
 }

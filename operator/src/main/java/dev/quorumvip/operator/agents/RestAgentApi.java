@@ -125,7 +125,7 @@ record RestAgentApi(AgentClient client) implements AgentApi, AutoCloseable {
     }
 
     @Override
-    public EventStream follow(Optional<String> after) throws AgentCallException {
+    public EventSubscription follow(Optional<String> after) throws AgentCallException {
         return new Events(client, client.follow("/v1/events", after));
     }
 
@@ -159,7 +159,7 @@ record RestAgentApi(AgentClient client) implements AgentApi, AutoCloseable {
     }
 
     /** Reads events out of the blocks of a stream. */
-    private record Events(AgentClient client, EventFeed feed) implements EventStream {
+    private record Events(AgentClient client, EventFeed feed) implements EventSubscription {
         @Override
         public Optional<ClusterEvent> next() throws AgentCallException, InterruptedException {
             Optional<ServerSentEvents.Block> block = feed.next(SILENCE);

@@ -2,7 +2,7 @@ package dev.quorumvip.operator.allocation;
 
 import java.util.List;
 
-/** What came of a {@link Request}. */
+/** What came of an {@link AllocationRequest}. */
 public sealed interface Allocation {
     /** The addresses that the Service has from now on. */
     List<Address> addresses();

@@ -72,7 +72,7 @@ public final class AllocationPlanner {
             Collection<Pool> pools,
             Collection<Claim> claims,
             Map<Address, String> nodes,
-            Collection<Request> requests) {
+            Collection<AllocationRequest> requests) {
         AllocationPlanner planner = new AllocationPlanner(pools, claims, nodes);
         Map<String, Allocation> allocations = new LinkedHashMap<>();
         planner.inTurn(requests).forEach(request -> allocations.put(request.vip(), planner.answer(request)));
@@ -91,15 +91,15 @@ public final class AllocationPlanner {
     }
 
     /** Those that can have a certain address come first, or another one might be given it. */
-    private List<Request> inTurn(Collection<Request> requests) {
+    private List<AllocationRequest> inTurn(Collection<AllocationRequest> requests) {
         return requests.stream()
                 .sorted(Comparator.comparing(
-                                (Request request) -> request.wished().isEmpty())
+                                (AllocationRequest request) -> request.wished().isEmpty())
                         .thenComparing(request -> request.shown().isEmpty())
                         .thenComparing(request -> request.remembered().stream()
                                 .noneMatch(mayGet(request).and(free(request))))
-                        .thenComparing(Request::since)
-                        .thenComparing(Request::vip))
+                        .thenComparing(AllocationRequest::since)
+                        .thenComparing(AllocationRequest::vip))
                 .toList();
     }
 
@@ -123,7 +123,7 @@ public final class AllocationPlanner {
         }
     }
 
-    private Allocation answer(Request request) {
+    private Allocation answer(AllocationRequest request) {
         List<Address> had = had(request);
         try {
             Map<Family, Address> wishes = wishes(request);
@@ -161,14 +161,14 @@ public final class AllocationPlanner {
         return new Allocation.Refused(e.why, String.valueOf(e.getMessage()), addresses, pool);
     }
 
-    private static List<Address> inOrder(Request request, Stream<Address> addresses) {
+    private static List<Address> inOrder(AllocationRequest request, Stream<Address> addresses) {
         return addresses
                 .sorted(Comparator.comparing(address -> request.families().indexOf(address.family())))
                 .toList();
     }
 
     /** What it has, one of each family, and nobody else with more right. */
-    private List<Address> had(Request request) {
+    private List<Address> had(AllocationRequest request) {
         List<Address> wanted = Optional.ofNullable(claims.get(request.vip()))
                 .map(Claim::wanted)
                 .orElse(List.of());
@@ -178,31 +178,31 @@ public final class AllocationPlanner {
     }
 
     /** Free for this one: nobody's, or its own. */
-    private Predicate<Address> free(Request request) {
+    private Predicate<Address> free(AllocationRequest request) {
         String own = owner(request.vip());
         return address -> taken.getOrDefault(address, own).equals(own);
     }
 
     /** What was given once may stay, though the pool gives nothing away by itself any more. */
-    private Predicate<Address> fits(Request request) {
+    private Predicate<Address> fits(AllocationRequest request) {
         return address -> offering(pools, address, request).findAny().isPresent();
     }
 
     /** Whether it may be given an address that it does not have yet. */
-    private Predicate<Address> mayGet(Request request) {
+    private Predicate<Address> mayGet(AllocationRequest request) {
         return address -> offering(assigning, address, request).findAny().isPresent();
     }
 
-    private static Stream<Pool> offering(List<Pool> pools, Address address, Request request) {
+    private static Stream<Pool> offering(List<Pool> pools, Address address, AllocationRequest request) {
         return pools.stream().filter(pool -> isMeant(pool, request) && pool.isFor(request) && pool.contains(address));
     }
 
     /** Whether the Service itself wants to be without it, since it asks for another pool than the address is of. */
-    private boolean isLeft(Address address, Request request) {
+    private boolean isLeft(Address address, AllocationRequest request) {
         return pools.stream().anyMatch(pool -> !isMeant(pool, request) && pool.contains(address));
     }
 
-    private static boolean isMeant(Pool pool, Request request) {
+    private static boolean isMeant(Pool pool, AllocationRequest request) {
         return request.pool().isEmpty() || request.pool().get().equals(pool.name());
     }
 
@@ -214,7 +214,7 @@ public final class AllocationPlanner {
     }
 
     /** The addresses that it wants and can have. */
-    private Map<Family, Address> wishes(Request request) throws RefusedException {
+    private Map<Family, Address> wishes(AllocationRequest request) throws RefusedException {
         Map<Family, Address> wishes = new EnumMap<>(Family.class);
         for (String text : request.wished()) {
             Address address;
@@ -243,7 +243,7 @@ public final class AllocationPlanner {
         return wishes;
     }
 
-    private void refuseUnlessItMayHave(Address address, Request request) throws RefusedException {
+    private void refuseUnlessItMayHave(Address address, AllocationRequest request) throws RefusedException {
         boolean has = had(request).contains(address) || request.shown().contains(address);
         if (!(has ? fits(request) : mayGet(request)).test(address)) {
             // A pool that it names is looked at before all else, so that the message is about that.
@@ -266,7 +266,7 @@ public final class AllocationPlanner {
         }
     }
 
-    private void refuseUnlessItMayUse(Request request) throws RefusedException {
+    private void refuseUnlessItMayUse(AllocationRequest request) throws RefusedException {
         if (request.pool().isEmpty()) {
             return;
         }
@@ -283,7 +283,7 @@ public final class AllocationPlanner {
     }
 
     /** Pools from which it is given what it has no wish for, the most suitable first. */
-    private List<Pool> candidates(Request request) throws RefusedException {
+    private List<Pool> candidates(AllocationRequest request) throws RefusedException {
         refuseUnlessItMayUse(request);
         return assigning.stream()
                 .filter(pool -> isMeant(pool, request) && pool.isFor(request))
@@ -324,7 +324,7 @@ public final class AllocationPlanner {
     }
 
     /** The pool whose template counts: the one that the address was taken from, or else the first that assigns it. */
-    private String poolOf(Address address, Request request) {
+    private String poolOf(Address address, AllocationRequest request) {
         String before = poolBefore(request);
         return Stream.concat(offering(assigning, address, request), offering(pools, address, request))
                 .min(Comparator.comparing(pool -> !pool.name().equals(before)))
@@ -332,7 +332,7 @@ public final class AllocationPlanner {
                 .orElse(before);
     }
 
-    private String poolBefore(Request request) {
+    private String poolBefore(AllocationRequest request) {
         return Optional.ofNullable(claims.get(request.vip())).map(Claim::pool).orElse("");
     }
 }

@@ -38,7 +38,7 @@ public record Pool(
         return namespaces.isEmpty() && selector.isEmpty();
     }
 
-    boolean isFor(Request request) {
+    boolean isFor(AllocationRequest request) {
         return (namespaces.isEmpty() || namespaces.contains(request.namespace()))
                 && request.labels().entrySet().containsAll(selector.entrySet());
     }

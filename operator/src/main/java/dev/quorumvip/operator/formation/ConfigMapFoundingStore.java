@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param namespace where the ConfigMap is
  */
-public record ConfigMapFoundingStore(KubernetesClient client, String namespace) implements FoundingStore {
+public record ConfigMapFoundingStore(KubernetesClient client, String namespace) implements FoundingRecordStore {
     private static final String FOUNDERS = "founders";
     private static final String CLUSTER = "clusterId";
 

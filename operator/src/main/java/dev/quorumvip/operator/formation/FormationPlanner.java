@@ -95,7 +95,8 @@ public record FormationPlanner(int foundersWanted) {
                             ? new FormationStep.Wait("cluster " + cluster + " is being formed")
                             : new FormationStep.Halt("no agent of cluster " + cluster
                                     + " is reachable. If all agents and their disks are permanently lost,"
-                                    + " delete the ConfigMap " + FoundingStore.NAME + " to create a new cluster"));
+                                    + " delete the ConfigMap " + FoundingRecordStore.NAME
+                                    + " to create a new cluster"));
             return steps;
         }
         unformed.forEach(each -> steps.add(new FormationStep.Join(each.agent(), contacts)));

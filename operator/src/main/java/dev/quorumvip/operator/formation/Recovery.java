@@ -220,6 +220,6 @@ public final class Recovery {
     private void report(ConfigMap map, boolean warning, String reason, String note) {
         (warning ? LOG.atWarn() : LOG.atInfo()).log(note);
         Instant now = wall.instant();
-        events.accept(map, new Notice(FoundingStore.NAME, now.toString(), warning, reason, "Recover", note, now));
+        events.accept(map, new Notice(FoundingRecordStore.NAME, now.toString(), warning, reason, "Recover", note, now));
     }
 }

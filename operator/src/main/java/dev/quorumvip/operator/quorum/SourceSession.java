@@ -5,7 +5,7 @@ import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.operator.agents.AgentApi;
 import dev.quorumvip.operator.agents.AgentPod;
-import dev.quorumvip.operator.agents.EventStream;
+import dev.quorumvip.operator.agents.EventSubscription;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -49,7 +49,7 @@ final class SourceSession implements AutoCloseable {
     private final AgentPod agent;
     private final AgentApi api;
     private final Consumer<Signal> loop;
-    private final AtomicReference<@Nullable EventStream> stream = new AtomicReference<>();
+    private final AtomicReference<@Nullable EventSubscription> stream = new AtomicReference<>();
     private final Set<String> wanted = new TreeSet<>();
     private volatile boolean closed;
     private boolean allWanted = true;
@@ -150,7 +150,7 @@ final class SourceSession implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        EventStream open = stream.getAndSet(null);
+        EventSubscription open = stream.getAndSet(null);
         if (open != null) {
             open.close();
         }
@@ -189,7 +189,7 @@ final class SourceSession implements AutoCloseable {
 
     private void followNow(Optional<String> after) {
         String why = "the agent closed the stream";
-        try (EventStream events = api.follow(after)) {
+        try (EventSubscription events = api.follow(after)) {
             stream.set(events);
             Optional<ClusterEvent> event = closed ? Optional.empty() : events.next();
             while (event.isPresent()) {

@@ -34,7 +34,7 @@ final class Backups {
     private final Set<String> complete = new HashSet<>();
 
     /** The plan without what has to wait, and with the annotations that have to be written. */
-    ServicePlanner.Plan amend(ServicePlanner.Plan plan, Sight sight, Instant now) {
+    ServicePlanner.Plan amend(ServicePlanner.Plan plan, ServiceSnapshot sight, Instant now) {
         observe(sight);
         Map<ServiceKey, List<ServiceStep>> steps = new TreeMap<>(plan.steps());
         steps.values()
@@ -59,13 +59,13 @@ final class Backups {
         return new ServicePlanner.Plan(steps, plan.uses());
     }
 
-    private static boolean isServed(Service service, Sight sight) {
+    private static boolean isServed(Service service, ServiceSnapshot sight) {
         return ServicePolicy.isHeld(service)
                 && !Facts.ingress(service).isEmpty()
                 && sight.vips().containsKey(vipName(service, sight));
     }
 
-    private void observe(Sight sight) {
+    private void observe(ServiceSnapshot sight) {
         Set<String> present =
                 sight.vips().values().stream().map(Backups::uid).collect(Collectors.toCollection(HashSet::new));
         for (Service service : sight.services().values()) {
@@ -86,7 +86,7 @@ final class Backups {
                 && now.isBefore(Facts.made(object).plus(limit));
     }
 
-    private static String vipName(Service service, Sight sight) {
+    private static String vipName(Service service, ServiceSnapshot sight) {
         return Facts.owner(service, sight.vips().keySet()).vip();
     }
 

@@ -7,10 +7,10 @@ import dev.quorumvip.crd.VirtualIPPoolSpec;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.operator.allocation.Address;
 import dev.quorumvip.operator.allocation.AddressRange;
+import dev.quorumvip.operator.allocation.AllocationRequest;
 import dev.quorumvip.operator.allocation.Claim;
 import dev.quorumvip.operator.allocation.Family;
 import dev.quorumvip.operator.allocation.Pool;
-import dev.quorumvip.operator.allocation.Request;
 import dev.quorumvip.operator.vip.Conditions;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -55,7 +55,7 @@ final class Facts {
         Map<String, String> annotations = metadata.getAnnotations();
         ServiceKey owner = owner(service, vips);
         boolean served = vips.contains(owner.vip());
-        Request request = new Request(
+        AllocationRequest request = new AllocationRequest(
                 owner.vip(),
                 key.namespace(),
                 metadata.getLabels(),

@@ -102,7 +102,7 @@ final class PlanRunner implements AutoCloseable {
     }
 
     /** Returns when all was tried once; says when to look again if nothing changes. */
-    Duration run(ServicePlanner.Plan plan, Sight sight) throws InterruptedException {
+    Duration run(ServicePlanner.Plan plan, ServiceSnapshot sight) throws InterruptedException {
         complaints.keySet().retainAll(plan.steps().keySet());
         attempts.forgetOld();
         List<Callable<Duration>> work = new ArrayList<>();
@@ -159,7 +159,7 @@ final class PlanRunner implements AutoCloseable {
      * One step after the other, up to the first that fails; the next look says what is still to be done. Answers with when that
      * is to be.
      */
-    private Duration carryOut(ServiceKey key, Sight sight, List<ServiceStep> steps) {
+    private Duration carryOut(ServiceKey key, ServiceSnapshot sight, List<ServiceStep> steps) {
         String version = sight.service(key)
                 .map(service -> service.getMetadata().getResourceVersion())
                 .orElse("");
@@ -215,7 +215,7 @@ final class PlanRunner implements AutoCloseable {
         return attempts.failed(whose, what, version);
     }
 
-    private void carryOut(ServiceKey key, Sight sight, ServiceStep step) {
+    private void carryOut(ServiceKey key, ServiceSnapshot sight, ServiceStep step) {
         Optional<Service> service = sight.service(key);
         switch (step) {
             case ServiceStep.Hold() -> writes.hold(service.orElseThrow(), true);
@@ -238,7 +238,7 @@ final class PlanRunner implements AutoCloseable {
         }
     }
 
-    private void delete(ServiceKey key, Sight sight, String vip, String why) {
+    private void delete(ServiceKey key, ServiceSnapshot sight, String vip, String why) {
         writes.delete(sight.vip(vip).orElseThrow());
         LOG.atInfo().addKeyValue("service", key).addKeyValue("vip", vip).log(why);
     }

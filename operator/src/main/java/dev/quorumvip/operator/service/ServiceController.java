@@ -154,7 +154,7 @@ public final class ServiceController extends Loop {
 
     /** Looks at everything, and has done what is to be done; says when to look again if nothing changes. */
     private Duration look() throws InterruptedException {
-        Sight sight = informers.sight();
+        ServiceSnapshot sight = informers.sight();
         Surroundings around = strangers.judged(surroundings.get(), nanos.getAsLong());
         ServicePlanner.Plan plan = ServicePlanner.plan(
                 sight.services().values().stream()

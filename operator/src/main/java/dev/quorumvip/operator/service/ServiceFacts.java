@@ -1,6 +1,6 @@
 package dev.quorumvip.operator.service;
 
-import dev.quorumvip.operator.allocation.Request;
+import dev.quorumvip.operator.allocation.AllocationRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -27,7 +27,7 @@ record ServiceFacts(
         boolean wanted,
         boolean deleted,
         boolean held,
-        Request request,
+        AllocationRequest request,
         Map<String, String> selector,
         OptionalInt healthPort,
         List<String> ingress) {

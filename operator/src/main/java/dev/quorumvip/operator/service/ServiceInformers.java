@@ -94,8 +94,8 @@ final class ServiceInformers implements AutoCloseable {
     }
 
     /** What is known now. */
-    Sight sight() {
-        return new Sight(
+    ServiceSnapshot sight() {
+        return new ServiceSnapshot(
                 services.getStore().list().stream()
                         .filter(policy::isOurs)
                         .collect(Collectors.toMap(Facts::key, Function.identity())),

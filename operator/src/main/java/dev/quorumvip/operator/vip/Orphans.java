@@ -43,7 +43,7 @@ public final class Orphans {
     public static boolean isConfirmed(Orphan orphan, KubernetesClient client) {
         VirtualIP there =
                 client.resources(VirtualIP.class).withName(orphan.vip()).get();
-        return there == null || !Definitions.owner(there).equals(orphan.owner());
+        return there == null || !VipSpecs.owner(there).equals(orphan.owner());
     }
 
     /**
@@ -60,7 +60,7 @@ public final class Orphans {
         view.vips().forEach((name, status) -> {
             String owner = status.spec().owner();
             if (owner != null
-                    && Definitions.isVirtualIp(owner)
+                    && VipSpecs.isVirtualIp(owner)
                     && !known.get().contains(owner)
                     && !status.beingDeleted()) {
                 orphans.add(new Orphan(name, owner));

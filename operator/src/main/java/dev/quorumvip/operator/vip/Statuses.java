@@ -136,7 +136,7 @@ final class Statuses {
 
     /** Whether the agents' VIP belongs to this object. */
     static boolean belongs(VipStatus status, VirtualIP vip) {
-        return Definitions.owner(vip).equals(status.spec().owner());
+        return VipSpecs.owner(vip).equals(status.spec().owner());
     }
 
     private static Map<String, Word> words(

@@ -183,7 +183,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
 
     /** The owners that VIPs can have, one for each VirtualIP; empty until all VirtualIPs have been read. */
     public Optional<Set<String>> owners() {
-        return completeCache().map(all -> all.list().map(Definitions::owner).collect(Collectors.toSet()));
+        return completeCache().map(all -> all.list().map(VipSpecs::owner).collect(Collectors.toSet()));
     }
 
     /**
@@ -229,7 +229,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         if (view.equals(QuorumView.NOTHING)) {
             return UpdateControl.<VirtualIP>noUpdate().rescheduleAfter(AGENTS_ANSWER);
         }
-        VipSpec wanted = Definitions.of(vip, view.featureLevel());
+        VipSpec wanted = VipSpecs.of(vip, view.featureLevel());
         boolean programmed = view.vip(vip.getMetadata().getName())
                 .filter(status -> isProgrammed(status, vip, wanted))
                 .isPresent();
@@ -264,7 +264,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
             VirtualIP vip, QuorumView view, VipSpec wanted, boolean programmed, KubernetesClient client) {
         String name = vip.getMetadata().getName();
         Optional<VipStatus> told = view.vip(name);
-        Optional<String> mismatch = Definitions.timingMismatch(vip.getSpec(), view.timings());
+        Optional<String> mismatch = VipSpecs.timingMismatch(vip.getSpec(), view.timings());
         if (mismatch.isPresent()) {
             return new Acceptance.Refused("TimingMismatch", mismatch.get());
         }
@@ -331,13 +331,13 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
      */
     private static boolean mayTakeOver(VirtualIP vip, Optional<VipStatus> told, KubernetesClient client) {
         Optional<VipSpec> there =
-                told.map(VipStatus::spec).filter(spec -> spec.owner() != null && Definitions.isVirtualIp(spec.owner()));
+                told.map(VipStatus::spec).filter(spec -> spec.owner() != null && VipSpecs.isVirtualIp(spec.owner()));
         if (there.isEmpty()) {
             return false;
         }
         String name = vip.getMetadata().getName();
         String owner = String.valueOf(there.get().owner());
-        if (!owner.equals(Definitions.owner(vip))) {
+        if (!owner.equals(VipSpecs.owner(vip))) {
             return Orphans.isConfirmed(new Orphans.Orphan(name, owner), client);
         }
         long generation = vip.getMetadata().getGeneration();
@@ -346,7 +346,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
                         .isPresent()
                 && Optional.ofNullable(
                                 client.resources(VirtualIP.class).withName(name).get())
-                        .filter(now -> Definitions.owner(now).equals(owner))
+                        .filter(now -> VipSpecs.owner(now).equals(owner))
                         .filter(now -> now.getMetadata().getGeneration() == generation)
                         .isPresent();
     }
@@ -410,7 +410,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
                 return onceOutOfView(vip);
             }
             if (!there.get().beingDeleted()) {
-                agent.get().deleteVip(name, Definitions.owner(vip));
+                agent.get().deleteVip(name, VipSpecs.owner(vip));
                 LOG.atInfo()
                         .addKeyValue("vip", name)
                         .log("VIP deleted; waiting until its addresses are removed from the nodes");

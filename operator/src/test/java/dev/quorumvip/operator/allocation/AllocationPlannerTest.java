@@ -87,8 +87,8 @@ class AllocationPlannerTest {
             return this;
         }
 
-        Request done() {
-            return new Request(vip, "default", labels, families, all, wished, pool, shown, List.of(), since);
+        AllocationRequest done() {
+            return new AllocationRequest(vip, "default", labels, families, all, wished, pool, shown, List.of(), since);
         }
     }
 
@@ -96,7 +96,7 @@ class AllocationPlannerTest {
         return new Asking("web");
     }
 
-    private static AllocationPlanner.Plan plan(List<Pool> pools, List<Claim> claims, List<Request> requests) {
+    private static AllocationPlanner.Plan plan(List<Pool> pools, List<Claim> claims, List<AllocationRequest> requests) {
         return AllocationPlanner.plan(pools, claims, Map.of(), requests);
     }
 
@@ -127,7 +127,7 @@ class AllocationPlannerTest {
 
     @Test
     void givesNoAddressTwiceInOnePlan() {
-        List<Request> requests = IntStream.rangeClosed(1, 7)
+        List<AllocationRequest> requests = IntStream.rangeClosed(1, 7)
                 .mapToObj(i -> new Asking("s" + i).madeAfter(i).done())
                 .toList();
 
@@ -162,7 +162,7 @@ class AllocationPlannerTest {
     @CsvSource({"2, 1, 3, a", "2, 3, 1, a", "1, 3, 2, b", "2, 3, 3, ''", "2, 1, 1, ''", "2, 3, 4, ''", "2, 99, 3, ''"})
     void oneServiceReleasesItsAddressOnlyIfThatCompletesAnExchange(int a, int b, int c, String releasing) {
         List<Claim> claims = List.of(claim("a", "192.0.2.1"), claim("b", "192.0.2.2"), claim("c", "192.0.2.3"));
-        List<Request> requests = List.of(
+        List<AllocationRequest> requests = List.of(
                 new Asking("a").wishing("192.0.2." + a).done(),
                 new Asking("b").wishing("192.0.2." + b).done(),
                 new Asking("c").wishing("192.0.2." + c).done());
@@ -179,7 +179,7 @@ class AllocationPlannerTest {
     void decidesTheSameInWhateverOrderThingsAreRead() {
         List<Pool> pools = new ArrayList<>(List.of(FOUR, SIX, pool("more", "198.51.100.0/24")));
         List<Claim> claims = new ArrayList<>(List.of(claim("s1", "192.0.2.2"), claim("x", "192.0.2.1")));
-        List<Request> requests = new ArrayList<>(IntStream.range(0, 20)
+        List<AllocationRequest> requests = new ArrayList<>(IntStream.range(0, 20)
                 .mapToObj(i -> new Asking("s" + i).madeAfter(i % 3).done())
                 .toList());
         Map<String, Allocation> first = plan(pools, claims, requests).allocations();
@@ -226,7 +226,7 @@ class AllocationPlannerTest {
         Claim older = new Claim("older", List.of(disputed), List.of(), "four", Claim.Standing.OPEN, NOON);
         Claim younger =
                 new Claim("younger", List.of(disputed), List.of(), "four", Claim.Standing.OPEN, NOON.plusSeconds(1));
-        List<Request> both = List.of(new Asking("older").done(), new Asking("younger").done());
+        List<AllocationRequest> both = List.of(new Asking("older").done(), new Asking("younger").done());
 
         Map<String, Allocation> allocations =
                 plan(List.of(FOUR), List.of(younger, older), both).allocations();
@@ -246,7 +246,7 @@ class AllocationPlannerTest {
         Claim refused = new Claim("a", disputed, List.of(), "four", Claim.Standing.REFUSED, NOON);
         Claim open = new Claim("b", disputed, List.of(), "four", Claim.Standing.OPEN, NOON.plusSeconds(1));
         Claim accepted = new Claim("c", disputed, List.of(), "four", Claim.Standing.ACCEPTED, NOON.plusSeconds(2));
-        List<Request> all =
+        List<AllocationRequest> all =
                 Stream.of("a", "b", "c").map(vip -> new Asking(vip).done()).toList();
 
         assertThat(plan(List.of(FOUR), List.of(refused, open), all.subList(0, 2))
@@ -274,7 +274,7 @@ class AllocationPlannerTest {
 
     @Test
     void fulfilsAWishBeforeOthersAreGivenWhatComes() {
-        List<Request> requests = List.of(
+        List<AllocationRequest> requests = List.of(
                 new Asking("early").done(),
                 new Asking("late").wishing("192.0.2.1").madeAfter(9).done());
 
@@ -435,7 +435,7 @@ class AllocationPlannerTest {
                         Claim.Standing.OPEN,
                         NOON))
                 .toList();
-        List<Request> requests = IntStream.rangeClosed(1, many)
+        List<AllocationRequest> requests = IntStream.rangeClosed(1, many)
                 .mapToObj(i ->
                         new Asking("s" + i).families(Family.IPV4, Family.IPV6).done())
                 .toList();

@@ -18,7 +18,7 @@ import dev.quorumvip.operator.agents.AgentApi;
 import dev.quorumvip.operator.agents.AgentPod;
 import dev.quorumvip.operator.agents.AgentPods;
 import dev.quorumvip.operator.agents.AgentSwitchboard;
-import dev.quorumvip.operator.agents.EventStream;
+import dev.quorumvip.operator.agents.EventSubscription;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -241,13 +241,13 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
         }
 
         @Override
-        public EventStream follow(Optional<String> after) throws AgentCallException {
+        public EventSubscription follow(Optional<String> after) throws AgentCallException {
             answering();
             BlockingQueue<ClusterEvent> events = new LinkedBlockingQueue<>();
             streams.add(events);
             asked.add("follow n" + number + after.map(id -> " after " + id).orElse(""));
             Thread reader = Thread.currentThread();
-            return new EventStream() {
+            return new EventSubscription() {
                 @Override
                 public Optional<ClusterEvent> next() throws AgentCallException, InterruptedException {
                     while (!silent.contains(number)) {

@@ -44,7 +44,7 @@ class PlanRunnerTest {
                         InstantSource.system(),
                         vip -> {},
                         progress::incrementAndGet)) {
-            runner.run(new ServicePlanner.Plan(steps, Map.of()), new Sight(Map.of(), Map.of(), Map.of()));
+            runner.run(new ServicePlanner.Plan(steps, Map.of()), new ServiceSnapshot(Map.of(), Map.of(), Map.of()));
         }
         assertThat(progress).hasValue(MANY);
     }

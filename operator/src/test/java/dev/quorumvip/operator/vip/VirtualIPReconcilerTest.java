@@ -349,7 +349,7 @@ class VirtualIPReconcilerTest {
     @Test
     void confirmsAnOrphanOnlyWithoutItsResource() {
         create("{addresses: [192.0.2.5/24]}");
-        String owner = Definitions.owner(web().get());
+        String owner = VipSpecs.owner(web().get());
         assertThat(Orphans.isConfirmed(new Orphans.Orphan("web", owner), client))
                 .isFalse();
         assertThat(Orphans.isConfirmed(new Orphans.Orphan("web", "kubernetes/former"), client))

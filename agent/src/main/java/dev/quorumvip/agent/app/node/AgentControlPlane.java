@@ -12,13 +12,13 @@ import dev.quorumvip.agent.model.state.Command.ExpectVip;
 import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.model.state.RefusalCause;
 import dev.quorumvip.agent.model.state.VipChangeSet;
+import dev.quorumvip.agent.net.rest.ClusterUnavailableException;
 import dev.quorumvip.agent.net.rest.ConflictException;
 import dev.quorumvip.agent.net.rest.ControlPlane;
 import dev.quorumvip.agent.net.rest.ControlPlaneException;
 import dev.quorumvip.agent.net.rest.DeleteClaim;
 import dev.quorumvip.agent.net.rest.InvalidRequestException;
 import dev.quorumvip.agent.net.rest.MemberLookup;
-import dev.quorumvip.agent.net.rest.NoQuorumException;
 import dev.quorumvip.agent.net.rest.UnknownNameException;
 import dev.quorumvip.agent.placement.eligibility.Timings;
 import dev.quorumvip.agent.quorum.founding.Instruction;
@@ -80,20 +80,20 @@ abstract class AgentControlPlane implements ControlPlane {
     /**
      * The cluster's feature level; empty if a leader of 0.1.0 was asked.
      *
-     * @throws NoQuorumException if neither this node's replica nor the leader can tell
+     * @throws ClusterUnavailableException if neither this node's replica nor the leader can tell
      */
-    abstract Optional<FeatureLevelStatus> featureLevel() throws NoQuorumException;
+    abstract Optional<FeatureLevelStatus> featureLevel() throws ClusterUnavailableException;
 
     /**
      * Accepts an instruction to found or join a cluster. Returns the refusal, or empty once the instruction is on
      * disk.
      *
-     * @throws NoQuorumException when it was not written in time
+     * @throws ClusterUnavailableException when it was not written in time
      */
-    abstract Optional<Refusal> follow(Instruction instruction) throws NoQuorumException;
+    abstract Optional<Refusal> follow(Instruction instruction) throws ClusterUnavailableException;
 
     /** The leader's confirmed view, asked for now. */
-    abstract View freshView() throws NoQuorumException;
+    abstract View freshView() throws ClusterUnavailableException;
 
     /** Called after each proposal, which may have outdated what this node has cached. */
     void proposed() {}
@@ -103,7 +103,7 @@ abstract class AgentControlPlane implements ControlPlane {
 
     @Override
     public List<String> putVip(String name, VipDefinition definition, boolean takeOver, Optional<ExpectVip> condition)
-            throws NoQuorumException, ConflictException, InvalidRequestException {
+            throws ClusterUnavailableException, ConflictException, InvalidRequestException {
         checkTiming(definition, "");
         checkLevel(definition, "");
         Optional<RefusalCause> refusal = propose(
@@ -125,7 +125,7 @@ abstract class AgentControlPlane implements ControlPlane {
         VipList present = vips();
         boolean confirmed = Boolean.TRUE.equals(present.confirmed());
         if (dryRun && !confirmed) {
-            throw new NoQuorumException("no majority of the voters answers");
+            throw new ClusterUnavailableException("no majority of the voters answers");
         }
         WriteConditions conditions = WriteConditions.of(expected);
         if (confirmed && !conditions.areMetBy(present.vips(), List.of())) {
@@ -134,7 +134,7 @@ abstract class AgentControlPlane implements ControlPlane {
         for (String name : changes.delete()) {
             if (!confirmed
                     && present.vips().stream().noneMatch(vip -> vip.name().equals(name))) {
-                throw NoQuorumException.cannotDeny("virtual IP", name);
+                throw ClusterUnavailableException.cannotDeny("virtual IP", name);
             }
         }
         FeatureLevelStatus level = featureLevel().orElse(null);
@@ -180,7 +180,8 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     /** Refuses a definition with fields that not all members support. */
-    private void checkLevel(VipDefinition definition, String prefix) throws NoQuorumException, ConflictException {
+    private void checkLevel(VipDefinition definition, String prefix)
+            throws ClusterUnavailableException, ConflictException {
         if (definition.laterFields().isEmpty()) {
             return;
         }
@@ -194,9 +195,9 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     private ConflictException refusedToSet(String name, VipDefinition definition, RefusalCause cause)
-            throws NoQuorumException {
+            throws ClusterUnavailableException {
         return switch (cause) {
-            case NOT_FOUNDED -> throw new NoQuorumException("the cluster has not been created yet");
+            case NOT_FOUNDED -> throw new ClusterUnavailableException("the cluster has not been created yet");
             case OWNED -> owned(name, Optional.empty());
             case STALE_OWNER ->
                 new ConflictException(
@@ -246,14 +247,14 @@ abstract class AgentControlPlane implements ControlPlane {
     private Optional<VipSpec> spec(String name) {
         try {
             return vip(name).map(VipStatus::spec);
-        } catch (NoQuorumException e) {
+        } catch (ClusterUnavailableException e) {
             return Optional.empty();
         }
     }
 
     @Override
     public void moveVip(String name, String idOrName)
-            throws UnknownNameException, NoQuorumException, ConflictException {
+            throws UnknownNameException, ClusterUnavailableException, ConflictException {
         MemberStatus member = MemberLookup.find(members(), idOrName);
         checkMove(name, member);
         Optional<RefusalCause> refusal = propose(new Command.MoveVip(name, new NodeId(member.id())));
@@ -269,12 +270,12 @@ abstract class AgentControlPlane implements ControlPlane {
             case MEMBER_LEAVING -> throw refused("node '" + idOrName + "' is leaving the cluster");
             case NOT_SELECTED ->
                 throw refused("node '" + idOrName + "' is excluded by the virtual IP's 'nodeSelector' or 'nodes'");
-            default -> throw new NoQuorumException("the cluster has not been created yet");
+            default -> throw new ClusterUnavailableException("the cluster has not been created yet");
         }
     }
 
     /** Refuses a move that would not happen now. A member that has just recovered gets a moment to report that. */
-    private void checkMove(String name, MemberStatus asked) throws NoQuorumException, ConflictException {
+    private void checkMove(String name, MemberStatus asked) throws ClusterUnavailableException, ConflictException {
         for (int look = 1; ; look++) {
             MemberStatus to = members().stream()
                     .filter(member -> member.id() == asked.id())
@@ -295,7 +296,7 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     @Override
-    public void rebalance(RebalancePolicy policy, int together) throws NoQuorumException {
+    public void rebalance(RebalancePolicy policy, int together) throws ClusterUnavailableException {
         foundedOrElse(propose(
                 switch (policy) {
                     case ONCE -> new Command.Rebalance(together);
@@ -305,31 +306,31 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     @Override
-    public void drainMember(String idOrName, boolean drained) throws UnknownNameException, NoQuorumException {
+    public void drainMember(String idOrName, boolean drained) throws UnknownNameException, ClusterUnavailableException {
         memberOrElse(idOrName, propose(new Command.DrainMember(node(idOrName), drained)));
     }
 
-    private NodeId node(String idOrName) throws UnknownNameException, NoQuorumException {
+    private NodeId node(String idOrName) throws UnknownNameException, ClusterUnavailableException {
         return new NodeId(MemberLookup.find(members(), idOrName).id());
     }
 
     private static void memberOrElse(String idOrName, Optional<RefusalCause> refusal)
-            throws UnknownNameException, NoQuorumException {
+            throws UnknownNameException, ClusterUnavailableException {
         if (refusal.filter(r -> r == RefusalCause.UNKNOWN_MEMBER).isPresent()) {
             throw new UnknownNameException("member", idOrName);
         }
         foundedOrElse(refusal);
     }
 
-    private static void foundedOrElse(Optional<RefusalCause> refusal) throws NoQuorumException {
+    private static void foundedOrElse(Optional<RefusalCause> refusal) throws ClusterUnavailableException {
         if (refusal.isPresent()) {
-            throw new NoQuorumException("the cluster has not been created yet");
+            throw new ClusterUnavailableException("the cluster has not been created yet");
         }
     }
 
     @Override
     public boolean deleteVip(String name, DeleteClaim claim, Optional<ExpectVip> condition)
-            throws NoQuorumException, ConflictException {
+            throws ClusterUnavailableException, ConflictException {
         Optional<RefusalCause> refusal = propose(
                 WriteConditions.of(condition.stream().toList()),
                 switch (claim) {
@@ -348,7 +349,7 @@ abstract class AgentControlPlane implements ControlPlane {
     @Override
     public void labelMember(
             String idOrName, SortedMap<String, String> labels, Optional<SortedMap<String, String>> expected)
-            throws UnknownNameException, NoQuorumException, ConflictException {
+            throws UnknownNameException, ClusterUnavailableException, ConflictException {
         NodeId node = node(idOrName);
         WriteConditions conditions =
                 new WriteConditions(List.of(), expected.map(now -> new Command.ExpectLabels(node, now)));
@@ -356,7 +357,8 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     @Override
-    public void instruct(Instruction instruction) throws InvalidRequestException, ConflictException, NoQuorumException {
+    public void instruct(Instruction instruction)
+            throws InvalidRequestException, ConflictException, ClusterUnavailableException {
         Optional<Refusal> refusal = follow(instruction);
         if (refusal.isEmpty()) {
             return;
@@ -370,7 +372,8 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     @Override
-    public void removeMember(String idOrName) throws UnknownNameException, NoQuorumException, ConflictException {
+    public void removeMember(String idOrName)
+            throws UnknownNameException, ClusterUnavailableException, ConflictException {
         MemberStatus member = MemberLookup.findOnly(members(), idOrName);
         Optional<RefusalCause> refusal = propose(new Command.StartRemoval(new NodeId(member.id())));
         if (refusal.isEmpty()) {
@@ -386,7 +389,7 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     @Override
-    public Set<InetAddress> nodeAddresses() throws NoQuorumException {
+    public Set<InetAddress> nodeAddresses() throws ClusterUnavailableException {
         return members().stream()
                 .map(m -> ClusterAddress.parse(m.address()).ip())
                 .collect(Collectors.toSet());
@@ -394,7 +397,7 @@ abstract class AgentControlPlane implements ControlPlane {
 
     /** Commits a command if the conditions are met. Returns the reason if the log refuses it for another. */
     private Optional<RefusalCause> propose(WriteConditions conditions, Command command)
-            throws NoQuorumException, ConflictException {
+            throws ClusterUnavailableException, ConflictException {
         if (conditions.isEmpty()) {
             return propose(command);
         }
@@ -413,12 +416,12 @@ abstract class AgentControlPlane implements ControlPlane {
 
     /** A change through another agent can still come between the check and the commit. */
     private Optional<RefusalCause> checkAndPropose(WriteConditions conditions, Command command)
-            throws NoQuorumException, ConflictException {
+            throws ClusterUnavailableException, ConflictException {
         try {
             checking.lockInterruptibly();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NoQuorumException("the request was cancelled: try again");
+            throw new ClusterUnavailableException("the request was cancelled: try again");
         }
         try {
             View view = freshView();
@@ -432,18 +435,19 @@ abstract class AgentControlPlane implements ControlPlane {
     }
 
     /** Commits one command. Returns the reason if the log refuses it. */
-    private Optional<RefusalCause> propose(Command command) throws NoQuorumException {
+    private Optional<RefusalCause> propose(Command command) throws ClusterUnavailableException {
         try {
             Outcome outcome = commit(command);
             return outcome instanceof Outcome.Refused(RefusalCause cause) ? Optional.of(cause) : Optional.empty();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NoQuorumException("the agent is stopping");
+            throw new ClusterUnavailableException("the agent is stopping");
         } catch (TimeoutException e) {
-            throw new NoQuorumException("no majority of the voters answered in time; the change may still take effect");
+            throw new ClusterUnavailableException(
+                    "no majority of the voters answered in time; the change may still take effect");
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new NoQuorumException(String.valueOf(cause.getMessage()));
+            throw new ClusterUnavailableException(String.valueOf(cause.getMessage()));
         }
     }
 

@@ -6,7 +6,7 @@ import dev.quorumvip.agent.app.member.ClusterStatusReport;
 import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.events.EventLog;
-import dev.quorumvip.agent.net.rest.NoQuorumException;
+import dev.quorumvip.agent.net.rest.ClusterUnavailableException;
 import dev.quorumvip.agent.net.rest.RecoveryPlane;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler.Refusal;
@@ -93,11 +93,11 @@ final class LoopControlPlane extends AgentControlPlane {
     }
 
     @Override
-    public VipList vips() throws NoQuorumException {
+    public VipList vips() throws ClusterUnavailableException {
         return vips(indexHeard(), CATCHING_UP);
     }
 
-    private VipList vips(long index, Duration patience) throws NoQuorumException {
+    private VipList vips(long index, Duration patience) throws ClusterUnavailableException {
         Supplier<Optional<View>> source =
                 recovery.lacksQuorum() || replicaReaches(index, patience) ? this::known : () -> ledView(index);
         View view = recovery.withNewest(source, Duration.ZERO).orElseThrow(LoopControlPlane::cannotTell);
@@ -138,10 +138,10 @@ final class LoopControlPlane extends AgentControlPlane {
     }
 
     @Override
-    View freshView() throws NoQuorumException {
+    View freshView() throws ClusterUnavailableException {
         return views.freshFromLeader()
                 .filter(Views::isConfirmed)
-                .orElseThrow(() -> new NoQuorumException(
+                .orElseThrow(() -> new ClusterUnavailableException(
                         "the request's condition cannot be checked, because no leader with a majority answers"));
     }
 
@@ -156,7 +156,7 @@ final class LoopControlPlane extends AgentControlPlane {
     }
 
     @Override
-    Optional<FeatureLevelStatus> featureLevel() throws NoQuorumException {
+    Optional<FeatureLevelStatus> featureLevel() throws ClusterUnavailableException {
         Optional<FeatureLevelStatus> own = Views.waitFor(loop.ask(report::ownFeatureLevel), Optional::empty);
         if (own.isPresent()) {
             return own;
@@ -166,14 +166,14 @@ final class LoopControlPlane extends AgentControlPlane {
     }
 
     @Override
-    public List<MemberStatus> members() throws NoQuorumException {
+    public List<MemberStatus> members() throws ClusterUnavailableException {
         return Views.waitFor(loop.ask(report::ownMembers), Optional::<List<MemberStatus>>empty)
                 .or(() -> views.fromLeader().map(View::members))
                 .orElseThrow(LoopControlPlane::cannotTell);
     }
 
     @Override
-    public Optional<VipStatus> vip(String name) throws NoQuorumException {
+    public Optional<VipStatus> vip(String name) throws ClusterUnavailableException {
         long index = indexHeard();
         if (replicaReaches(index, CATCHING_UP)) {
             // Avoids building the status of all VIPs.
@@ -193,29 +193,31 @@ final class LoopControlPlane extends AgentControlPlane {
         Optional<VipStatus> found =
                 all.vips().stream().filter(vip -> vip.name().equals(name)).findFirst();
         if (found.isEmpty() && !Boolean.TRUE.equals(all.confirmed())) {
-            throw NoQuorumException.cannotDeny("virtual IP", name);
+            throw ClusterUnavailableException.cannotDeny("virtual IP", name);
         }
         return found;
     }
 
-    private static NoQuorumException cannotTell() {
-        return new NoQuorumException("the cluster's state is unknown: this node's copy of the Raft log is"
+    private static ClusterUnavailableException cannotTell() {
+        return new ClusterUnavailableException("the cluster's state is unknown: this node's copy of the Raft log is"
                 + " out of date, and the leader does not answer");
     }
 
     @Override
-    public EventLog events() throws NoQuorumException {
+    public EventLog events() throws ClusterUnavailableException {
         if (Views.waitFor(loop.ask(report::followsLog), () -> false)) {
             return events;
         }
-        throw new NoQuorumException("only voters have an up-to-date copy of the Raft log: send the request to a voter");
+        throw new ClusterUnavailableException(
+                "only voters have an up-to-date copy of the Raft log: send the request to a voter");
     }
 
     @Override
-    Optional<Refusal> follow(Instruction instruction) throws NoQuorumException {
+    Optional<Refusal> follow(Instruction instruction) throws ClusterUnavailableException {
         CompletableFuture<Optional<Refusal>> told = loop.askForLater(() -> residence.instruct(instruction));
         return Views.waitFor(told.thenApply(Optional::of), Optional::<Optional<Refusal>>empty)
-                .orElseThrow(() -> new NoQuorumException("this node is starting, or its disk is slow: try again"));
+                .orElseThrow(
+                        () -> new ClusterUnavailableException("this node is starting, or its disk is slow: try again"));
     }
 
     private Optional<View> known() {

@@ -3,12 +3,12 @@ package dev.quorumvip.agent.app.node;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterStatusReport;
 import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
-import dev.quorumvip.agent.app.recovery.Definitions;
 import dev.quorumvip.agent.app.recovery.FormerVips;
 import dev.quorumvip.agent.app.recovery.RecoveryPlans;
+import dev.quorumvip.agent.app.recovery.SavedDefinitionViews;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.net.rest.ClusterUnavailableException;
 import dev.quorumvip.agent.net.rest.ConflictException;
-import dev.quorumvip.agent.net.rest.NoQuorumException;
 import dev.quorumvip.agent.net.rest.RecoveryPlane;
 import dev.quorumvip.agent.quorum.lifecycle.NodeRecovery;
 import dev.quorumvip.agent.quorum.recovery.MemberSurvey;
@@ -70,7 +70,7 @@ final class LoopRecoveryPlane implements RecoveryPlane {
                 .filter(saved -> view.isEmpty() || saved.logIndex() > view.get().logIndex())
                 .map(saved -> {
                     View older = view.orElse(ClusterStatusReport.NOTHING);
-                    return older.withVips(Definitions.statuses(saved, older.vips()));
+                    return older.withVips(SavedDefinitionViews.statuses(saved, older.vips()));
                 })
                 .or(() -> view);
     }
@@ -80,7 +80,7 @@ final class LoopRecoveryPlane implements RecoveryPlane {
     }
 
     @Override
-    public RecoveryPlan plan() throws NoQuorumException {
+    public RecoveryPlan plan() throws ClusterUnavailableException {
         Optional<UUID> from = onLoop(this::recoveredFrom);
         if (onLoop(protocol::target).isEmpty()) {
             return new RecoveryPlan(
@@ -100,7 +100,7 @@ final class LoopRecoveryPlane implements RecoveryPlane {
     }
 
     @Override
-    public Recovered recover(UUID clusterId) throws ConflictException, NoQuorumException {
+    public Recovered recover(UUID clusterId) throws ConflictException, ClusterUnavailableException {
         if (!onLoop(() -> protocol.retires(clusterId))) {
             Optional<UUID> target = onLoop(protocol::target);
             if (!target.equals(Optional.of(clusterId))) {
@@ -121,7 +121,7 @@ final class LoopRecoveryPlane implements RecoveryPlane {
     }
 
     @Override
-    public Recovered rejoin() throws ConflictException, NoQuorumException {
+    public Recovered rejoin() throws ConflictException, ClusterUnavailableException {
         if (onLoop(protocol::replacedBy).isPresent()) {
             MemberSurvey survey = await(loop.askForLater(protocol::survey));
             SavedDefinitions own = definitions(survey);
@@ -164,30 +164,30 @@ final class LoopRecoveryPlane implements RecoveryPlane {
         }
     }
 
-    private SavedDefinitions definitions(MemberSurvey survey) throws NoQuorumException {
+    private SavedDefinitions definitions(MemberSurvey survey) throws ClusterUnavailableException {
         return await(loop.askForLater(recovery::readDefinitions))
                 .orElseGet(() -> SavedDefinitions.none(survey.clusterId()));
     }
 
-    private RecoveryRecord written() throws NoQuorumException {
+    private RecoveryRecord written() throws ClusterUnavailableException {
         return await(loop.askForLater(() -> {
             RecoveryRecord record = protocol.record().orElseThrow();
             return protocol.onDisk().thenApply(done -> record);
         }));
     }
 
-    private <T> T onLoop(Supplier<T> question) throws NoQuorumException {
+    private <T> T onLoop(Supplier<T> question) throws ClusterUnavailableException {
         return await(loop.ask(question));
     }
 
-    private static <T> T await(CompletableFuture<T> answer) throws NoQuorumException {
+    private static <T> T await(CompletableFuture<T> answer) throws ClusterUnavailableException {
         try {
             return answer.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new NoQuorumException("the request was cancelled: try again");
+            throw new ClusterUnavailableException("the request was cancelled: try again");
         } catch (ExecutionException | TimeoutException e) {
-            throw new NoQuorumException("this node is restarting, or its disk is slow: try again");
+            throw new ClusterUnavailableException("this node is restarting, or its disk is slow: try again");
         }
     }
 }

@@ -57,7 +57,7 @@ public final class NewestDefinitions {
 
     /** Saves what the leader has sent. */
     public void save(UUID clusterId, View view) {
-        save(() -> Definitions.of(clusterId, self, labels, view));
+        save(() -> SavedDefinitionViews.of(clusterId, self, labels, view));
     }
 
     /** Saves the state of a replica that is about to be deleted. */

@@ -38,7 +38,7 @@ record AnswerRouteCheck(AddressTable addresses, LinkTable links, RouteTable rout
     }
 
     @Override
-    public Finding run() {
+    public CheckOutcome run() {
         try {
             List<Link> all = links.list();
             List<BoundAddress> vips = addresses.listOurs();
@@ -55,7 +55,7 @@ record AnswerRouteCheck(AddressTable addresses, LinkTable links, RouteTable rout
                     : Optional.empty();
             return other.isPresent()
                     ? astray("replies from a VIP on " + iface, other.get())
-                    : Finding.ok(WHAT, "replies leave through the VIP's interface");
+                    : CheckOutcome.ok(WHAT, "replies leave through the VIP's interface");
         } catch (IOException e) {
             return cannotTell(e);
         }
@@ -73,14 +73,14 @@ record AnswerRouteCheck(AddressTable addresses, LinkTable links, RouteTable rout
                         .orElse("several interfaces"));
     }
 
-    private static Finding astray(String what, String way) {
-        return Finding.warn(
+    private static CheckOutcome astray(String what, String way) {
+        return CheckOutcome.warn(
                 WHAT,
                 what + " to clients behind a router leave through " + way + ", and may be dropped",
                 "set the VIP's gateway to the router of the VIP's subnet: quorumvip vip set … --gateway IP");
     }
 
-    private static Finding cannotTell(IOException e) {
-        return Finding.warn(WHAT, "not checked: " + e.getMessage(), "");
+    private static CheckOutcome cannotTell(IOException e) {
+        return CheckOutcome.warn(WHAT, "not checked: " + e.getMessage(), "");
     }
 }

@@ -18,14 +18,14 @@ record CertificateCheck(TlsFiles files, InstantSource wallClock) implements Chec
     private static final int LAST_PART = 10;
 
     @Override
-    public Finding run() {
+    public CheckOutcome run() {
         try (TlsIdentity identity =
                 TlsIdentity.open(files, Optional.of(TlsRole.AGENT), wallClock, new TlsIdentity.Listener() {})) {
             Instant now = wallClock.instant();
             Instant begins = identity.certificate().getNotBefore().toInstant();
             Instant expires = identity.expires();
             if (now.isBefore(begins)) {
-                return Finding.fail(
+                return CheckOutcome.fail(
                         WHAT,
                         files.certificate() + " is not valid yet. It becomes valid at " + begins,
                         "correct this machine's clock, or wait until the certificate is valid");
@@ -36,16 +36,16 @@ record CertificateCheck(TlsFiles files, InstantSource wallClock) implements Chec
             String subject = (caFirst ? "the CA of " : "") + files.certificate();
             String renew = caFirst ? "renew the CA's certificate" : RENEW;
             if (!now.isBefore(expires)) {
-                return Finding.fail(WHAT, subject + " expired at " + expires, renew);
+                return CheckOutcome.fail(WHAT, subject + " expired at " + expires, renew);
             }
             boolean soon = Duration.between(now, expires)
                             .compareTo(Duration.between(begins, expires).dividedBy(LAST_PART))
                     < 0;
             return soon
-                    ? Finding.warn(WHAT, subject + " expires soon, at " + expires, renew)
-                    : Finding.ok(WHAT, files.certificate() + " is valid from " + begins + " to " + expires);
+                    ? CheckOutcome.warn(WHAT, subject + " expires soon, at " + expires, renew)
+                    : CheckOutcome.ok(WHAT, files.certificate() + " is valid from " + begins + " to " + expires);
         } catch (TlsFilesException e) {
-            return Finding.fail(WHAT, String.valueOf(e.getMessage()), "get an agent certificate from the CA");
+            return CheckOutcome.fail(WHAT, String.valueOf(e.getMessage()), "get an agent certificate from the CA");
         }
     }
 }

@@ -5,5 +5,5 @@ package dev.quorumvip.agent.cli.doctor;
 public interface Check {
 
     /** Asks it. Takes a few seconds at most, and reports a fault of its own as a finding. */
-    Finding run();
+    CheckOutcome run();
 }

@@ -39,7 +39,7 @@ public final class Checks {
         RunningAgent agent = RunningAgent.ask(config, privileged);
         List<Check> checks = new ArrayList<>();
         if (!privileged) {
-            checks.add(() -> Finding.warn(
+            checks.add(() -> CheckOutcome.warn(
                     "user",
                     "doctor is not running as root or as the agent's user. It therefore does not check capabilities, "
                             + "the fence, the data directory, programs or secrets",
@@ -47,7 +47,7 @@ public final class Checks {
         }
         addConfiguration(config, privileged, agent.status().isPresent(), checks);
         KernelChecks kernel = new KernelChecks(host);
-        checks.add(() -> Finding.ok("java", Runtime.version().toString()));
+        checks.add(() -> CheckOutcome.ok("java", Runtime.version().toString()));
         TranslationChecks translations = new TranslationChecks(host);
         if (!config.witness()) {
             if (privileged) {
@@ -76,7 +76,7 @@ public final class Checks {
                     if (agent.status().isEmpty()) {
                         KernelSettings.ofThisMachine()
                                 .examine(iface, List.of(KernelSettings.Use.ANY))
-                                .forEach(found -> checks.add(() -> Finding.of("kernel setting", found)));
+                                .forEach(found -> checks.add(() -> CheckOutcome.of("kernel setting", found)));
                     }
                     checks.add(() -> translations.proxyArp(iface));
                     checks.add(AnswerRouteCheck.ofThisMachine(iface));
@@ -122,24 +122,24 @@ public final class Checks {
                     || (!privileged && DENIED.matcher(problem.reason()).find())) {
                 continue;
             }
-            checks.add(() -> Finding.fail(
+            checks.add(() -> CheckOutcome.fail(
                     "configuration", problem.toString(), "correct the setting, or the agent will not start"));
         }
         for (ConfigProblem warning : config.warnings()) {
-            checks.add(() -> Finding.warn("configuration", warning.toString(), ""));
+            checks.add(() -> CheckOutcome.warn("configuration", warning.toString(), ""));
         }
         // A running agent reports this itself.
         if (!running && config.complete().filter(AgentConfig::restIsOpen).isPresent()) {
-            checks.add(() -> Finding.warn("REST access", HttpAccess.OPEN, HttpAccess.REMEDY));
+            checks.add(() -> CheckOutcome.warn("REST access", HttpAccess.OPEN, HttpAccess.REMEDY));
         }
         if (config.complete().filter(ClusterPort::acceptsPlaintext).isPresent()) {
-            checks.add(() -> Finding.warn("cluster port", ClusterPort.OPEN, ClusterPort.REMEDY));
+            checks.add(() -> CheckOutcome.warn("cluster port", ClusterPort.OPEN, ClusterPort.REMEDY));
         }
         if (beforeInit) {
-            checks.add(() -> Finding.warn("configuration", ConfigInspection.NOT_SET_UP, ""));
+            checks.add(() -> CheckOutcome.warn("configuration", ConfigInspection.NOT_SET_UP, ""));
         } else if (!config.missing().isEmpty()) {
             String keys = config.missing().stream().map(ConfigKey::yaml).collect(Collectors.joining(", "));
-            checks.add(() -> Finding.warn(
+            checks.add(() -> CheckOutcome.warn(
                     "configuration",
                     "no value given for " + keys,
                     "to run all checks, give doctor the same options as 'quorumvip start'"));

@@ -31,10 +31,10 @@ final class CommandChecks {
         return checks;
     }
 
-    private static Finding program(Path program) {
+    private static CheckOutcome program(Path program) {
         return Files.isRegularFile(program) && Files.isExecutable(program)
-                ? Finding.ok("check command", program + " is executable")
-                : Finding.warn(
+                ? CheckOutcome.ok("check command", program + " is executable")
+                : CheckOutcome.warn(
                         "check command",
                         program + " is missing or not executable",
                         "install the program, or correct '" + AllowedCommands.KEY + "'");
@@ -43,6 +43,6 @@ final class CommandChecks {
     private static void addIfHidden(String what, List<String> command, List<Check> checks) {
         ServiceSandbox.hiddenPath(command)
                 .ifPresent(path -> checks.add(
-                        () -> Finding.warn(what, path + " " + ServiceSandbox.HIDDEN, ServiceSandbox.REMEDY)));
+                        () -> CheckOutcome.warn(what, path + " " + ServiceSandbox.HIDDEN, ServiceSandbox.REMEDY)));
     }
 }

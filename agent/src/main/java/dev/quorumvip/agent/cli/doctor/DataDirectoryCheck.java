@@ -27,28 +27,28 @@ record DataDirectoryCheck(Path dataDir, LongSupplier nanos) implements Check {
     private static final Set<String> FORGETFUL = Set.of("tmpfs", "ramfs");
 
     @Override
-    public Finding run() {
+    public CheckOutcome run() {
         Path directory = nearestExisting(dataDir);
         if (!Files.isDirectory(directory)) {
-            return Finding.fail(WHAT, directory + " is not a directory", "set --data-dir to a directory");
+            return CheckOutcome.fail(WHAT, directory + " is not a directory", "set --data-dir to a directory");
         }
         try {
             long worstMillis = worstSyncMillis(directory);
             if (FORGETFUL.contains(Files.getFileStore(directory).type())) {
-                return Finding.warn(
+                return CheckOutcome.warn(
                         WHAT,
                         directory + " is in memory: after a reboot this node loses its identity",
                         "set --data-dir to a directory on a disk");
             }
             if (worstMillis > SLOW_MILLIS) {
-                return Finding.warn(
+                return CheckOutcome.warn(
                         WHAT,
                         directory + " takes " + worstMillis + " ms to sync a write, which delays failovers",
                         "set --data-dir to a directory on a faster disk");
             }
-            return Finding.ok(WHAT, directory + " is writable, and the slowest sync took " + worstMillis + " ms");
+            return CheckOutcome.ok(WHAT, directory + " is writable, and the slowest sync took " + worstMillis + " ms");
         } catch (IOException e) {
-            return Finding.fail(
+            return CheckOutcome.fail(
                     WHAT,
                     directory + " cannot be written: "
                             + (e instanceof AccessDeniedException ? "permission denied" : e.getMessage()),

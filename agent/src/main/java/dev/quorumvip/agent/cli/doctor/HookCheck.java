@@ -19,24 +19,25 @@ record HookCheck(String what, String key, Path program, Optional<Path> dataDir) 
     }
 
     @Override
-    public Finding run() {
+    public CheckOutcome run() {
         if (!Files.isRegularFile(program)) {
-            return Finding.fail(what, program + " does not exist", "install the program, or correct '" + key + "'");
+            return CheckOutcome.fail(
+                    what, program + " does not exist", "install the program, or correct '" + key + "'");
         }
         if (!Files.isExecutable(program)) {
-            return Finding.fail(what, program + " cannot be executed", "chmod a+rx " + program);
+            return CheckOutcome.fail(what, program + " cannot be executed", "chmod a+rx " + program);
         }
         try {
             return dataDir.isPresent() && Files.exists(dataDir.get()) ? judge(attributes(dataDir.get())) : fine();
         } catch (IOException e) {
-            return Finding.warn(what, "cannot be checked: " + e.getMessage(), "run doctor as root");
+            return CheckOutcome.warn(what, "cannot be checked: " + e.getMessage(), "run doctor as root");
         }
     }
 
-    private Finding judge(PosixFileAttributes agent) throws IOException {
+    private CheckOutcome judge(PosixFileAttributes agent) throws IOException {
         for (Path path = program.toRealPath(); path != null; path = path.getParent()) {
             if (!mayPass(agent, attributes(path))) {
-                return Finding.fail(
+                return CheckOutcome.fail(
                         what,
                         program + " cannot be run by the agent's user, " + agent.owner() + ": " + path
                                 + " denies access",
@@ -48,8 +49,8 @@ record HookCheck(String what, String key, Path program, Optional<Path> dataDir) 
         return fine();
     }
 
-    private Finding fine() {
-        return Finding.ok(what, program + " can be run");
+    private CheckOutcome fine() {
+        return CheckOutcome.ok(what, program + " can be run");
     }
 
     /** By owner, group and mode. The user's further groups are not looked at. */

@@ -15,47 +15,47 @@ record InterfaceChecks(HostFiles host, String iface) {
     private static final int IFF_NOARP = 0x80;
 
     /** Whether it exists, is up, has carrier, and speaks ARP. */
-    Finding state() {
+    CheckOutcome state() {
         String what = "interface " + iface;
         // /proc/net is that of the process' network namespace, whatever /sys was mounted for.
         if (!names().contains(iface)) {
-            return Finding.fail(what, "does not exist", "set --iface to one of: " + String.join(", ", names()));
+            return CheckOutcome.fail(what, "does not exist", "set --iface to one of: " + String.join(", ", names()));
         }
         Optional<Integer> flags = flags(iface);
         if (flags.isEmpty()) {
-            return Finding.warn(
+            return CheckOutcome.warn(
                     what,
                     "exists, but cannot be checked, because /sys was mounted in another network namespace",
                     "mount /sys in this namespace");
         }
         if ((flags.get() & IFF_UP) == 0) {
-            return Finding.fail(what, "is down", "ip link set " + iface + " up");
+            return CheckOutcome.fail(what, "is down", "ip link set " + iface + " up");
         }
         // Reading it fails with EINVAL while the interface is down, and some drivers do not have it.
         if (host.read("/sys/class/net/" + iface + "/carrier")
                 .filter("0"::equals)
                 .isPresent()) {
-            return Finding.fail(
+            return CheckOutcome.fail(
                     what, "has no carrier, so it cannot hold a VIP", "plug in the cable, or check the switch port");
         }
         if ((flags.get() & (IFF_LOOPBACK | IFF_NOARP)) != 0) {
-            return Finding.warn(
+            return CheckOutcome.warn(
                     what,
                     "does not use ARP: other machines will not find the VIP",
                     "set --iface to an Ethernet interface");
         }
-        return Finding.ok(what, "is up with carrier");
+        return CheckOutcome.ok(what, "is up with carrier");
     }
 
     /** Whether another interface would answer ARP for a VIP on this one: Linux does, unless arp_ignore says otherwise. */
-    Finding arpIgnore() {
+    CheckOutcome arpIgnore() {
         List<String> talkative = othersUp().stream()
                 .filter(other -> effective(other, "arp_ignore") == 0)
                 .toList();
         if (talkative.isEmpty()) {
-            return Finding.ok("arp_ignore", "no other interface answers ARP for the VIPs on " + iface);
+            return CheckOutcome.ok("arp_ignore", "no other interface answers ARP for the VIPs on " + iface);
         }
-        return Finding.warn(
+        return CheckOutcome.warn(
                 "arp_ignore",
                 String.join(", ", talkative) + " would answer ARP for a VIP on " + iface
                         + ". This matters if the interfaces share a network segment",

@@ -28,37 +28,38 @@ record KernelChecks(HostFiles host) {
     private static final Set<String> FALLBACK_CLOCKS = Set.of("jiffies", "refined-jiffies", "acpi_pm", "hpet", "pit");
 
     /** Whether this process has a capability in effect: the line CapEff of proc_pid_status(5). */
-    Finding capability(Capability capability) {
+    CheckOutcome capability(Capability capability) {
         Optional<String> effective = host.lines("/proc/self/status").stream()
                 .map(EFFECTIVE::matcher)
                 .filter(Matcher::matches)
                 .map(matcher -> matcher.group(1))
                 .findFirst();
         if (effective.isEmpty()) {
-            return Finding.warn(capability.name(), "cannot be read from /proc/self/status", "mount /proc");
+            return CheckOutcome.warn(capability.name(), "cannot be read from /proc/self/status", "mount /proc");
         }
         if (new BigInteger(effective.get(), 16).testBit(capability.bit)) {
-            return Finding.ok(capability.name(), "in effect");
+            return CheckOutcome.ok(capability.name(), "in effect");
         }
-        return Finding.fail(
+        return CheckOutcome.fail(
                 capability.name(),
                 "is missing. The agent needs this capability " + capability.purpose,
                 "run as root, or set AmbientCapabilities=CAP_NET_ADMIN CAP_NET_RAW in the systemd unit");
     }
 
     /** Whether the kernel keeps IFA_PROTO, which marks an address as ours: Linux 5.18. */
-    Finding version() {
+    CheckOutcome version() {
         String release = host.read("/proc/sys/kernel/osrelease").orElse("unknown");
         Matcher matcher = RELEASE.matcher(release);
         if (!matcher.matches()) {
-            return Finding.warn("kernel", "the version '" + release + "' is not recognized", "use Linux 5.18 or newer");
+            return CheckOutcome.warn(
+                    "kernel", "the version '" + release + "' is not recognized", "use Linux 5.18 or newer");
         }
         int major = Integer.parseInt(matcher.group(1));
         int minor = Integer.parseInt(matcher.group(2));
         if (major > 5 || (major == 5 && minor >= 18)) {
-            return Finding.ok("kernel", "Linux " + release + " can tag the addresses that the agent adds");
+            return CheckOutcome.ok("kernel", "Linux " + release + " can tag the addresses that the agent adds");
         }
-        return Finding.warn(
+        return CheckOutcome.warn(
                 "kernel",
                 "Linux " + release
                         + " cannot tag the addresses that the agent adds. "
@@ -67,11 +68,11 @@ record KernelChecks(HostFiles host) {
     }
 
     /** Whether the kernel has nf_tables, which the kernel fence needs. */
-    Finding nfTables() {
+    CheckOutcome nfTables() {
         // proc_kallsyms(5) shows the names to every user, and the addresses to root only.
         if (host.exists("/sys/module/nf_tables")
                 || host.lines("/proc/kallsyms").stream().anyMatch(line -> line.contains(" nf_tables_"))) {
-            return Finding.ok("nf_tables", "in the kernel");
+            return CheckOutcome.ok("nf_tables", "in the kernel");
         }
         String modules =
                 "/lib/modules/" + host.read("/proc/sys/kernel/osrelease").orElse("");
@@ -79,8 +80,8 @@ record KernelChecks(HostFiles host) {
                 .flatMap(list -> host.lines(modules + list).stream())
                 .anyMatch(line -> line.contains("/nf_tables.ko"));
         return loadable
-                ? Finding.ok("nf_tables", "can be loaded")
-                : Finding.warn(
+                ? CheckOutcome.ok("nf_tables", "can be loaded")
+                : CheckOutcome.warn(
                         "nf_tables",
                         "not found, so a failover takes seconds. If the agent hangs, the other nodes must wait until "
                                 + "the kernel expires its addresses",
@@ -91,17 +92,17 @@ record KernelChecks(HostFiles host) {
      * Which counter the kernel's clocks run on. The slow ones are what it falls back to when the better one proved
      * unsteady.
      */
-    Finding clocksource() {
+    CheckOutcome clocksource() {
         Optional<String> name = host.read("/sys/devices/system/clocksource/clocksource0/current_clocksource");
         if (name.isEmpty()) {
-            return Finding.warn("clocksource", "cannot be read from /sys", "mount /sys");
+            return CheckOutcome.warn("clocksource", "cannot be read from /sys", "mount /sys");
         }
         return FALLBACK_CLOCKS.contains(name.get())
-                ? Finding.warn(
+                ? CheckOutcome.warn(
                         "clocksource",
                         name.get() + " is a fallback clock source. "
                                 + "The kernel uses it when the CPU's counter is missing or unstable",
                         "look for 'clocksource' in dmesg. In a virtual machine, choose the hypervisor's clock")
-                : Finding.ok("clocksource", name.get());
+                : CheckOutcome.ok("clocksource", name.get());
     }
 }

@@ -15,23 +15,23 @@ import java.time.Duration;
 record PeerCheck(ClusterAddress peer, Duration patience) implements Check {
 
     @Override
-    public Finding run() {
+    public CheckOutcome run() {
         String what = "peer " + peer;
         try (Socket socket = new Socket()) {
             socket.connect(peer.toSocketAddress(), Math.toIntExact(patience.toMillis()));
-            return Finding.ok(what, "answers");
+            return CheckOutcome.ok(what, "answers");
         } catch (SocketTimeoutException e) {
-            return Finding.fail(
+            return CheckOutcome.fail(
                     what,
                     "did not answer within " + patience.toMillis() + " ms",
                     "open TCP and UDP port " + peer.port() + " in the firewalls between the machines");
         } catch (ConnectException e) {
-            return Finding.warn(
+            return CheckOutcome.warn(
                     what,
                     "the connection failed: " + e.getMessage(),
                     "make sure that the agent is running on the peer");
         } catch (IOException e) {
-            return Finding.fail(
+            return CheckOutcome.fail(
                     what,
                     "cannot be reached: " + e.getMessage(),
                     "check the route to " + peer.ip().getHostAddress());

@@ -34,35 +34,35 @@ record PortCheck(Protocol protocol, String key, HostPort endpoint, Optional<Path
     }
 
     @Override
-    public Finding run() {
+    public CheckOutcome run() {
         String what = key + " " + protocol;
         try {
             InetSocketAddress address = endpoint.resolve();
             if (!isHere(address.getAddress())) {
-                return Finding.fail(
+                return CheckOutcome.fail(
                         what,
                         endpoint.host() + " is not an address of this machine",
                         "give an address that 'ip address' shows");
             }
             bind(address);
-            return Finding.ok(what, endpoint + " is free");
+            return CheckOutcome.ok(what, endpoint + " is free");
         } catch (UnknownHostException e) {
-            return Finding.fail(what, endpoint.host() + " does not resolve", "give an IP address");
+            return CheckOutcome.fail(what, endpoint.host() + " does not resolve", "give an IP address");
         } catch (BindException e) {
             return taken(what, e);
         } catch (IOException e) {
-            return Finding.fail(what, endpoint + " cannot be bound: " + e.getMessage(), "give another port");
+            return CheckOutcome.fail(what, endpoint + " cannot be bound: " + e.getMessage(), "give another port");
         }
     }
 
-    private Finding taken(String what, BindException e) {
+    private CheckOutcome taken(String what, BindException e) {
         OptionalLong agent = runningAgent();
         if (agent.isPresent()) {
-            return Finding.ok(what, endpoint + " is served by the running agent, process " + agent.getAsLong());
+            return CheckOutcome.ok(what, endpoint + " is served by the running agent, process " + agent.getAsLong());
         } else if (agentAnswers) {
-            return Finding.ok(what, endpoint + " is served by the running agent");
+            return CheckOutcome.ok(what, endpoint + " is served by the running agent");
         }
-        return Finding.fail(
+        return CheckOutcome.fail(
                 what,
                 endpoint + " cannot be bound: " + e.getMessage(),
                 "stop the process that 'ss -lnp' shows on port " + endpoint.port() + ", or give another port");

@@ -32,12 +32,12 @@ final class ProcessChecks {
      *
      * @param names the names that it may have
      */
-    static Finding libpcap(List<String> names) {
+    static CheckOutcome libpcap(List<String> names) {
         return names.stream()
                 .filter(ProcessChecks::loads)
                 .findFirst()
-                .map(name -> Finding.ok("libpcap", name + " loads"))
-                .orElseGet(() -> Finding.fail(
+                .map(name -> CheckOutcome.ok("libpcap", name + " loads"))
+                .orElseGet(() -> CheckOutcome.fail(
                         "libpcap",
                         "cannot be loaded. The agent needs libpcap to announce addresses",
                         "run 'apt-get install libpcap0.8' or 'dnf install libpcap'"));
@@ -59,18 +59,18 @@ final class ProcessChecks {
     }
 
     /** Whether the kernel fence can be armed, by arming one that guards nothing. */
-    static Finding kernelFence() {
+    static CheckOutcome kernelFence() {
         return kernelFence(() -> NftFence.open(
                         FENCE_TABLE, FailoverProfile.DEFAULT.timing().leaseDuration(), System::nanoTime)
                 .close());
     }
 
-    static Finding kernelFence(Trial trial) {
+    static CheckOutcome kernelFence(Trial trial) {
         try {
             trial.arm();
-            return Finding.ok("kernel fence", "can be armed");
+            return CheckOutcome.ok("kernel fence", "can be armed");
         } catch (IOException e) {
-            return Finding.warn(
+            return CheckOutcome.warn(
                     "kernel fence",
                     "is not available, so a failover takes seconds: " + e.getMessage(),
                     "the fence needs " + NftFence.NEEDS);
@@ -82,7 +82,7 @@ final class ProcessChecks {
      *
      * @param nanos the clock
      */
-    static Finding monotonicClock(LongSupplier nanos) {
+    static CheckOutcome monotonicClock(LongSupplier nanos) {
         long last = nanos.getAsLong();
         long smallest = Long.MAX_VALUE;
         int steps = 0;
@@ -104,10 +104,11 @@ final class ProcessChecks {
         String advances = "advances by " + smallest + " ns at a time";
         return smallest > COARSEST_CLOCK_STEP_NANOS
                 ? badClock(advances + ", which is too coarse for leases")
-                : Finding.ok("monotonic clock", advances);
+                : CheckOutcome.ok("monotonic clock", advances);
     }
 
-    private static Finding badClock(String detail) {
-        return Finding.fail("monotonic clock", detail, "choose another clock with the kernel parameter 'clocksource='");
+    private static CheckOutcome badClock(String detail) {
+        return CheckOutcome.fail(
+                "monotonic clock", detail, "choose another clock with the kernel parameter 'clocksource='");
     }
 }

@@ -52,18 +52,21 @@ record RunningAgent(Optional<NodeStatus> status, String whyNot) {
         }
     }
 
-    List<Finding> findings() {
+    List<CheckOutcome> findings() {
         if (status.isEmpty()) {
             return List.of(
-                    Finding.warn("cluster", "not checked: " + whyNot, "run doctor again when the agent answers"));
+                    CheckOutcome.warn("cluster", "not checked: " + whyNot, "run doctor again when the agent answers"));
         }
-        List<Finding> lines = new ArrayList<>(List.of(clusterPorts(status.get())));
+        List<CheckOutcome> lines = new ArrayList<>(List.of(clusterPorts(status.get())));
         Objects.requireNonNull(status.get().findings()).stream()
                 .filter(finding -> !finding.code().equals(Diagnosis.PORT_BLOCKED))
-                .forEach(finding -> lines.add(Finding.of(finding.subject(), finding)));
+                .forEach(finding -> lines.add(CheckOutcome.of(finding.subject(), finding)));
         Verdict verdict = Objects.requireNonNull(status.get().verdict());
-        lines.add(new Finding(
-                Finding.Level.of(verdict.severity()), "verdict", verdict.headline() + ". " + verdict.summary(), ""));
+        lines.add(new CheckOutcome(
+                CheckOutcome.Level.of(verdict.severity()),
+                "verdict",
+                verdict.headline() + ". " + verdict.summary(),
+                ""));
         return lines;
     }
 
@@ -82,10 +85,10 @@ record RunningAgent(Optional<NodeStatus> status, String whyNot) {
     }
 
     /** Only running agents can test each other's cluster ports in both directions, by TCP and UDP. */
-    private static Finding clusterPorts(NodeStatus status) {
+    private static CheckOutcome clusterPorts(NodeStatus status) {
         List<BlockedPort> blocked = status.blockedPorts();
         if (status.state() != MembershipState.MEMBER) {
-            return Finding.warn(
+            return CheckOutcome.warn(
                     PORTS,
                     "not tested: the agent is not in a cluster",
                     "if the agent should be a member, check the cluster secret. Also"
@@ -93,13 +96,13 @@ record RunningAgent(Optional<NodeStatus> status, String whyNot) {
                             + status.node().clusterAddress());
         }
         if (blocked == null) {
-            return Finding.warn(
+            return CheckOutcome.warn(
                     PORTS,
                     "no result yet. The test may still be running, or the leader may be unreachable or older than 0.3.0",
                     "run doctor again in a few seconds");
         }
         return blocked.isEmpty()
-                ? Finding.ok(PORTS, "TCP and UDP are open between the running members in both directions")
-                : Finding.fail(PORTS, String.join("; ", PortReport.sentences(blocked)), "");
+                ? CheckOutcome.ok(PORTS, "TCP and UDP are open between the running members in both directions")
+                : CheckOutcome.fail(PORTS, String.join("; ", PortReport.sentences(blocked)), "");
     }
 }

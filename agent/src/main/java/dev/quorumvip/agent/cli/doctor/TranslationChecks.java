@@ -29,7 +29,7 @@ record TranslationChecks(HostFiles host) {
             "-A (\\S+) (?:.*[^!] )?-d ([0-9a-f.:]+)/(?:32|128) .*-j (?:DNAT|REDIRECT|NETMAP|TPROXY)\\b.*");
 
     /** Whether a rule translates a VIP that no fence covers. */
-    Finding rules() {
+    CheckOutcome rules() {
         try (MachineNat nat = MachineNat.open();
                 AgentTables tables = AgentTables.open();
                 RtnlAddressTable addresses = RtnlAddressTable.open()) {
@@ -40,7 +40,7 @@ record TranslationChecks(HostFiles host) {
             rules.removeIf(rule -> services.contains(rule.destination()));
             return rules(rules, tables.knownVips(), tables.fencedVips(), addresses.list());
         } catch (IOException e) {
-            return Finding.warn(RULES, "not checked: " + e.getMessage(), "run doctor as root");
+            return CheckOutcome.warn(RULES, "not checked: " + e.getMessage(), "run doctor as root");
         }
     }
 
@@ -48,7 +48,7 @@ record TranslationChecks(HostFiles host) {
      * After a boot no table says which addresses are VIPs. So any address of a connected subnet that is not the machine's own
      * counts as one.
      */
-    static Finding rules(
+    static CheckOutcome rules(
             List<Translation> rules, Set<InetAddress> known, Set<InetAddress> fenced, List<BoundAddress> addresses) {
         List<Translation> named = rules.stream()
                 .filter(rule -> known.contains(rule.destination()) || mayBeAVip(rule.destination(), addresses))
@@ -57,7 +57,7 @@ record TranslationChecks(HostFiles host) {
                 .filter(rule -> !fenced.contains(rule.destination()))
                 .toList();
         if (!open.isEmpty()) {
-            return Finding.warn(
+            return CheckOutcome.warn(
                     RULES,
                     "this machine has NAT rules for " + text(open)
                             + ". If a listed address is a VIP, these rules keep serving it after it moves to "
@@ -65,7 +65,7 @@ record TranslationChecks(HostFiles host) {
                     "run the agent with the kernel fence enabled, which blocks that traffic. Alternatively, publish "
                             + "the port on all addresses instead of on the VIP");
         }
-        return Finding.ok(
+        return CheckOutcome.ok(
                 RULES, named.isEmpty() ? "no rule matches a VIP address" : "the kernel fence covers " + text(named));
     }
 
@@ -115,18 +115,18 @@ record TranslationChecks(HostFiles host) {
                 .toList();
     }
 
-    Finding flowOffload() {
+    CheckOutcome flowOffload() {
         try (MachineNat nat = MachineNat.open()) {
             return flowOffload(nat.flowtables());
         } catch (IOException e) {
-            return Finding.warn(OFFLOAD, "not checked: " + e.getMessage(), "run doctor as root");
+            return CheckOutcome.warn(OFFLOAD, "not checked: " + e.getMessage(), "run doctor as root");
         }
     }
 
-    static Finding flowOffload(List<String> tables) {
+    static CheckOutcome flowOffload(List<String> tables) {
         return tables.isEmpty()
-                ? Finding.ok(OFFLOAD, "no flowtable")
-                : Finding.warn(
+                ? CheckOutcome.ok(OFFLOAD, "no flowtable")
+                : CheckOutcome.warn(
                         OFFLOAD,
                         "nftables offloads connections to a flowtable (in table '" + String.join("', '", tables)
                                 + "'). Offloaded connections bypass the kernel fence, "
@@ -135,7 +135,7 @@ record TranslationChecks(HostFiles host) {
     }
 
     /** Whether the kernel answers ARP on the interface for single addresses that it does not have. */
-    Finding proxyArp(String iface) {
+    CheckOutcome proxyArp(String iface) {
         // proc_pid_net(5), arp: the flag ATF_PUBL marks a proxy entry.
         List<String> proxied = host.lines("/proc/net/arp").stream()
                 .map(line -> line.split(" +", -1))
@@ -143,8 +143,8 @@ record TranslationChecks(HostFiles host) {
                 .map(entry -> entry[0])
                 .toList();
         return proxied.isEmpty()
-                ? Finding.ok(PROXY, "no entry on " + iface)
-                : Finding.warn(
+                ? CheckOutcome.ok(PROXY, "no entry on " + iface)
+                : CheckOutcome.warn(
                         PROXY,
                         "proxy entries exist for " + String.join(", ", proxied)
                                 + ". This machine may receive traffic for a VIP that it does not hold",

@@ -1,6 +1,6 @@
 /**
  * What {@code quorumvip doctor} looks at. Each {@link dev.quorumvip.agent.cli.doctor.Check} is one question to the
- * machine and gives one {@link dev.quorumvip.agent.cli.doctor.Finding}; {@link dev.quorumvip.agent.cli.doctor.Checks}
+ * machine and gives one {@link dev.quorumvip.agent.cli.doctor.CheckOutcome}; {@link dev.quorumvip.agent.cli.doctor.Checks}
  * says which ones a configuration calls for. Nothing here changes the machine, except for a small file that is written
  * and removed.
  */

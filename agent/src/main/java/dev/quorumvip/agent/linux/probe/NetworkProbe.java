@@ -34,7 +34,7 @@ record NetworkProbe(Attempt attempt, MonotonicClock clock, Duration timeout) imp
             if (Thread.interrupted()) {
                 throw new InterruptedException();
             }
-            return deadline.hasPassed() ? late(deadline) : ProbeResult.failed(Reasons.of(e), deadline.passed());
+            return deadline.hasPassed() ? late(deadline) : ProbeResult.failed(ProbeErrors.of(e), deadline.passed());
         }
     }
 

@@ -61,7 +61,7 @@ final class TlsContexts {
             return context;
         } catch (CertificateException e) {
             throw new FailedCheckException(
-                    "TLS: the configured CA is not a valid certificate: " + OneLine.of(Reasons.rootCause(e), 100));
+                    "TLS: the configured CA is not a valid certificate: " + OneLine.of(ProbeErrors.rootCause(e), 100));
         } catch (GeneralSecurityException e) {
             throw new IOException("TLS cannot be set up: " + e.getMessage(), e);
         }

@@ -24,7 +24,7 @@ import java.util.function.Predicate;
 record ApplyBody(VipChangeSet changes, List<ExpectVip> conditions, boolean dryRun) {
     /** Reports all problems together. */
     static ApplyBody read(byte[] bytes, Set<InetAddress> nodeAddresses)
-            throws InvalidRequestException, NoQuorumException {
+            throws InvalidRequestException, ClusterUnavailableException {
         JsonBody body = JsonBody.read(bytes, "set", "delete", "dryRun", "ifRevisions");
         VipRequestValidator validator = new VipRequestValidator(() -> nodeAddresses);
         SortedMap<String, VipDefinition> set = new TreeMap<>();

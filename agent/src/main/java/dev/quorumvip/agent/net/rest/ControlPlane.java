@@ -23,10 +23,10 @@ import java.util.SortedMap;
 /**
  * What the REST API asks of the agent. Any number of threads may call it at once.
  *
- * <p>Reads answer from memory. They throw {@link NoQuorumException} if this node does not know the cluster's state and no
+ * <p>Reads answer from memory. They throw {@link ClusterUnavailableException} if this node does not know the cluster's state and no
  * other node tells it, and instead of denying that something exists if no quorum confirms that.
  *
- * <p>Changes return when they are committed to the log. They throw {@link NoQuorumException} if no majority of the voters
+ * <p>Changes return when they are committed to the log. They throw {@link ClusterUnavailableException} if no majority of the voters
  * answers, and {@link ConflictException} if the cluster's state does not allow them. After an exception nothing has changed,
  * except that a change that timed out may still be committed. After {@link HttpLimits#HANDLING} the server itself answers
  * 503, and interrupts the call.
@@ -43,9 +43,9 @@ public interface ControlPlane extends Probes {
     ClusterStanding standing();
 
     /** All VIPs, sorted by name. */
-    VipList vips() throws NoQuorumException;
+    VipList vips() throws ClusterUnavailableException;
 
-    Optional<VipStatus> vip(String name) throws NoQuorumException;
+    Optional<VipStatus> vip(String name) throws ClusterUnavailableException;
 
     /**
      * Creates a VIP, or replaces the one with the same name. Setting the same definition again changes nothing.
@@ -56,7 +56,7 @@ public interface ControlPlane extends Probes {
      * @throws InvalidRequestException if a field is wrong that only the agent can check
      */
     List<String> putVip(String name, VipDefinition definition, boolean takeOver, Optional<ExpectVip> condition)
-            throws NoQuorumException, ConflictException, InvalidRequestException;
+            throws ClusterUnavailableException, ConflictException, InvalidRequestException;
 
     /**
      * Makes all of these changes, or none.
@@ -71,14 +71,15 @@ public interface ControlPlane extends Probes {
      *
      * @throws ConflictException if that member may not have it, or cannot have it now
      */
-    void moveVip(String name, String idOrName) throws UnknownNameException, NoQuorumException, ConflictException;
+    void moveVip(String name, String idOrName)
+            throws UnknownNameException, ClusterUnavailableException, ConflictException;
 
     /**
      * Sets whether VIPs are spread evenly over the members, or stay where they are.
      *
      * @param together how many may move at the same time. It has no effect with {@link RebalancePolicy#NEVER}
      */
-    void rebalance(RebalancePolicy policy, int together) throws NoQuorumException;
+    void rebalance(RebalancePolicy policy, int together) throws ClusterUnavailableException;
 
     /**
      * Deletes a VIP.
@@ -87,20 +88,20 @@ public interface ControlPlane extends Probes {
      * @throws ConflictException if its owner is not the one in {@code claim}
      */
     boolean deleteVip(String name, DeleteClaim claim, Optional<ExpectVip> condition)
-            throws NoQuorumException, ConflictException;
+            throws ClusterUnavailableException, ConflictException;
 
     /** All members, sorted by number. */
-    List<MemberStatus> members() throws NoQuorumException;
+    List<MemberStatus> members() throws ClusterUnavailableException;
 
     /**
      * Removes a member. It releases its VIPs, and can return only as a new member.
      *
      * @throws ConflictException if the cluster needs it
      */
-    void removeMember(String idOrName) throws UnknownNameException, NoQuorumException, ConflictException;
+    void removeMember(String idOrName) throws UnknownNameException, ClusterUnavailableException, ConflictException;
 
     /** Drains a member, which then hands over its VIPs and gets no others, or ends that. */
-    void drainMember(String idOrName, boolean drained) throws UnknownNameException, NoQuorumException;
+    void drainMember(String idOrName, boolean drained) throws UnknownNameException, ClusterUnavailableException;
 
     /**
      * Replaces a member's labels, also those from its own configuration.
@@ -108,16 +109,17 @@ public interface ControlPlane extends Probes {
      * @param expected the labels that it must have now
      */
     void labelMember(String idOrName, SortedMap<String, String> labels, Optional<SortedMap<String, String>> expected)
-            throws UnknownNameException, NoQuorumException, ConflictException;
+            throws UnknownNameException, ClusterUnavailableException, ConflictException;
 
     /**
      * Tells this node to found a cluster or to join one. When this returns, the instruction is on disk.
      *
      * @throws InvalidRequestException if the addresses do not match this node's own
      * @throws ConflictException if the node already has another instruction, or belongs to a cluster
-     * @throws NoQuorumException if it was not written in time. It may still be written
+     * @throws ClusterUnavailableException if it was not written in time. It may still be written
      */
-    void instruct(Instruction instruction) throws InvalidRequestException, ConflictException, NoQuorumException;
+    void instruct(Instruction instruction)
+            throws InvalidRequestException, ConflictException, ClusterUnavailableException;
 
     RecoveryPlane recovery();
 
@@ -133,10 +135,10 @@ public interface ControlPlane extends Probes {
     /**
      * The cluster's latest events.
      *
-     * @throws NoQuorumException if this node has no current copy of the log
+     * @throws ClusterUnavailableException if this node has no current copy of the log
      */
-    EventLog events() throws NoQuorumException;
+    EventLog events() throws ClusterUnavailableException;
 
     /** The nodes' own addresses, which no VIP may have. */
-    Set<InetAddress> nodeAddresses() throws NoQuorumException;
+    Set<InetAddress> nodeAddresses() throws ClusterUnavailableException;
 }

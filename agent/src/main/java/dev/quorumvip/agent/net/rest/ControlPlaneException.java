@@ -4,7 +4,7 @@ import dev.quorumvip.api.ProblemReason;
 
 /** The agent rejects a request. The message is for the client. */
 public abstract sealed class ControlPlaneException extends Exception
-        permits NoQuorumException, UnknownNameException, InvalidRequestException, ConflictException {
+        permits ClusterUnavailableException, UnknownNameException, InvalidRequestException, ConflictException {
     private final ProblemReason reason;
 
     ControlPlaneException(ProblemReason reason, String message) {

@@ -131,7 +131,7 @@ final class EventStream implements Response.Stream {
     private boolean hasLog() {
         try {
             return plane.events() == log;
-        } catch (NoQuorumException e) {
+        } catch (ClusterUnavailableException e) {
             return false;
         }
     }

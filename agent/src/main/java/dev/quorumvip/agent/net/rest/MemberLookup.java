@@ -16,10 +16,10 @@ public final class MemberLookup {
 
     /** Of several members with the same name, this prefers one with a session. */
     public static MemberStatus find(List<MemberStatus> members, String idOrName)
-            throws UnknownNameException, NoQuorumException {
+            throws UnknownNameException, ClusterUnavailableException {
         List<MemberStatus> all = all(members, idOrName);
         if (all.isEmpty() && !areConfirmed(members)) {
-            throw NoQuorumException.cannotDeny("member", idOrName);
+            throw ClusterUnavailableException.cannotDeny("member", idOrName);
         }
         return all.stream()
                 .min(Comparator.comparing(member -> member.session() != SessionState.OPEN))
@@ -28,7 +28,7 @@ public final class MemberLookup {
 
     /** Rejects a name that several members have. Use this for what cannot be undone. */
     public static MemberStatus findOnly(List<MemberStatus> members, String idOrName)
-            throws UnknownNameException, NoQuorumException, ConflictException {
+            throws UnknownNameException, ClusterUnavailableException, ConflictException {
         List<MemberStatus> all = all(members, idOrName);
         if (all.size() > 1) {
             String numbers = all.stream()

@@ -33,7 +33,7 @@ final class Problems {
                         conflict.reason(),
                         message,
                         conflict.field());
-            case NoQuorumException lost -> unavailable(lost.reason(), message);
+            case ClusterUnavailableException lost -> unavailable(lost.reason(), message);
         };
     }
 

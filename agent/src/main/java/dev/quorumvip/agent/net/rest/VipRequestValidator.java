@@ -20,15 +20,15 @@ import java.util.Set;
 record VipRequestValidator(NodeAddresses nodeAddresses) {
     /** The nodes' own addresses, which no VIP may have. They are asked for at each request. */
     interface NodeAddresses {
-        Set<InetAddress> get() throws NoQuorumException;
+        Set<InetAddress> get() throws ClusterUnavailableException;
     }
 
     /** Reads the body of {@code PUT /v1/vips/{name}}. */
-    VipDefinition definition(String name, byte[] body) throws InvalidRequestException, NoQuorumException {
+    VipDefinition definition(String name, byte[] body) throws InvalidRequestException, ClusterUnavailableException {
         return definition(name, JsonBody.tree(body));
     }
 
-    VipDefinition definition(String name, JsonNode json) throws InvalidRequestException, NoQuorumException {
+    VipDefinition definition(String name, JsonNode json) throws InvalidRequestException, ClusterUnavailableException {
         List<FieldProblem> problems =
                 new ArrayList<>(VipName.problemOf("name", name).stream().toList());
         switch (DefinitionReader.read(json, new LocalSubnets())) {
@@ -46,7 +46,7 @@ record VipRequestValidator(NodeAddresses nodeAddresses) {
     }
 
     /** Reads a single address, as clients of dqlite-vip send it. {@code field} is its name in the body. */
-    VipDefinition definition(String field, String address) throws InvalidRequestException, NoQuorumException {
+    VipDefinition definition(String field, String address) throws InvalidRequestException, ClusterUnavailableException {
         try {
             VipAddressSyntax.check(address);
         } catch (VipAddressException e) {
@@ -59,7 +59,7 @@ record VipRequestValidator(NodeAddresses nodeAddresses) {
         return definition;
     }
 
-    private List<FieldProblem> ofNodeAddresses(VipDefinition definition) throws NoQuorumException {
+    private List<FieldProblem> ofNodeAddresses(VipDefinition definition) throws ClusterUnavailableException {
         Set<InetAddress> taken = nodeAddresses.get();
         List<FieldProblem> problems = new ArrayList<>();
         List<VipAddress> addresses = definition.addresses();

@@ -16,10 +16,10 @@ import dev.quorumvip.agent.model.events.EventLog;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Command.ExpectVip;
 import dev.quorumvip.agent.model.state.RefusalCause;
+import dev.quorumvip.agent.net.rest.ClusterUnavailableException;
 import dev.quorumvip.agent.net.rest.ConflictException;
 import dev.quorumvip.agent.net.rest.DeleteClaim;
 import dev.quorumvip.agent.net.rest.InvalidRequestException;
-import dev.quorumvip.agent.net.rest.NoQuorumException;
 import dev.quorumvip.agent.net.rest.RecoveryPlane;
 import dev.quorumvip.agent.net.rest.UnknownNameException;
 import dev.quorumvip.agent.quorum.founding.Instruction;
@@ -75,7 +75,7 @@ class AgentControlPlaneTest {
                 .isThrownBy(() -> planeThatSees(
                                 Optional.of(new View(List.of(), List.of(MEMBER), RebalanceStatus.OFF, null, 0)))
                         .removeMember("n1"));
-        assertThatExceptionOfType(NoQuorumException.class)
+        assertThatExceptionOfType(ClusterUnavailableException.class)
                 .isThrownBy(() -> planeThatSees(Optional.empty()).removeMember("n1"))
                 .withMessage("not told yet");
     }
@@ -83,10 +83,10 @@ class AgentControlPlaneTest {
     @Test
     void nothingIsSaidOfWhatWasNeverHeard() {
         AgentControlPlane plane = planeThatSees(Optional.empty());
-        assertThatExceptionOfType(NoQuorumException.class).isThrownBy(plane::members);
-        assertThatExceptionOfType(NoQuorumException.class).isThrownBy(() -> plane.vip("web"));
-        assertThatExceptionOfType(NoQuorumException.class).isThrownBy(plane::nodeAddresses);
-        assertThatExceptionOfType(NoQuorumException.class)
+        assertThatExceptionOfType(ClusterUnavailableException.class).isThrownBy(plane::members);
+        assertThatExceptionOfType(ClusterUnavailableException.class).isThrownBy(() -> plane.vip("web"));
+        assertThatExceptionOfType(ClusterUnavailableException.class).isThrownBy(plane::nodeAddresses);
+        assertThatExceptionOfType(ClusterUnavailableException.class)
                 .isThrownBy(plane::events)
                 .withMessage("no copy of the log");
     }
@@ -301,12 +301,12 @@ class AgentControlPlaneTest {
                 throw new AssertionError("nobody asks for it here");
             }
 
-            private View view() throws NoQuorumException {
-                return view.orElseThrow(() -> new NoQuorumException("not told yet"));
+            private View view() throws ClusterUnavailableException {
+                return view.orElseThrow(() -> new ClusterUnavailableException("not told yet"));
             }
 
             @Override
-            View freshView() throws NoQuorumException {
+            View freshView() throws ClusterUnavailableException {
                 return view();
             }
 
@@ -316,25 +316,25 @@ class AgentControlPlaneTest {
             }
 
             @Override
-            Optional<FeatureLevelStatus> featureLevel() throws NoQuorumException {
+            Optional<FeatureLevelStatus> featureLevel() throws ClusterUnavailableException {
                 return Optional.ofNullable(view().featureLevel());
             }
 
             @Override
-            public List<MemberStatus> members() throws NoQuorumException {
+            public List<MemberStatus> members() throws ClusterUnavailableException {
                 return view().members();
             }
 
             @Override
-            public Optional<VipStatus> vip(String name) throws NoQuorumException {
+            public Optional<VipStatus> vip(String name) throws ClusterUnavailableException {
                 return view().vips().stream()
                         .filter(vip -> vip.name().equals(name))
                         .findFirst();
             }
 
             @Override
-            public EventLog events() throws NoQuorumException {
-                throw new NoQuorumException("no copy of the log");
+            public EventLog events() throws ClusterUnavailableException {
+                throw new ClusterUnavailableException("no copy of the log");
             }
 
             @Override

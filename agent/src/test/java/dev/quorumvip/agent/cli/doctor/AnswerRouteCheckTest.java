@@ -32,7 +32,7 @@ class AnswerRouteCheckTest {
 
     @Test
     void warnsBeforeThereIsAVip() {
-        assertThat(run("eth0").level()).isEqualTo(Finding.Level.OK);
+        assertThat(run("eth0").level()).isEqualTo(CheckOutcome.Level.OK);
         assertThat(run("eth1").toString())
                 .startsWith("WARN")
                 .contains("replies from a VIP on eth1 to clients behind a router leave through eth0", "--gateway");
@@ -43,10 +43,10 @@ class AnswerRouteCheckTest {
         addresses.bind(ETH1, VIP, 32, Duration.ofSeconds(1));
         assertThat(run("eth0").toString()).startsWith("WARN").contains("replies from 203.0.113.5");
         routes.addAll(List.of(new VipRoute.ByGateway(ETH1, VIP, InetAddress.ofLiteral("203.0.113.1"))));
-        assertThat(run("eth0").level()).isEqualTo(Finding.Level.OK);
+        assertThat(run("eth0").level()).isEqualTo(CheckOutcome.Level.OK);
     }
 
-    private Finding run(String iface) {
+    private CheckOutcome run(String iface) {
         return new AnswerRouteCheck(addresses, links, routes, iface).run();
     }
 }

@@ -2,7 +2,7 @@ package dev.quorumvip.agent.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.cli.doctor.Finding.Level;
+import dev.quorumvip.agent.cli.doctor.CheckOutcome.Level;
 import dev.quorumvip.tls.TlsFiles;
 import dev.quorumvip.tls.TlsRole;
 import dev.quorumvip.tls.testing.TestCa;
@@ -28,7 +28,7 @@ class CertificateCheckTest {
 
     @Test
     void saysUntilWhenItIsValid() {
-        Finding finding = check();
+        CheckOutcome finding = check();
 
         assertThat(finding.level()).isEqualTo(Level.OK);
         assertThat(finding.detail()).contains(files.certificate() + " is valid from ", " to 20");
@@ -79,7 +79,7 @@ class CertificateCheckTest {
         assertThat(check().detail()).isEqualTo(files.key() + " does not exist");
     }
 
-    private Finding check() {
+    private CheckOutcome check() {
         return new CertificateCheck(files, () -> now).run();
     }
 }

@@ -3,7 +3,7 @@ package dev.quorumvip.agent.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.quorumvip.agent.cli.doctor.Finding.Level;
+import dev.quorumvip.agent.cli.doctor.CheckOutcome.Level;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,11 +34,11 @@ class HookCheckTest {
 
     @Test
     void aProgramHasToBeThereAndExecutable() throws IOException {
-        assertThat(check(Optional.empty())).isEqualTo(Finding.ok("hook of web", program + " can be run"));
+        assertThat(check(Optional.empty())).isEqualTo(CheckOutcome.ok("hook of web", program + " can be run"));
         assertThat(check(Optional.of(dataDir.resolve("not-yet"))).level()).isEqualTo(Level.OK);
         mode(program, "rw-r--r--");
         assertThat(check(Optional.empty()))
-                .isEqualTo(Finding.fail("hook of web", program + " cannot be executed", "chmod a+rx " + program));
+                .isEqualTo(CheckOutcome.fail("hook of web", program + " cannot be executed", "chmod a+rx " + program));
         Files.delete(program);
         assertThat(check(Optional.empty()).detail()).isEqualTo(program + " does not exist");
     }
@@ -50,12 +50,12 @@ class HookCheckTest {
                 dataDir, dataDir.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
         assertThat(check(Optional.of(dataDir)).level()).isEqualTo(Level.OK);
         mode(scripts, "rwx------");
-        Finding kept = check(Optional.of(dataDir));
+        CheckOutcome kept = check(Optional.of(dataDir));
         assertThat(kept.level()).isEqualTo(Level.FAIL);
         assertThat(kept.detail()).endsWith("cannot be run by the agent's user, nobody: " + scripts + " denies access");
     }
 
-    private Finding check(Optional<Path> agents) {
+    private CheckOutcome check(Optional<Path> agents) {
         return new HookCheck("web", program, agents).run();
     }
 

@@ -2,7 +2,7 @@ package dev.quorumvip.agent.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.cli.doctor.Finding.Level;
+import dev.quorumvip.agent.cli.doctor.CheckOutcome.Level;
 import dev.quorumvip.agent.cli.doctor.KernelChecks.Capability;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,7 +41,7 @@ class HostChecksTest {
     void kernelMustKnowAddressProtocols(String release, Level level) {
         host.file("/proc/sys/kernel/osrelease", release + "\n");
 
-        Finding finding = new KernelChecks(host.files()).version();
+        CheckOutcome finding = new KernelChecks(host.files()).version();
 
         assertThat(finding.level()).isEqualTo(level);
         assertThat(finding.detail()).contains(release);
@@ -54,7 +54,7 @@ class HostChecksTest {
                         "FAIL  libpcap                   cannot be loaded. The agent needs libpcap to announce addresses  → run"
                                 + " 'apt-get install libpcap0.8' or 'dnf install libpcap'");
         assertThat(ProcessChecks.libpcap(List.of("libquorumvip-none.so.7", "libc.so.6")))
-                .isEqualTo(Finding.ok("libpcap", "libc.so.6 loads"));
+                .isEqualTo(CheckOutcome.ok("libpcap", "libc.so.6 loads"));
     }
 
     @Test
@@ -63,17 +63,17 @@ class HostChecksTest {
 
         host.file("/proc/sys/kernel/osrelease", "6.1.0")
                 .file("/lib/modules/6.1.0/modules.dep", "kernel/net/netfilter/nf_tables.ko.xz: x\n");
-        assertThat(nfTables()).isEqualTo(Finding.ok("nf_tables", "can be loaded"));
+        assertThat(nfTables()).isEqualTo(CheckOutcome.ok("nf_tables", "can be loaded"));
 
         host.file("/proc/kallsyms", "0000000000000000 t nf_tables_newtable\n");
-        assertThat(nfTables()).isEqualTo(Finding.ok("nf_tables", "in the kernel"));
+        assertThat(nfTables()).isEqualTo(CheckOutcome.ok("nf_tables", "in the kernel"));
     }
 
     @Test
     void nfTablesLoadedAsAModule() {
         host.file("/sys/module/nf_tables/refcnt", "1");
 
-        assertThat(nfTables()).isEqualTo(Finding.ok("nf_tables", "in the kernel"));
+        assertThat(nfTables()).isEqualTo(CheckOutcome.ok("nf_tables", "in the kernel"));
     }
 
     @ParameterizedTest
@@ -92,7 +92,7 @@ class HostChecksTest {
     @Test
     void monotonicClockMustAdvanceAndNotGoBack() {
         assertThat(clock(LongStream.iterate(0, t -> t + 25)))
-                .isEqualTo(Finding.ok("monotonic clock", "advances by 25 ns at a time"));
+                .isEqualTo(CheckOutcome.ok("monotonic clock", "advances by 25 ns at a time"));
         assertThat(clock(LongStream.iterate(0, t -> t + 10_000_000)).detail()).contains("too coarse");
         assertThat(clock(LongStream.of(5, 6, 2)).detail()).isEqualTo("went back by 4 ns");
         assertThat(clock(LongStream.generate(() -> 7)).detail()).isEqualTo("does not advance");
@@ -102,17 +102,17 @@ class HostChecksTest {
     @Test
     void interfaceMustExistBeUpAndHaveCarrier() {
         host.interfaces("lo", "eth0").flags("eth0", "0x1003").file("/sys/class/net/eth0/carrier", "1\n");
-        assertThat(iface("eth0")).isEqualTo(Finding.ok("interface eth0", "is up with carrier"));
+        assertThat(iface("eth0")).isEqualTo(CheckOutcome.ok("interface eth0", "is up with carrier"));
 
         host.file("/sys/class/net/eth0/carrier", "0\n");
         assertThat(iface("eth0").detail()).isEqualTo("has no carrier, so it cannot hold a VIP");
         assertThat(iface("eth0").level()).isEqualTo(Level.FAIL);
 
         host.flags("eth0", "0x1002");
-        assertThat(iface("eth0")).isEqualTo(Finding.fail("interface eth0", "is down", "ip link set eth0 up"));
+        assertThat(iface("eth0")).isEqualTo(CheckOutcome.fail("interface eth0", "is down", "ip link set eth0 up"));
 
         assertThat(iface("eth1"))
-                .isEqualTo(Finding.fail("interface eth1", "does not exist", "set --iface to one of: lo, eth0"));
+                .isEqualTo(CheckOutcome.fail("interface eth1", "does not exist", "set --iface to one of: lo, eth0"));
     }
 
     @Test
@@ -140,7 +140,7 @@ class HostChecksTest {
         Check check = new InterfaceChecks(host.files(), "eth0")::arpIgnore;
 
         assertThat(check.run())
-                .isEqualTo(Finding.warn(
+                .isEqualTo(CheckOutcome.warn(
                         "arp_ignore",
                         "eth1 would answer ARP for a VIP on eth0. This matters if the interfaces share a network segment",
                         "sysctl -w net.ipv4.conf.all.arp_ignore=1"));
@@ -152,15 +152,15 @@ class HostChecksTest {
         assertThat(check.run().level()).isEqualTo(Level.OK);
     }
 
-    private Finding nfTables() {
+    private CheckOutcome nfTables() {
         return new KernelChecks(host.files()).nfTables();
     }
 
-    private Finding iface(String name) {
+    private CheckOutcome iface(String name) {
         return new InterfaceChecks(host.files(), name).state();
     }
 
-    private static Finding clock(LongStream readings) {
+    private static CheckOutcome clock(LongStream readings) {
         PrimitiveIterator.OfLong iterator = readings.iterator();
         return ProcessChecks.monotonicClock(iterator::nextLong);
     }

@@ -3,7 +3,7 @@ package dev.quorumvip.agent.cli.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.app.config.HostPort;
-import dev.quorumvip.agent.cli.doctor.Finding.Level;
+import dev.quorumvip.agent.cli.doctor.CheckOutcome.Level;
 import dev.quorumvip.agent.cli.doctor.PortCheck.Protocol;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.storage.DataDirectory;
@@ -35,8 +35,8 @@ class ReachChecksTest {
 
     @Test
     void kernelFenceThatCannotBeArmedIsAWarningWithItsReason() {
-        assertThat(ProcessChecks.kernelFence(() -> {})).isEqualTo(Finding.ok("kernel fence", "can be armed"));
-        Finding refused = ProcessChecks.kernelFence(() -> {
+        assertThat(ProcessChecks.kernelFence(() -> {})).isEqualTo(CheckOutcome.ok("kernel fence", "can be armed"));
+        CheckOutcome refused = ProcessChecks.kernelFence(() -> {
             throw new IOException("cannot create the nftables table: Operation not permitted (EPERM)");
         });
         assertThat(refused.level()).isEqualTo(Level.WARN);
@@ -48,7 +48,7 @@ class ReachChecksTest {
 
     @Test
     void dataDirectoryThatWillBeMadeIsWrittenAboveAndLeavesNothing() throws IOException {
-        Finding finding = new DataDirectoryCheck(temp.resolve("not/yet"), System::nanoTime).run();
+        CheckOutcome finding = new DataDirectoryCheck(temp.resolve("not/yet"), System::nanoTime).run();
 
         assertThat(finding.level()).isNotEqualTo(Level.FAIL);
         assertThat(finding.detail()).contains(temp.toString());
@@ -59,7 +59,7 @@ class ReachChecksTest {
     void slowDiskIsAWarning() {
         long[] now = {0};
 
-        Finding finding = new DataDirectoryCheck(temp, () -> now[0] += 51_000_000).run();
+        CheckOutcome finding = new DataDirectoryCheck(temp, () -> now[0] += 51_000_000).run();
 
         assertThat(finding.level()).isEqualTo(Level.WARN);
     }
@@ -69,14 +69,14 @@ class ReachChecksTest {
         Path file = Files.writeString(temp.resolve("file"), "x");
 
         assertThat(new DataDirectoryCheck(file, System::nanoTime).run())
-                .isEqualTo(
-                        Finding.fail("data directory", file + " is not a directory", "set --data-dir to a directory"));
+                .isEqualTo(CheckOutcome.fail(
+                        "data directory", file + " is not a directory", "set --data-dir to a directory"));
     }
 
     @Test
     void dataDirectoryThatNobodyCanWriteFails() {
         // Not even root can make a file in /proc.
-        Finding finding = new DataDirectoryCheck(Path.of("/proc"), System::nanoTime).run();
+        CheckOutcome finding = new DataDirectoryCheck(Path.of("/proc"), System::nanoTime).run();
 
         assertThat(finding.level()).isEqualTo(Level.FAIL);
         assertThat(finding.detail()).startsWith("/proc cannot be written");
@@ -86,7 +86,7 @@ class ReachChecksTest {
     void freePortsAreFree() {
         int port = Ports.free();
         assertThat(port(Protocol.TCP, "127.0.0.1", port, NO_AGENT))
-                .isEqualTo(Finding.ok("bind-cluster TCP", "127.0.0.1:" + port + " is free"));
+                .isEqualTo(CheckOutcome.ok("bind-cluster TCP", "127.0.0.1:" + port + " is free"));
         assertThat(port(Protocol.UDP, "127.0.0.1", port, NO_AGENT).level()).isEqualTo(Level.OK);
     }
 
@@ -94,7 +94,7 @@ class ReachChecksTest {
     void portsOfOthersFail() throws IOException {
         try (ServerSocket tcp = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 DatagramSocket udp = new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
-            Finding finding = port(Protocol.TCP, "127.0.0.1", tcp.getLocalPort(), NO_AGENT);
+            CheckOutcome finding = port(Protocol.TCP, "127.0.0.1", tcp.getLocalPort(), NO_AGENT);
 
             assertThat(finding.level()).isEqualTo(Level.FAIL);
             assertThat(finding.mend()).contains("port " + tcp.getLocalPort());
@@ -115,7 +115,7 @@ class ReachChecksTest {
             try (DataDirectory open = DataDirectory.open(temp, new Random(1), InstantSource.system())) {
                 assertThat(open.boot()).isEqualTo(1);
                 assertThat(port(Protocol.TCP, "127.0.0.1", tcp.getLocalPort(), agent))
-                        .isEqualTo(Finding.ok(
+                        .isEqualTo(CheckOutcome.ok(
                                 "bind-cluster TCP",
                                 "127.0.0.1:" + tcp.getLocalPort() + " is served by the running agent, process "
                                         + ProcessHandle.current().pid()));
@@ -127,7 +127,7 @@ class ReachChecksTest {
     void addressOfAnotherMachineFails() {
         // RFC 5737: nobody has it.
         assertThat(port(Protocol.TCP, "192.0.2.77", 8800, NO_AGENT))
-                .isEqualTo(Finding.fail(
+                .isEqualTo(CheckOutcome.fail(
                         "bind-cluster TCP",
                         "192.0.2.77 is not an address of this machine",
                         "give an address that 'ip address' shows"));
@@ -138,7 +138,7 @@ class ReachChecksTest {
         ClusterAddress peer = new ClusterAddress(InetAddress.getLoopbackAddress(), Ports.free());
         try (ServerSocket listening = new ServerSocket(peer.port(), 1, peer.ip())) {
             assertThat(listening.isBound()).isTrue();
-            assertThat(peer(peer)).isEqualTo(Finding.ok("peer " + peer, "answers"));
+            assertThat(peer(peer)).isEqualTo(CheckOutcome.ok("peer " + peer, "answers"));
         }
 
         assertThat(peer(peer).level()).isEqualTo(Level.WARN);
@@ -156,18 +156,18 @@ class ReachChecksTest {
             ClusterAddress peer = new ClusterAddress(silent.getInetAddress(), silent.getLocalPort());
 
             assertThat(new PeerCheck(peer, Duration.ofMillis(50)).run())
-                    .isEqualTo(Finding.fail(
+                    .isEqualTo(CheckOutcome.fail(
                             "peer " + peer,
                             "did not answer within 50 ms",
                             "open TCP and UDP port " + peer.port() + " in the firewalls between the machines"));
         }
     }
 
-    private static Finding port(Protocol protocol, String host, int port, Optional<Path> agent) {
+    private static CheckOutcome port(Protocol protocol, String host, int port, Optional<Path> agent) {
         return new PortCheck(protocol, "bind-cluster", new HostPort(host, port), agent, false).run();
     }
 
-    private static Finding peer(ClusterAddress peer) {
+    private static CheckOutcome peer(ClusterAddress peer) {
         return new PeerCheck(peer, Duration.ofSeconds(20)).run();
     }
 }

@@ -2,7 +2,7 @@ package dev.quorumvip.agent.cli.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.cli.doctor.Finding.Level;
+import dev.quorumvip.agent.cli.doctor.CheckOutcome.Level;
 import dev.quorumvip.agent.linux.nftables.MachineNat.Translation;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import java.net.InetAddress;
@@ -58,7 +58,7 @@ class TranslationChecksTest {
         assertThat(checks.proxyArp("eth0").toString()).contains("WARN", "192.0.2.50");
     }
 
-    private static Finding check(InetAddress named, Set<InetAddress> known, Set<InetAddress> fenced) {
+    private static CheckOutcome check(InetAddress named, Set<InetAddress> known, Set<InetAddress> fenced) {
         return TranslationChecks.rules(
                 List.of(new Translation(named, "a rule")),
                 known,

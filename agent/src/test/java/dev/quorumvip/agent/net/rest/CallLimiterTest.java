@@ -34,7 +34,7 @@ class CallLimiterTest {
         CallLimiter limiter = new CallLimiter("test", 10, Duration.ofMinutes(1));
         Response rejected = limiter.call(
                 request -> {
-                    throw new NoQuorumException("none");
+                    throw new ClusterUnavailableException("none");
                 },
                 REQUEST);
         assertThat(reason(rejected)).isEqualTo(ProblemReason.NO_QUORUM);

@@ -222,7 +222,7 @@ public final class FakeControlPlane implements ControlPlane {
 
     @Override
     public List<String> putVip(String name, VipDefinition definition, boolean takeOver, Optional<ExpectVip> condition)
-            throws NoQuorumException, ConflictException, InvalidRequestException {
+            throws ClusterUnavailableException, ConflictException, InvalidRequestException {
         commit();
         check(condition.stream().toList());
         if (needsNewestLevel && levels.getFirst().level() < levels.getFirst().newest()) {
@@ -269,7 +269,7 @@ public final class FakeControlPlane implements ControlPlane {
     }
 
     @Override
-    public void moveVip(String name, String idOrName) throws UnknownNameException, NoQuorumException {
+    public void moveVip(String name, String idOrName) throws UnknownNameException, ClusterUnavailableException {
         commit();
         if (!specs.containsKey(name)) {
             throw new UnknownNameException("virtual IP", name);
@@ -278,13 +278,13 @@ public final class FakeControlPlane implements ControlPlane {
     }
 
     @Override
-    public void rebalance(RebalancePolicy policy, int together) throws NoQuorumException {
+    public void rebalance(RebalancePolicy policy, int together) throws ClusterUnavailableException {
         commit();
         asked.add("rebalance " + policy + " " + together);
     }
 
     @Override
-    public void drainMember(String idOrName, boolean drained) throws UnknownNameException, NoQuorumException {
+    public void drainMember(String idOrName, boolean drained) throws UnknownNameException, ClusterUnavailableException {
         commit();
         asked.add((drained ? "drain " : "undrain ")
                 + MemberLookup.find(members, idOrName).name());
@@ -292,7 +292,7 @@ public final class FakeControlPlane implements ControlPlane {
 
     @Override
     public boolean deleteVip(String name, DeleteClaim claim, Optional<ExpectVip> condition)
-            throws NoQuorumException, ConflictException {
+            throws ClusterUnavailableException, ConflictException {
         commit();
         check(condition.stream().toList());
         asked.add("delete " + name + " as " + claim);
@@ -308,7 +308,7 @@ public final class FakeControlPlane implements ControlPlane {
     @Override
     public void labelMember(
             String idOrName, SortedMap<String, String> labels, Optional<SortedMap<String, String>> expected)
-            throws UnknownNameException, NoQuorumException {
+            throws UnknownNameException, ClusterUnavailableException {
         commit();
         asked.add("label " + MemberLookup.find(members, idOrName).name() + " " + labels
                 + expected.map(now -> " if " + now).orElse(""));
@@ -330,7 +330,8 @@ public final class FakeControlPlane implements ControlPlane {
     }
 
     @Override
-    public void removeMember(String idOrName) throws UnknownNameException, NoQuorumException, ConflictException {
+    public void removeMember(String idOrName)
+            throws UnknownNameException, ClusterUnavailableException, ConflictException {
         commit();
         if (idOrName.equals("11")) {
             throw new ConflictException("id", ProblemReason.MEMBER_NEEDED, "the last live voter cannot go");
@@ -362,10 +363,10 @@ public final class FakeControlPlane implements ControlPlane {
     }
 
     @Override
-    public EventLog events() throws NoQuorumException {
+    public EventLog events() throws ClusterUnavailableException {
         faultOrHang();
         if (!followsLog) {
-            throw new NoQuorumException("this node has no copy of the log");
+            throw new ClusterUnavailableException("this node has no copy of the log");
         }
         return events;
     }
@@ -438,10 +439,10 @@ public final class FakeControlPlane implements ControlPlane {
                 1);
     }
 
-    private void commit() throws NoQuorumException {
+    private void commit() throws ClusterUnavailableException {
         faultOrHang();
         if (mood == Mood.NO_QUORUM) {
-            throw new NoQuorumException("1 of 3 voters answers; a majority is 2");
+            throw new ClusterUnavailableException("1 of 3 voters answers; a majority is 2");
         }
     }
 

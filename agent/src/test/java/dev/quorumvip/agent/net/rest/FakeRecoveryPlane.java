@@ -25,7 +25,7 @@ public final class FakeRecoveryPlane implements RecoveryPlane {
     public volatile String successor = new UUID(2, 2).toString();
 
     @Override
-    public RecoveryPlan plan() throws NoQuorumException {
+    public RecoveryPlan plan() throws ClusterUnavailableException {
         mayBeTooSlow();
         return new RecoveryPlan(
                 LOST.toString(),
@@ -48,15 +48,15 @@ public final class FakeRecoveryPlane implements RecoveryPlane {
     }
 
     @Override
-    public Recovered rejoin() throws NoQuorumException {
+    public Recovered rejoin() throws ClusterUnavailableException {
         mayBeTooSlow();
         onRejoin.run();
         return new Recovered(successor, LOST.toString(), new SavedVips("/data/former-vips-11.yaml", List.of("web")));
     }
 
-    private void mayBeTooSlow() throws NoQuorumException {
+    private void mayBeTooSlow() throws ClusterUnavailableException {
         if (tooSlowFor.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
-            throw new NoQuorumException("this node is restarting, or its disk is slow: try again");
+            throw new ClusterUnavailableException("this node is restarting, or its disk is slow: try again");
         }
     }
 }

@@ -2,7 +2,7 @@ package dev.quorumvip.e2e.bench.calm;
 
 import dev.quorumvip.e2e.bench.BenchProgram;
 import dev.quorumvip.e2e.bench.BusyLoops;
-import dev.quorumvip.e2e.bench.contender.QuorumVip;
+import dev.quorumvip.e2e.bench.contender.QuorumVipContender;
 import dev.quorumvip.e2e.bench.failover.Stage;
 import dev.quorumvip.e2e.bench.report.MachineFacts;
 import dev.quorumvip.e2e.net.Node;
@@ -55,7 +55,8 @@ public final class CalmBench extends BenchProgram {
 
     @Override
     public Integer call() throws Exception {
-        QuorumVip contender = chosen("--profile", profile, QuorumVip.values(), QuorumVip::profile);
+        QuorumVipContender contender =
+                chosen("--profile", profile, QuorumVipContender.values(), QuorumVipContender::profile);
         if (minutes < 1) {
             throw wrong("--minutes: at least 1, not " + minutes);
         }

@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.bench.calm;
 
 import dev.quorumvip.e2e.bench.watch.Eyes;
-import dev.quorumvip.e2e.bench.watch.Sight;
+import dev.quorumvip.e2e.bench.watch.WatchResult;
 import dev.quorumvip.e2e.net.Node;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -43,7 +43,7 @@ final class CalmRun {
     }
 
     private void look(Instant from, Instant to) throws InterruptedException {
-        Sight sight = eyes.between(from, to);
+        WatchResult sight = eyes.between(from, to);
         List<Node> holders = eyes.holders(from, to);
         for (Node next : holders) {
             if (!next.equals(holder)) {

@@ -1,8 +1,8 @@
 package dev.quorumvip.e2e.bench.calm;
 
-import dev.quorumvip.e2e.agent.AgentOptions;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.util.List;
 
 /** Has nodes lose a share of the datagrams that their agents are sent, at random, by an nft rule in their namespaces. */
@@ -14,7 +14,7 @@ public final class DatagramLoss {
 
     static void begin(List<Node> nodes, int percent) {
         for (Node node : nodes) {
-            Command.run(node.namespace().inside(List.of("nft", script(percent))));
+            Programs.run(node.namespace().inside(List.of("nft", script(percent))));
         }
     }
 
@@ -24,6 +24,6 @@ public final class DatagramLoss {
                 add table inet loss
                 add chain inet loss incoming { type filter hook input priority 0 ; }
                 add rule inet loss incoming udp dport %d numgen random mod 100 < %d counter drop
-                """.formatted(AgentOptions.CLUSTER_PORT, percent);
+                """.formatted(StartOptions.CLUSTER_PORT, percent);
     }
 }

@@ -6,7 +6,7 @@ import dev.quorumvip.e2e.bench.contender.Standing;
 import dev.quorumvip.e2e.bench.report.Statistics;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
-import dev.quorumvip.e2e.probe.Announcement;
+import dev.quorumvip.e2e.probe.SeenAnnouncement;
 import dev.quorumvip.e2e.probe.WaitingSockets;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ public final class ConnectionBench {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     private static final List<String> ALL_FAULTS =
-            Arrays.stream(Departure.values()).map(Departure::key).toList();
+            Arrays.stream(MoveCause.values()).map(MoveCause::key).toList();
 
     private static final String HEAD = """
             Milliseconds from the new holder's first announcement until all %d connections have ended: median (worst).
@@ -76,7 +76,7 @@ public final class ConnectionBench {
         if (connections < 0) {
             throw new ParameterException(spec.commandLine(), "--connections: at least 1, not " + connections);
         }
-        List<Departure> departures = faults.stream().map(this::departure).toList();
+        List<MoveCause> departures = faults.stream().map(this::departure).toList();
         StringBuilder table = new StringBuilder(HEAD.formatted(connections));
         boolean hung = false;
         for (Contender contender : contenders) {
@@ -85,8 +85,8 @@ public final class ConnectionBench {
             try (TestNetwork network = TestNetwork.create(NODES);
                     Standing standing = contender.start(network, logs);
                     WireProbe probe = WireProbe.start(network, Contender.VIP)) {
-                for (Departure departure : departures) {
-                    if (departure == Departure.MOVE && !(standing.services() instanceof Cluster)) {
+                for (MoveCause departure : departures) {
+                    if (departure == MoveCause.MOVE && !(standing.services() instanceof Cluster)) {
                         continue;
                     }
                     List<Waited> all = new ArrayList<>();
@@ -113,8 +113,8 @@ public final class ConnectionBench {
         return hung ? 1 : 0;
     }
 
-    private Departure departure(String key) {
-        return Arrays.stream(Departure.values())
+    private MoveCause departure(String key) {
+        return Arrays.stream(MoveCause.values())
                 .filter(each -> each.key().equals(key))
                 .findFirst()
                 .orElseThrow(() -> new ParameterException(
@@ -122,7 +122,7 @@ public final class ConnectionBench {
                         "--connection-faults: '" + key + "' is unknown; there are " + String.join(", ", ALL_FAULTS)));
     }
 
-    private Waited trial(TestNetwork network, Standing standing, WireProbe probe, Departure departure)
+    private Waited trial(TestNetwork network, Standing standing, WireProbe probe, MoveCause departure)
             throws Exception {
         Node holder = settledHolder(network, standing, probe);
         try (WaitingSockets server = WaitingSockets.listen(holder.namespace(), PORT);
@@ -165,7 +165,7 @@ public final class ConnectionBench {
     private static Optional<Instant> announced(WireProbe probe, Node former, Instant since) {
         return probe.recording(since, Instant.now()).announcements().stream()
                 .filter(each -> !each.mac().equals(former.mac()))
-                .map(Announcement::at)
+                .map(SeenAnnouncement::at)
                 .findFirst();
     }
 

@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.bench.contender;
 
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -54,7 +54,7 @@ public final class Application implements AutoCloseable {
     /** With SIGKILL. */
     public void kill(Node node) {
         Optional.ofNullable(processes.remove(node))
-                .ifPresent(process -> Command.awaitEnd(process.destroyForcibly(), END));
+                .ifPresent(process -> Programs.awaitEnd(process.destroyForcibly(), END));
     }
 
     @Override

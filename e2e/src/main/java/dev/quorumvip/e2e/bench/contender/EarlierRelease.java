@@ -11,14 +11,14 @@ import java.time.Duration;
  *
  * @param launcher that commit's {@code bin/quorumvip}
  */
-public record EarlierRelease(String name, QuorumVip timing, Path launcher) implements Contender {
+public record EarlierRelease(String name, QuorumVipContender timing, Path launcher) implements Contender {
     /** The system properties in which {@code bin/bench} names the release that it has built. */
     private static final String LAUNCHER = "quorumvip.release";
 
     private static final String NAME = "quorumvip.release.name";
 
     /** @throws IllegalArgumentException if {@code bin/bench} has built none */
-    public static EarlierRelease built(QuorumVip timing) {
+    public static EarlierRelease built(QuorumVipContender timing) {
         String launcher = System.getProperty(LAUNCHER);
         if (launcher == null) {
             throw new IllegalArgumentException("--against: the release is not built; bin/bench builds it");

@@ -2,7 +2,7 @@ package dev.quorumvip.e2e.bench.failover;
 
 import dev.quorumvip.e2e.bench.contender.Contender;
 import dev.quorumvip.e2e.bench.contender.EarlierRelease;
-import dev.quorumvip.e2e.bench.contender.QuorumVip;
+import dev.quorumvip.e2e.bench.contender.QuorumVipContender;
 import dev.quorumvip.e2e.bench.keepalived.Keepalived;
 import dev.quorumvip.e2e.bench.kubernetes.Kubernetes;
 import dev.quorumvip.e2e.bench.pods.KubeVip;
@@ -46,7 +46,7 @@ final class AgainstOptions {
      * @param timings of our agents
      * @throws IllegalArgumentException with option and reason, when a name is unknown or what it needs is not here
      */
-    Opponents opponents(List<QuorumVip> timings) {
+    Opponents opponents(List<QuorumVipContender> timings) {
         if (commit != null && !names.contains("release")) {
             throw new IllegalArgumentException(RELEASE + ": needs --against release");
         }
@@ -67,7 +67,7 @@ final class AgainstOptions {
         return value == null ? "" : " " + option + " " + value;
     }
 
-    private Opponents named(String name, List<QuorumVip> timings) {
+    private Opponents named(String name, List<QuorumVipContender> timings) {
         return switch (name) {
             case "keepalived" -> Opponents.rival(List.of(Keepalived.DEFAULT, Keepalived.QUICK), Keepalived.version());
             case "kube-vip" -> kubeVip();
@@ -91,12 +91,12 @@ final class AgainstOptions {
         return Opponents.rival(List.of(metalLb), metalLb.version(), Kubernetes.version(metalLb.assets()));
     }
 
-    private static Opponents release(List<QuorumVip> timings) {
+    private static Opponents release(List<QuorumVipContender> timings) {
         return Opponents.rival(timings.stream().map(EarlierRelease::built).toList());
     }
 
     /** They are ours too, so ours without Kubernetes are what they are set in proportion to. */
-    private static Opponents kubernetes(List<QuorumVip> timings) {
+    private static Opponents kubernetes(List<QuorumVipContender> timings) {
         KubeAssets assets = assets();
         return new Opponents(
                 timings.stream()

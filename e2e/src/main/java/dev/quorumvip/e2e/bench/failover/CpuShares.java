@@ -1,13 +1,13 @@
 package dev.quorumvip.e2e.bench.failover;
 
-import static dev.quorumvip.e2e.net.Libc.C;
+import static dev.quorumvip.e2e.net.TestSyscalls.C;
 
 import dev.quorumvip.e2e.bench.BusyLoops;
 import dev.quorumvip.e2e.bench.watch.Eyes;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.CpuGroup;
-import dev.quorumvip.e2e.net.Libc;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
+import dev.quorumvip.e2e.net.TestSyscalls;
 import dev.quorumvip.e2e.net.Threads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -66,7 +66,7 @@ final class CpuShares implements AutoCloseable {
             Threads.niceValues(pid.longValue()).forEach((thread, nice) -> {
                 if (nice < 0) {
                     raised.put(thread, nice);
-                    C.setpriority(Libc.PRIO_PROCESS, thread, 0);
+                    C.setpriority(TestSyscalls.PRIO_PROCESS, thread, 0);
                 }
             });
         }
@@ -80,7 +80,7 @@ final class CpuShares implements AutoCloseable {
                     .redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();
-            OptionalInt exitCode = Command.awaitEnd(process, Duration.between(Instant.now(), end));
+            OptionalInt exitCode = Programs.awaitEnd(process, Duration.between(Instant.now(), end));
             exitCode.ifPresent(exitCodes::add);
             process.destroyForcibly().waitFor();
         }
@@ -94,6 +94,6 @@ final class CpuShares implements AutoCloseable {
         for (CpuGroup group : groups) {
             group.close();
         }
-        raised.forEach((thread, nice) -> C.setpriority(Libc.PRIO_PROCESS, thread, nice));
+        raised.forEach((thread, nice) -> C.setpriority(TestSyscalls.PRIO_PROCESS, thread, nice));
     }
 }

@@ -5,7 +5,7 @@ import dev.quorumvip.e2e.bench.BenchProgram;
 import dev.quorumvip.e2e.bench.BusyLoops;
 import dev.quorumvip.e2e.bench.connections.ConnectionBench;
 import dev.quorumvip.e2e.bench.contender.Contender;
-import dev.quorumvip.e2e.bench.contender.QuorumVip;
+import dev.quorumvip.e2e.bench.contender.QuorumVipContender;
 import dev.quorumvip.e2e.bench.report.MachineFacts;
 import dev.quorumvip.e2e.bench.report.MarkdownReport;
 import dev.quorumvip.e2e.bench.report.Measured;
@@ -15,7 +15,7 @@ import dev.quorumvip.e2e.bench.report.ResultTable;
 import dev.quorumvip.e2e.bench.report.StatusTable;
 import dev.quorumvip.e2e.bench.report.StripPlot;
 import dev.quorumvip.e2e.bench.report.Summary;
-import dev.quorumvip.e2e.bench.watch.Sight;
+import dev.quorumvip.e2e.bench.watch.WatchResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,9 +133,9 @@ public final class FailoverBench extends BenchProgram {
                 .toList();
     }
 
-    private List<QuorumVip> timings() {
+    private List<QuorumVipContender> timings() {
         return profiles.stream()
-                .map(key -> chosen("--profiles", key, QuorumVip.values(), QuorumVip::profile))
+                .map(key -> chosen("--profiles", key, QuorumVipContender.values(), QuorumVipContender::profile))
                 .distinct()
                 .toList();
     }
@@ -193,11 +193,11 @@ public final class FailoverBench extends BenchProgram {
         return String.format(
                 Locale.ROOT,
                 "The client's sender was %.0f ms late at worst, and the observer did not ask for %.0f ms at worst.",
-                worst(measured, Sight::senderLateness),
-                worst(measured, Sight::observerBlindness));
+                worst(measured, WatchResult::senderLateness),
+                worst(measured, WatchResult::observerBlindness));
     }
 
-    private static double worst(List<Measured> measured, Function<Sight, Duration> of) {
+    private static double worst(List<Measured> measured, Function<WatchResult, Duration> of) {
         return measured.stream()
                 .mapToDouble(each -> of.apply(each.sight()).toNanos() / 1e6)
                 .max()

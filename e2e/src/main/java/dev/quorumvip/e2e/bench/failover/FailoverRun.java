@@ -3,7 +3,7 @@ package dev.quorumvip.e2e.bench.failover;
 import dev.quorumvip.e2e.bench.contender.Contender;
 import dev.quorumvip.e2e.bench.report.Measured;
 import dev.quorumvip.e2e.bench.report.RawResults;
-import dev.quorumvip.e2e.bench.watch.Sight;
+import dev.quorumvip.e2e.bench.watch.WatchResult;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -168,7 +168,7 @@ final class FailoverRun {
 
     /** What all that is measured of one trial has in common. */
     private record Line(int round, Contender contender, Mishap mishap, Trial.Outcome outcome) {
-        Measured measured(Instant at, String event, Sight sight, Optional<Duration> statusRight) {
+        Measured measured(Instant at, String event, WatchResult sight, Optional<Duration> statusRight) {
             return new Measured(
                     round,
                     at,
@@ -210,7 +210,7 @@ final class FailoverRun {
     }
 
     private static String words(Measured part) {
-        Sight sight = part.sight();
+        WatchResult sight = part.sight();
         return String.format(
                 Locale.ROOT,
                 "%5.0f ms out, %4d lost, two for %d ms, %d served out of turn, %d GARPs, sender %.1f ms late%s%s%s",

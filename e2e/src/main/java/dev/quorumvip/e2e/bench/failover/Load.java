@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.bench.failover;
 
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,7 +48,7 @@ enum Load {
     void end(Stage stage) {
         if (this != CPU) {
             for (Node node : stage.standing().services().network().nodes()) {
-                Command.run(node.namespace().inside(List.of("nft", "add table ip proxy; delete table ip proxy")));
+                Programs.run(node.namespace().inside(List.of("nft", "add table ip proxy; delete table ip proxy")));
             }
         }
     }
@@ -74,7 +74,7 @@ enum Load {
             boolean loaded = loading.stream().noneMatch(Process::isAlive);
             meanwhile.run();
             for (Process nft : loading) {
-                if (Command.awaitEnd(nft, LOADED).orElse(-1) != 0) {
+                if (Programs.awaitEnd(nft, LOADED).orElse(-1) != 0) {
                     throw new IllegalStateException("nft did not load the rules: " + Files.readString(log));
                 }
             }

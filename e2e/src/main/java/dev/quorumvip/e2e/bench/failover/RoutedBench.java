@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.bench.failover;
 
 import dev.quorumvip.e2e.bench.BenchProgram;
-import dev.quorumvip.e2e.bench.contender.QuorumVip;
+import dev.quorumvip.e2e.bench.contender.QuorumVipContender;
 import dev.quorumvip.e2e.bench.report.Statistics;
 import dev.quorumvip.e2e.bgp.Daemon;
 import java.nio.file.Files;
@@ -56,7 +56,7 @@ public final class RoutedBench extends BenchProgram {
 
     private final List<Row> rows = new ArrayList<>();
 
-    private record Row(QuorumVip profile, String system, Mishap mishap, RoutedStage.Result result) {}
+    private record Row(QuorumVipContender profile, String system, Mishap mishap, RoutedStage.Result result) {}
 
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new RoutedBench()).execute(arguments));
@@ -68,12 +68,13 @@ public final class RoutedBench extends BenchProgram {
             throw wrong("--trials: at least 1, not " + trials);
         }
         List<Mishap> mishaps = all("--faults", faults, RoutedStage.MISHAPS.toArray(Mishap[]::new), Mishap::key);
-        List<QuorumVip> timings = all("--profiles", profiles, QuorumVip.values(), QuorumVip::profile);
+        List<QuorumVipContender> timings =
+                all("--profiles", profiles, QuorumVipContender.values(), QuorumVipContender::profile);
         List<Daemon> speakers = all("--daemons", daemons, Daemon.values(), Daemon::key);
         Path place = (output == null ? Files.createTempDirectory("quorumvip-bench-") : Files.createDirectories(output))
                 .toAbsolutePath();
         System.out.printf("seed %d, results in %s%n", seed, place);
-        for (QuorumVip profile : timings) {
+        for (QuorumVipContender profile : timings) {
             measure(profile, Optional.empty(), mishaps, place);
             for (Daemon daemon : speakers) {
                 measure(profile, Optional.of(daemon), mishaps, place);
@@ -92,7 +93,7 @@ public final class RoutedBench extends BenchProgram {
                 .toList();
     }
 
-    private void measure(QuorumVip profile, Optional<Daemon> daemon, List<Mishap> mishaps, Path place)
+    private void measure(QuorumVipContender profile, Optional<Daemon> daemon, List<Mishap> mishaps, Path place)
             throws Exception {
         String system = daemon.map(Daemon::name).orElse(LAYER2);
         Random phases = new Random(seed);

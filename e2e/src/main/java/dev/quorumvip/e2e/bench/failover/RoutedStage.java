@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.bench.failover;
 
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.bench.contender.QuorumVip;
+import dev.quorumvip.e2e.bench.contender.QuorumVipContender;
 import dev.quorumvip.e2e.bgp.Bgp;
 import dev.quorumvip.e2e.bgp.Daemon;
 import dev.quorumvip.e2e.bgp.WatchedService;
@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Three agents with a watched service, in three subnets behind a router or, for comparison, on one segment. */
-record RoutedStage(QuorumVip profile, Cluster cluster, WatchedService service) implements AutoCloseable {
+record RoutedStage(QuorumVipContender profile, Cluster cluster, WatchedService service) implements AutoCloseable {
     static final List<Mishap> MISHAPS =
             List.of(Mishap.KILL, Mishap.STOP, Mishap.LINK_DOWN, Mishap.PARTITION, Mishap.TERM, Mishap.LEADER_KILL);
 
@@ -35,7 +35,7 @@ record RoutedStage(QuorumVip profile, Cluster cluster, WatchedService service) i
     record Result(Duration outage, Duration mending, int outOfTurn, boolean back) {}
 
     /** @param daemon empty for layer 2 */
-    static RoutedStage open(QuorumVip profile, Optional<Daemon> daemon, Path directory) throws Exception {
+    static RoutedStage open(QuorumVipContender profile, Optional<Daemon> daemon, Path directory) throws Exception {
         Cluster cluster =
                 Cluster.on(daemon.isPresent() ? TestNetwork.routed(NODES) : TestNetwork.create(NODES), directory);
         try {

@@ -3,7 +3,7 @@ package dev.quorumvip.e2e.bench.failover;
 import dev.quorumvip.e2e.bench.contender.Companion;
 import dev.quorumvip.e2e.bench.contender.Contender;
 import dev.quorumvip.e2e.bench.watch.Eyes;
-import dev.quorumvip.e2e.bench.watch.Sight;
+import dev.quorumvip.e2e.bench.watch.WatchResult;
 import dev.quorumvip.e2e.net.Node;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,18 +39,18 @@ final class Trial {
      */
     record Seen(
             Instant at,
-            Sight mishap,
+            WatchResult mishap,
             Optional<Duration> reported,
             Optional<ComeBack> comeBack,
             Instant mended,
-            Sight mending) {}
+            WatchResult mending) {}
 
     /**
      * What a companion's coming back did to the clients.
      *
      * @param shown how long after it was ready it showed who holds the VIP; empty when that is who held it before
      */
-    record ComeBack(String companion, Instant at, Sight sight, Optional<Duration> shown) {}
+    record ComeBack(String companion, Instant at, WatchResult sight, Optional<Duration> shown) {}
 
     /**
      * @param wait after everything is settled: the phase at which the mishap meets the contender's timers
@@ -91,8 +91,8 @@ final class Trial {
         Instant mended = Instant.now();
         mishap.mend(stage, target);
         Instant end = mended.plus(mishap.mendingLookedAt());
-        Sight during = stage.eyes().between(at, passed);
-        Sight after = stage.eyes().between(mended, end);
+        WatchResult during = stage.eyes().between(at, passed);
+        WatchResult after = stage.eyes().between(mended, end);
         Optional<ComeBack> comeBack = Optional.empty();
         if (companion.isPresent()) {
             boolean moved = !successor.equals(settled);

@@ -2,9 +2,9 @@ package dev.quorumvip.e2e.bench.footprint;
 
 import dev.quorumvip.e2e.agent.AgentProcess;
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.bench.contender.QuorumVip;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.bench.contender.QuorumVipContender;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -50,7 +50,7 @@ final class FootprintRun {
                 warm.plus(idle).toSeconds(),
                 starts);
         try (TestNetwork network = TestNetwork.create(3);
-                Cluster cluster = QuorumVip.BALANCED.serving(
+                Cluster cluster = QuorumVipContender.BALANCED.serving(
                         network,
                         directory,
                         variant.launcher(),
@@ -102,7 +102,7 @@ final class FootprintRun {
         List<Double> millis = new ArrayList<>();
         for (int i = 0; i < starts; i++) {
             long began = System.nanoTime();
-            Command.run(node.namespace().inside(command));
+            Programs.run(node.namespace().inside(command));
             millis.add((System.nanoTime() - began) / 1e6);
         }
         return millis;

@@ -2,7 +2,7 @@ package dev.quorumvip.e2e.bench.footprint;
 
 import dev.quorumvip.e2e.agent.Launcher;
 import dev.quorumvip.e2e.bench.contender.EarlierRelease;
-import dev.quorumvip.e2e.bench.contender.QuorumVip;
+import dev.quorumvip.e2e.bench.contender.QuorumVipContender;
 import java.nio.file.Path;
 import java.util.Locale;
 
@@ -29,7 +29,9 @@ enum Variant {
     }
 
     Path launcher() {
-        return this == RELEASE ? EarlierRelease.built(QuorumVip.BALANCED).launcher() : Launcher.path();
+        return this == RELEASE
+                ? EarlierRelease.built(QuorumVipContender.BALANCED).launcher()
+                : Launcher.path();
     }
 
     String javaOptions() {

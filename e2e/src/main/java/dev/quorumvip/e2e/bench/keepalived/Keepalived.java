@@ -3,7 +3,7 @@ package dev.quorumvip.e2e.bench.keepalived;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.bench.contender.Contender;
 import dev.quorumvip.e2e.bench.contender.Standing;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ public record Keepalived(Duration advertisement) implements Contender {
 
     /** As it tells it, in one line. */
     public static String version() {
-        Command.Outcome outcome = Command.attempt(List.of("keepalived", "--version"), Duration.ofSeconds(10));
+        Programs.Outcome outcome = Programs.attempt(List.of("keepalived", "--version"), Duration.ofSeconds(10));
         return outcome.output().lines().findFirst().orElse("unknown");
     }
 }

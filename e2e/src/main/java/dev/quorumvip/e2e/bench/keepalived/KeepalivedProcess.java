@@ -1,12 +1,12 @@
 package dev.quorumvip.e2e.bench.keepalived;
 
-import static dev.quorumvip.e2e.net.Libc.C;
+import static dev.quorumvip.e2e.net.TestSyscalls.C;
 
 import com.sun.jna.LastErrorException;
 import dev.quorumvip.e2e.fault.Service;
-import dev.quorumvip.e2e.net.Command;
-import dev.quorumvip.e2e.net.Libc;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
+import dev.quorumvip.e2e.net.TestSyscalls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -68,33 +68,33 @@ final class KeepalivedProcess implements Service {
     @Override
     public void kill() {
         List<Integer> children = children();
-        signal(pid(), Libc.SIGSTOP);
-        children.forEach(child -> signal(child, Libc.SIGKILL));
-        signal(pid(), Libc.SIGKILL);
+        signal(pid(), TestSyscalls.SIGSTOP);
+        children.forEach(child -> signal(child, TestSyscalls.SIGKILL));
+        signal(pid(), TestSyscalls.SIGKILL);
         awaitEnd(END);
     }
 
     @Override
     public void pause() {
         List<Integer> children = children();
-        signal(pid(), Libc.SIGSTOP);
-        children.forEach(child -> signal(child, Libc.SIGSTOP));
+        signal(pid(), TestSyscalls.SIGSTOP);
+        children.forEach(child -> signal(child, TestSyscalls.SIGSTOP));
     }
 
     @Override
     public void resume() {
-        children().forEach(child -> signal(child, Libc.SIGCONT));
-        signal(pid(), Libc.SIGCONT);
+        children().forEach(child -> signal(child, TestSyscalls.SIGCONT));
+        signal(pid(), TestSyscalls.SIGCONT);
     }
 
     @Override
     public void terminate() {
-        signal(pid(), Libc.SIGTERM);
+        signal(pid(), TestSyscalls.SIGTERM);
     }
 
     @Override
     public OptionalInt awaitEnd(Duration limit) {
-        return Command.awaitEnd(parent, limit);
+        return Programs.awaitEnd(parent, limit);
     }
 
     private int pid() {

@@ -1,9 +1,9 @@
 package dev.quorumvip.e2e.bench.kubernetes;
 
 import dev.quorumvip.e2e.bench.contender.Contender;
-import dev.quorumvip.e2e.bench.contender.QuorumVip;
+import dev.quorumvip.e2e.bench.contender.QuorumVipContender;
 import dev.quorumvip.e2e.bench.contender.Standing;
-import dev.quorumvip.e2e.net.Command;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.kubetesting.KubeAssets;
 import java.io.IOException;
@@ -19,9 +19,9 @@ import java.util.List;
  * @param timing the timing profile of the agents
  * @param absence what is gone when a mishap strikes
  */
-public record Kubernetes(QuorumVip timing, Absence absence, KubeAssets assets) implements Contender {
+public record Kubernetes(QuorumVipContender timing, Absence absence, KubeAssets assets) implements Contender {
     /** With all of it there, and with each absence. */
-    public static List<Kubernetes> allOf(QuorumVip timing, KubeAssets assets) {
+    public static List<Kubernetes> allOf(QuorumVipContender timing, KubeAssets assets) {
         return Arrays.stream(Absence.values())
                 .map(absence -> new Kubernetes(timing, absence, assets))
                 .toList();
@@ -55,7 +55,7 @@ public record Kubernetes(QuorumVip timing, Absence absence, KubeAssets assets) i
 
     private static String firstLine(KubeAssets assets, String program) {
         List<String> command = List.of(assets.directory().resolve(program).toString(), "--version");
-        return Command.attempt(command, Duration.ofSeconds(30))
+        return Programs.attempt(command, Duration.ofSeconds(30))
                 .output()
                 .lines()
                 .findFirst()

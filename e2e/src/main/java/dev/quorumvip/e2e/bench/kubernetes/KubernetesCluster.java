@@ -2,14 +2,14 @@ package dev.quorumvip.e2e.bench.kubernetes;
 
 import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.crd.VirtualIPStatus;
-import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.Cluster;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.bench.contender.Companion;
 import dev.quorumvip.e2e.bench.contender.Contender;
 import dev.quorumvip.e2e.bench.contender.Standing;
 import dev.quorumvip.e2e.fault.Services;
-import dev.quorumvip.e2e.kube.ControlPlane;
 import dev.quorumvip.e2e.kube.OperatorReplica;
+import dev.quorumvip.e2e.kube.TestApiServer;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.kubetesting.Kubectl;
@@ -38,11 +38,11 @@ final class KubernetesCluster implements Standing, Companion {
     private static final Duration LOOKING = Duration.ofMillis(20);
 
     private final Cluster cluster;
-    private final ControlPlane kubernetes;
+    private final TestApiServer kubernetes;
     private final Absence absence;
     private OperatorReplica operator;
 
-    private KubernetesCluster(Cluster cluster, ControlPlane kubernetes, Absence absence, OperatorReplica operator) {
+    private KubernetesCluster(Cluster cluster, TestApiServer kubernetes, Absence absence, OperatorReplica operator) {
         this.cluster = cluster;
         this.kubernetes = kubernetes;
         this.absence = absence;
@@ -52,7 +52,8 @@ final class KubernetesCluster implements Standing, Companion {
     static KubernetesCluster start(TestNetwork network, Path directory, Kubernetes contender) throws IOException {
         Cluster cluster = Cluster.on(network, directory);
         try {
-            ControlPlane kubernetes = ControlPlane.start(network, contender.assets(), directory.resolve("kubernetes"));
+            TestApiServer kubernetes =
+                    TestApiServer.start(network, contender.assets(), directory.resolve("kubernetes"));
             try {
                 return formed(cluster, kubernetes, contender);
             } catch (KubernetesClientException e) {
@@ -68,11 +69,11 @@ final class KubernetesCluster implements Standing, Companion {
         }
     }
 
-    private static KubernetesCluster formed(Cluster cluster, ControlPlane kubernetes, Kubernetes contender)
+    private static KubernetesCluster formed(Cluster cluster, TestApiServer kubernetes, Kubernetes contender)
             throws IOException {
         for (Node node : cluster.nodes()) {
-            AgentOptions options = cluster.optionsAlone(node)
-                    .servingOn("0.0.0.0:" + AgentOptions.HTTP_PORT)
+            StartOptions options = cluster.optionsAlone(node)
+                    .servingOn("0.0.0.0:" + StartOptions.HTTP_PORT)
                     .with("--await-founding", "true")
                     .with("--failover-profile", contender.timing().profile());
             cluster.start(node, options);

@@ -2,8 +2,8 @@ package dev.quorumvip.e2e.bench.pods;
 
 import dev.quorumvip.e2e.bench.contender.Contender;
 import dev.quorumvip.e2e.bench.contender.Standing;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.kubetesting.KubeAssets;
 import java.io.IOException;
@@ -70,7 +70,7 @@ public record KubeVip(Path program, KubeAssets assets, int lease, int renew, int
     /** As it tells it, in one line. */
     public static String version(Path program) {
         return "kube-vip "
-                + Command.attempt(List.of(program.toString(), "version"), Duration.ofSeconds(30))
+                + Programs.attempt(List.of(program.toString(), "version"), Duration.ofSeconds(30))
                         .output()
                         .lines()
                         .filter(line -> line.matches("Version: +\\S.*"))

@@ -2,8 +2,8 @@ package dev.quorumvip.e2e.bench.pods;
 
 import dev.quorumvip.e2e.bench.contender.Contender;
 import dev.quorumvip.e2e.bench.contender.Standing;
-import dev.quorumvip.e2e.net.Command;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.kubetesting.KubeAssets;
 import dev.quorumvip.kubetesting.Kubectl;
@@ -113,7 +113,7 @@ public record MetalLb(Path speaker, Path crds, KubeAssets assets) implements Con
 
     private static void takePackets(Node node) {
         String strictArp = "cd /proc/sys/net/ipv4/conf/all && echo 1 > arp_ignore && echo 2 > arp_announce";
-        Command.run(node.namespace().inside(List.of("sh", "-c", strictArp)));
+        Programs.run(node.namespace().inside(List.of("sh", "-c", strictArp)));
         node.namespace().ip("address", "add", VIP + "/32", "dev", "lo");
     }
 
@@ -133,8 +133,8 @@ public record MetalLb(Path speaker, Path crds, KubeAssets assets) implements Con
     /** A speaker without a node's name logs its version, and ends before it opens any socket. */
     public String version() {
         List<String> command = List.of(speaker.toString(), "--namespace=" + NAMESPACE, "--node-name=");
-        Matcher version =
-                VERSION.matcher(Command.attempt(command, Duration.ofSeconds(30)).output());
+        Matcher version = VERSION.matcher(
+                Programs.attempt(command, Duration.ofSeconds(30)).output());
         return "MetalLB " + (version.find() ? version.group(1) : "of an unknown version");
     }
 }

@@ -1,11 +1,11 @@
 package dev.quorumvip.e2e.bench.pods;
 
-import static dev.quorumvip.e2e.net.Libc.C;
+import static dev.quorumvip.e2e.net.TestSyscalls.C;
 
 import com.sun.jna.LastErrorException;
 import dev.quorumvip.e2e.fault.Service;
-import dev.quorumvip.e2e.net.Command;
-import dev.quorumvip.e2e.net.Libc;
+import dev.quorumvip.e2e.net.Programs;
+import dev.quorumvip.e2e.net.TestSyscalls;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -70,29 +70,29 @@ final class RestartedProcess implements Service {
 
     @Override
     public synchronized void kill() {
-        signal(Libc.SIGKILL);
+        signal(TestSyscalls.SIGKILL);
         awaitEnd(END);
     }
 
     @Override
     public void pause() {
-        signal(Libc.SIGSTOP);
+        signal(TestSyscalls.SIGSTOP);
     }
 
     @Override
     public void resume() {
-        signal(Libc.SIGCONT);
+        signal(TestSyscalls.SIGCONT);
     }
 
     @Override
     public synchronized void terminate() {
         wanted = false;
-        signal(Libc.SIGTERM);
+        signal(TestSyscalls.SIGTERM);
     }
 
     @Override
     public synchronized OptionalInt awaitEnd(Duration limit) {
-        return Command.awaitEnd(process, limit);
+        return Programs.awaitEnd(process, limit);
     }
 
     private synchronized void signal(int signal) {

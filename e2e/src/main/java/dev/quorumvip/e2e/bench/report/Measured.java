@@ -1,6 +1,6 @@
 package dev.quorumvip.e2e.bench.report;
 
-import dev.quorumvip.e2e.bench.watch.Sight;
+import dev.quorumvip.e2e.bench.watch.WatchResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public record Measured(
         boolean ours,
         String target,
         String successor,
-        Sight sight,
+        WatchResult sight,
         Optional<Duration> statusRight,
         Optional<Duration> reported) {
 

@@ -1,6 +1,6 @@
 package dev.quorumvip.e2e.bench.report;
 
-import dev.quorumvip.e2e.bench.watch.Sight;
+import dev.quorumvip.e2e.bench.watch.WatchResult;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
@@ -28,7 +28,7 @@ public final class RawResults implements Closeable {
     }
 
     static String line(Measured measured) {
-        Sight sight = measured.sight();
+        WatchResult sight = measured.sight();
         return String.join(
                 ",",
                 Integer.toString(measured.round()),

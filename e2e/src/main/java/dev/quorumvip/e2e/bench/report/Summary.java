@@ -1,6 +1,6 @@
 package dev.quorumvip.e2e.bench.report;
 
-import dev.quorumvip.e2e.bench.watch.Sight;
+import dev.quorumvip.e2e.bench.watch.WatchResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -26,7 +26,7 @@ public record Summary(
 
     /** One for each event and system, in the order in which they are first met. */
     public static List<Summary> of(List<Measured> all) {
-        Map<List<String>, List<Sight>> groups = new LinkedHashMap<>();
+        Map<List<String>, List<WatchResult>> groups = new LinkedHashMap<>();
         all.forEach(each -> groups.computeIfAbsent(List.of(each.event(), each.system()), key -> new ArrayList<>())
                 .add(each.sight()));
         return groups.entrySet().stream()
@@ -34,7 +34,7 @@ public record Summary(
                 .toList();
     }
 
-    private static Summary of(String event, String system, List<Sight> sights) {
+    private static Summary of(String event, String system, List<WatchResult> sights) {
         return new Summary(
                 event,
                 system,
@@ -44,11 +44,11 @@ public record Summary(
                         .mapToDouble(sight -> millis(sight.doubleAnswer()))
                         .max()
                         .orElse(0),
-                statistics(sights, Sight::lost),
-                statistics(sights, Sight::announcements));
+                statistics(sights, WatchResult::lost),
+                statistics(sights, WatchResult::announcements));
     }
 
-    private static Statistics statistics(List<Sight> sights, ToDoubleFunction<Sight> value) {
+    private static Statistics statistics(List<WatchResult> sights, ToDoubleFunction<WatchResult> value) {
         return new Statistics(sights.stream().mapToDouble(value).boxed().toList());
     }
 

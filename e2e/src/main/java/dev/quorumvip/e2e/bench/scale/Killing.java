@@ -1,12 +1,12 @@
 package dev.quorumvip.e2e.bench.scale;
 
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.bench.contender.QuorumVip;
+import dev.quorumvip.e2e.bench.contender.QuorumVipContender;
 import dev.quorumvip.e2e.bench.scale.Measurement.Kill;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.probe.FleetLog;
 import dev.quorumvip.e2e.probe.FleetProbe;
-import dev.quorumvip.e2e.probe.Verdict;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -40,7 +40,7 @@ final class Killing {
     private final Duration watched;
     private final PrintStream out;
 
-    Killing(Cluster cluster, Fleet fleet, FleetProbe probe, QuorumVip profile, PrintStream out) {
+    Killing(Cluster cluster, Fleet fleet, FleetProbe probe, QuorumVipContender profile, PrintStream out) {
         this.cluster = cluster;
         this.fleet = fleet;
         this.probe = probe;
@@ -90,7 +90,7 @@ final class Killing {
             Kill kill = watched(victim, leads, its);
             int two = 0;
             for (WireProbe watch : watches) {
-                two += new Verdict(watch.recording(from, Instant.now()))
+                two += new RecordingVerdict(watch.recording(from, Instant.now()))
                         .doubleAnswers()
                         .size();
             }

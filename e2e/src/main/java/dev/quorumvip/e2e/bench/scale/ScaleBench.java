@@ -1,7 +1,7 @@
 package dev.quorumvip.e2e.bench.scale;
 
 import dev.quorumvip.e2e.bench.BenchProgram;
-import dev.quorumvip.e2e.bench.contender.QuorumVip;
+import dev.quorumvip.e2e.bench.contender.QuorumVipContender;
 import dev.quorumvip.e2e.bench.report.MachineFacts;
 import dev.quorumvip.e2e.bench.report.MarkdownReport;
 import java.io.IOException;
@@ -75,7 +75,8 @@ public final class ScaleBench extends BenchProgram {
 
     @Override
     public Integer call() throws Exception {
-        QuorumVip chosen = chosen("--profile", profile, QuorumVip.values(), QuorumVip::profile);
+        QuorumVipContender chosen =
+                chosen("--profile", profile, QuorumVipContender.values(), QuorumVipContender::profile);
         if (nodes < 3 || nodes > MOST_NODES) {
             throw wrong("--nodes: 3 to " + MOST_NODES + ", not " + nodes);
         }

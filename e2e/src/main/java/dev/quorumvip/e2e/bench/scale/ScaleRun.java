@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.e2e.agent.AgentProcess;
 import dev.quorumvip.e2e.agent.AgentRest;
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.bench.contender.QuorumVip;
+import dev.quorumvip.e2e.bench.contender.QuorumVipContender;
 import dev.quorumvip.e2e.bench.footprint.ProcessCost;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.FleetLog;
@@ -28,13 +28,13 @@ final class ScaleRun {
     private static final Duration SETTLE = Duration.ofSeconds(12);
 
     private final int nodes;
-    private final QuorumVip profile;
+    private final QuorumVipContender profile;
     private final Duration idle;
     private final int kills;
     private final PrintStream out;
 
     /** @param kills of nodes that do not lead; with any, the leader is killed once as well */
-    ScaleRun(int nodes, QuorumVip profile, Duration idle, int kills, PrintStream out) {
+    ScaleRun(int nodes, QuorumVipContender profile, Duration idle, int kills, PrintStream out) {
         this.nodes = nodes;
         this.profile = profile;
         this.idle = idle;

@@ -1,16 +1,16 @@
 package dev.quorumvip.e2e.bench.watch;
 
 import dev.quorumvip.e2e.agent.Cluster;
-import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.NodeMac;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.ConnectingClient;
 import dev.quorumvip.e2e.probe.EchoStream;
 import dev.quorumvip.e2e.probe.EchoTrain;
 import dev.quorumvip.e2e.probe.PublishedService;
 import dev.quorumvip.e2e.probe.Recording;
-import dev.quorumvip.e2e.probe.Verdict;
-import dev.quorumvip.e2e.probe.Verdict.DoubleAnswer;
+import dev.quorumvip.e2e.probe.RecordingVerdict;
+import dev.quorumvip.e2e.probe.RecordingVerdict.DoubleAnswer;
 import dev.quorumvip.e2e.probe.WireProbe;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -86,8 +86,8 @@ public final class Eyes implements AutoCloseable {
     /** The only node that has answered of late, if the client has got all its replies meanwhile. */
     public Optional<Node> settledHolder() {
         Instant now = Instant.now();
-        Set<MacAddress> answered = new Verdict(observer.recording(now.minus(SETTLED), now))
-                .holdings().stream().map(Verdict.Holding::mac).collect(Collectors.toSet());
+        Set<NodeMac> answered = new RecordingVerdict(observer.recording(now.minus(SETTLED), now))
+                .holdings().stream().map(RecordingVerdict.Holding::mac).collect(Collectors.toSet());
         EchoTrain train = client.train(now.minus(SETTLED), now.minus(PATIENCE));
         boolean allReplied =
                 train.sent().length > 0 && train.lost(now.minus(SETTLED), now.minus(PATIENCE), PATIENCE) == 0;
@@ -100,7 +100,7 @@ public final class Eyes implements AutoCloseable {
     }
 
     /** What was seen from then to then; waits until {@link #PATIENCE} after {@code to}. */
-    public Sight between(Instant from, Instant to) throws InterruptedException {
+    public WatchResult between(Instant from, Instant to) throws InterruptedException {
         sleepUntil(to.plus(PATIENCE));
         // Replies are handed over in order, so a later one shows that none is still waiting.
         Cluster.await(HANDED_OVER, () -> {
@@ -108,10 +108,10 @@ public final class Eyes implements AutoCloseable {
             return client.train(to, now).lastReplyAt(now).isPresent();
         });
         Recording recording = observer.recording(from, to);
-        Verdict verdict = new Verdict(recording);
+        RecordingVerdict verdict = new RecordingVerdict(recording);
         List<DoubleAnswer> doubles = verdict.doubleAnswers();
         EchoTrain train = client.train(from.minus(SETTLED), to);
-        return new Sight(
+        return new WatchResult(
                 application
                         .map(each -> each.longestGap(from, to))
                         .orElse(train.longestGapSince(from, to).duration()),
@@ -127,9 +127,9 @@ public final class Eyes implements AutoCloseable {
 
     /** Who answered, in the order of time: with one that never changes, one name. */
     public List<Node> holders(Instant from, Instant to) {
-        return new Verdict(observer.recording(from, to))
+        return new RecordingVerdict(observer.recording(from, to))
                 .holdings().stream()
-                        .map(Verdict.Holding::mac)
+                        .map(RecordingVerdict.Holding::mac)
                         .flatMap(mac -> network.nodeOf(mac).stream())
                         .toList();
     }

@@ -2,15 +2,15 @@ package dev.quorumvip.e2e.bench.keepalived;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.net.MacAddress;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.NodeMac;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 class KeepalivedConfigTest {
     private static final Node SECOND =
-            new Node(2, "n2", new NetworkNamespace("x-n2"), "port2", "10.77.0.12", MacAddress.UNKNOWN);
+            new Node(2, "n2", new NetworkNamespace("x-n2"), "port2", "10.77.0.12", NodeMac.UNKNOWN);
 
     @Test
     void wholeSecondsAreVersion2() {

@@ -1,6 +1,6 @@
 package dev.quorumvip.e2e.bench.report;
 
-import dev.quorumvip.e2e.bench.watch.Sight;
+import dev.quorumvip.e2e.bench.watch.WatchResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -26,7 +26,7 @@ final class Samples {
     }
 
     static Measured measured(String event, String system, int outageMillis, int doubleMillis) {
-        Sight sight = new Sight(
+        WatchResult sight = new WatchResult(
                 Duration.ofMillis(outageMillis),
                 Duration.ofMillis(doubleMillis),
                 doubleMillis > 0 ? 1 : 0,

@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** What the agents are told of a VirtualIP, in their own words. */
-final class Definitions {
+final class VipSpecs {
     /** A node that is not named has 100. */
     private static final int LEAST_PREFERRED = 101;
 
@@ -34,7 +34,7 @@ final class Definitions {
 
     private static final String OWNER_PREFIX = "kubernetes/";
 
-    private Definitions() {}
+    private VipSpecs() {}
 
     /** Whom the agents know the VIP to belong to. */
     static String owner(VirtualIP vip) {
@@ -63,7 +63,7 @@ final class Definitions {
                 .preemption(new PreemptionSpec(
                         word(spec.preemption().policy()), spec.preemption().delay()))
                 .healthChecks(spec.healthChecks().stream()
-                        .<Object>map(Definitions::check)
+                        .<Object>map(VipSpecs::check)
                         .toList())
                 .ifNoneHealthy(word(spec.ifNoneHealthy()))
                 .announcement(new AnnouncementSpec(

@@ -1,6 +1,6 @@
 package dev.quorumvip.e2e.probe;
 
-import dev.quorumvip.e2e.net.MacAddress;
+import dev.quorumvip.e2e.net.NodeMac;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,7 +11,7 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /** What a recording proves. */
-public final class Verdict {
+public final class RecordingVerdict {
     /** Less than any handover can take: a release and an assignment each need a committed log entry between. */
     private static final Duration SAME_MOMENT = Duration.ofMillis(1);
 
@@ -28,7 +28,7 @@ public final class Verdict {
 
     private final Recording recording;
 
-    public Verdict(Recording recording) {
+    public RecordingVerdict(Recording recording) {
         this.recording = recording;
     }
 
@@ -57,13 +57,13 @@ public final class Verdict {
     }
 
     /** One node's unbroken time as the only one that answers. */
-    public record Holding(MacAddress mac, Instant from, Instant to) {}
+    public record Holding(NodeMac mac, Instant from, Instant to) {}
 
     /** Every time in which two nodes answered for the virtual IP. */
     public List<DoubleAnswer> doubleAnswers() {
         List<DoubleAnswer> found = new ArrayList<>();
         List<Answer> answers = recording.answers();
-        Map<MacAddress, Integer> lastIndex = new HashMap<>();
+        Map<NodeMac, Integer> lastIndex = new HashMap<>();
         for (int i = 0; i < answers.size(); i++) {
             Answer answer = answers.get(i);
             if (i > 0) {

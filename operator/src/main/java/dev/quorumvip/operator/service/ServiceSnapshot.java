@@ -8,7 +8,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** What there was when it was decided what to do: what is changed by then is changed by somebody else. */
-record Sight(Map<ServiceKey, Service> services, Map<String, VirtualIPPool> pools, Map<String, VirtualIP> vips) {
+record ServiceSnapshot(
+        Map<ServiceKey, Service> services, Map<String, VirtualIPPool> pools, Map<String, VirtualIP> vips) {
     Optional<Service> service(ServiceKey key) {
         return Optional.ofNullable(services.get(key));
     }

@@ -18,8 +18,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** Converts between {@link SavedDefinitions} and the status. */
-public final class Definitions {
-    private Definitions() {}
+public final class SavedDefinitionViews {
+    private SavedDefinitionViews() {}
 
     /**
      * From the leader's answer to a node without a replica.
@@ -50,7 +50,7 @@ public final class Definitions {
                         .toList(),
                 own.map(MemberStatus::labels).filter(labels -> !labels.equals(configured)),
                 own.filter(MemberStatus::drained).isPresent(),
-                view.vips().stream().map(Definitions::lastNumber).max(Long::compare));
+                view.vips().stream().map(SavedDefinitionViews::lastNumber).max(Long::compare));
     }
 
     private static long lastNumber(VipStatus vip) {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds out whether the VIP is this machine's own address, configured by mistake, or was only left on the interface. */
-public final class OwnAddress {
-    private OwnAddress() {}
+public final class OwnAddressCheck {
+    private OwnAddressCheck() {}
 
     /**
      * Returns the VIP's address if its interface has no other one of the same IP version.

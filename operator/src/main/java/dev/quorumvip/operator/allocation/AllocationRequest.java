@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param remembered the addresses that its annotation records, which outlasts a restore from a backup
  * @param since when it was made
  */
-public record Request(
+public record AllocationRequest(
         String vip,
         String namespace,
         Map<String, String> labels,
@@ -30,7 +30,7 @@ public record Request(
         List<Address> shown,
         List<Address> remembered,
         Instant since) {
-    public Request {
+    public AllocationRequest {
         labels = Map.copyOf(labels);
         families = List.copyOf(families);
         wished = List.copyOf(wished);

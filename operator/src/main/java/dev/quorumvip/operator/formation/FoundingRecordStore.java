@@ -3,7 +3,7 @@ package dev.quorumvip.operator.formation;
 import java.util.Optional;
 
 /** Where the founding is written down, so that no other operator, and no later one, decides it anew. */
-public interface FoundingStore {
+public interface FoundingRecordStore {
     /** The ConfigMap's name. */
     String NAME = "quorum-vip-cluster";
 

@@ -11,10 +11,10 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
 /** Runs programs to their end. */
-public final class Command {
+public final class Programs {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    private Command() {}
+    private Programs() {}
 
     /** What a program that has ended left behind; {@code output} is stdout and stderr in the order written. */
     public record Outcome(List<String> command, int exitCode, String output) {

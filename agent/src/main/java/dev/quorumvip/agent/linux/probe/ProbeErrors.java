@@ -10,13 +10,13 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** Describes errors of network checks to users, in one short line. The text may contain parts of a server's answer. */
-final class Reasons {
+final class ProbeErrors {
     private static final int LONGEST = 200;
 
     /** Java 25.0.5 adds this to the kernel's reason, and 25.0.3 does not. */
     private static final String SYSTEM_CALL = " (connect failed)";
 
-    private Reasons() {}
+    private ProbeErrors() {}
 
     static String of(IOException failure) {
         return switch (failure) {

@@ -11,7 +11,7 @@ import ch.qos.logback.core.encoder.Encoder;
 import org.slf4j.LoggerFactory;
 
 /** Sends the logs to standard error. The level is that of our own loggers; the libraries stay at WARN. */
-final class LogSetup {
+final class OperatorLogSetup {
     private static final String TEXT_PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{0} %msg %kvp%n%ex";
 
     /** How logs are written. */
@@ -22,7 +22,7 @@ final class LogSetup {
         json
     }
 
-    private LogSetup() {}
+    private OperatorLogSetup() {}
 
     static void apply(Format format, org.slf4j.event.Level level) {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();

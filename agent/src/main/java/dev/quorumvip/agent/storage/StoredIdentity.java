@@ -10,8 +10,8 @@ import java.util.random.RandomGenerator;
  * @param nodeId a random number from 1 to 2^53 - 1, which JavaScript can read from JSON without rounding
  * @param createdAt when the directory was created, by the wall clock, for display only
  */
-public record NodeIdentity(long nodeId, Instant createdAt) {
-    public NodeIdentity {
+public record StoredIdentity(long nodeId, Instant createdAt) {
+    public StoredIdentity {
         new NodeId(nodeId); // throws if it is out of range
     }
 
@@ -19,7 +19,7 @@ public record NodeIdentity(long nodeId, Instant createdAt) {
         return new NodeId(nodeId);
     }
 
-    static NodeIdentity create(RandomGenerator random, Instant now) {
-        return new NodeIdentity(random.nextLong(1, NodeId.MAX_VALUE + 1), now);
+    static StoredIdentity create(RandomGenerator random, Instant now) {
+        return new StoredIdentity(random.nextLong(1, NodeId.MAX_VALUE + 1), now);
     }
 }

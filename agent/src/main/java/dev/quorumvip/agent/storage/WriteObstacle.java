@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** A state of a file system in which it refuses all writes. */
-public enum Obstacle {
+public enum WriteObstacle {
     /** The file system, or this user's share of it, is full. */
     FULL,
     READ_ONLY;
@@ -16,7 +16,7 @@ public enum Obstacle {
      * The obstacle that explains a failure, if one does. Java only provides the C library's text for an error, which depends
      * on the machine's language. So the file system is asked, too.
      */
-    public static Optional<Obstacle> of(Path path, IOException failure) {
+    public static Optional<WriteObstacle> of(Path path, IOException failure) {
         String text = String.valueOf(failure.getMessage());
         if (text.contains("Read-only file system")) {
             return Optional.of(READ_ONLY);
@@ -27,7 +27,7 @@ public enum Obstacle {
         return askFileSystem(path);
     }
 
-    private static Optional<Obstacle> askFileSystem(Path path) {
+    private static Optional<WriteObstacle> askFileSystem(Path path) {
         try {
             Path existing = path.toAbsolutePath();
             while (!Files.exists(existing) && existing.getParent() != null) {

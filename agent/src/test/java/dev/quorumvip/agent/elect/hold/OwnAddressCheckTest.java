@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class OwnAddressTest {
+class OwnAddressCheckTest {
     private static final int LO = 1;
     private static final int ETH0 = 3;
     private static final int ETH1 = 4;
@@ -58,7 +58,7 @@ class OwnAddressTest {
     }
 
     private static Optional<BoundAddress> own(VipAddress vip, BoundAddress... all) {
-        return OwnAddress.among(List.of(all), vip);
+        return OwnAddressCheck.among(List.of(all), vip);
     }
 
     private static BoundAddress strange(int interfaceIndex, String ip, int prefixLength) {

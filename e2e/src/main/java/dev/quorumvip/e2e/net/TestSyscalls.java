@@ -5,8 +5,8 @@ import com.sun.jna.Library;
 import com.sun.jna.Native;
 
 /** The few system calls that Java has no word for. Each throws {@link LastErrorException} with errno when it fails. */
-public interface Libc extends Library {
-    Libc C = Native.load("c", Libc.class);
+public interface TestSyscalls extends Library {
+    TestSyscalls C = Native.load("c", TestSyscalls.class);
 
     int O_RDONLY = 0;
     int O_CLOEXEC = 0x80000;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class DefinitionsTest {
+class VipSpecsTest {
     private static final String EVERYTHING = """
             {addresses: [192.0.2.5/24, '2001:db8::5/64'], interface: 'eth*', nodeSelector: {zone: a},
              preferredNodes: [n2, n1], preemption: {policy: Delayed, delay: 30s},
@@ -34,7 +34,7 @@ class DefinitionsTest {
 
     @Test
     void tellsAgentsEveryFieldInTheirOwnWords() throws IOException {
-        assertThat(json(Definitions.of(virtualIp("web", EVERYTHING), 2))).isEqualTo(new ObjectMapper().readTree("""
+        assertThat(json(VipSpecs.of(virtualIp("web", EVERYTHING), 2))).isEqualTo(new ObjectMapper().readTree("""
                         {"addresses":["192.0.2.5/24","2001:db8::5/64"],"interface":"eth*","interfaceBySubnet":false,
                          "nodeSelector":{"zone":"a"},"priorities":{"n1":101,"n2":102},
                          "preemption":{"mode":"delayed","delay":"30s"},
@@ -57,11 +57,10 @@ class DefinitionsTest {
 
     @Test
     void tellsAgentsOfAdvertisingAndConnectionsUnlessTheyAreTheDefault() {
-        assertThat(Definitions.of(
-                        virtualIp("web", "{addresses: [192.0.2.5/32], advertise: Route, connections: Keep}"), 3))
+        assertThat(VipSpecs.of(virtualIp("web", "{addresses: [192.0.2.5/32], advertise: Route, connections: Keep}"), 3))
                 .extracting("advertise", "connections")
                 .containsExactly("route", "keep");
-        assertThat(Definitions.of(
+        assertThat(VipSpecs.of(
                         virtualIp("web", "{addresses: [192.0.2.5/32], advertise: Layer2, connections: Reset}"), 2))
                 .extracting("advertise", "connections")
                 .containsOnlyNulls();
@@ -73,7 +72,7 @@ class DefinitionsTest {
                 {addresses: [192.0.2.5/24], healthChecks: [
                   {name: dns, listening: {port: 53, protocol: UDP}, interval: 100ms, failureThreshold: 1},
                   {name: proxy, process: {name: haproxy}, retryInterval: 50ms}]}""";
-        assertThat(json(Definitions.of(virtualIp("web", spec), 3)).path("healthChecks"))
+        assertThat(json(VipSpecs.of(virtualIp("web", spec), 3)).path("healthChecks"))
                 .isEqualTo(new ObjectMapper().readTree("""
                         [{"name":"dns","listening":{"port":53,"protocol":"udp"},"interval":"100ms","failures":1,
                           "successes":2,"startDelay":"0s"},
@@ -83,13 +82,13 @@ class DefinitionsTest {
 
     @Test
     void agentsThatCannotReadPortsAndEgressAreNotToldOfThem() {
-        assertThat(Definitions.of(virtualIp("web", EVERYTHING), 1).ports()).isNull();
-        assertThat(Definitions.of(virtualIp("web", EVERYTHING), 1).egress()).isNull();
+        assertThat(VipSpecs.of(virtualIp("web", EVERYTHING), 1).ports()).isNull();
+        assertThat(VipSpecs.of(virtualIp("web", EVERYTHING), 1).egress()).isNull();
     }
 
     @Test
     void prefersTheFirstNodeMostAndEveryNamedOneToTheOthers() {
-        assertThat(Definitions.of(virtualIp("web", "{addresses: [192.0.2.5/24], preferredNodes: [c, a, b]}"), 2)
+        assertThat(VipSpecs.of(virtualIp("web", "{addresses: [192.0.2.5/24], preferredNodes: [c, a, b]}"), 2)
                         .priorities())
                 .containsEntry("c", 103)
                 .containsEntry("a", 102)
@@ -104,7 +103,7 @@ class DefinitionsTest {
                 "{leaseDuration: 0.5s, renewInterval: 0.1s}"
             })
     void findsATimingThatTheAgentsRun(String failover) {
-        assertThat(Definitions.timingMismatch(
+        assertThat(VipSpecs.timingMismatch(
                         virtualIp("web", "{addresses: [192.0.2.5/24], failover: " + failover + "}")
                                 .getSpec(),
                         List.of(BALANCED)))
@@ -119,7 +118,7 @@ class DefinitionsTest {
                 "{leaseDuration: 500ms, renewInterval: 50ms}"
             })
     void refusesATimingThatTheAgentsDoNotRun(String failover) {
-        assertThat(Definitions.timingMismatch(
+        assertThat(VipSpecs.timingMismatch(
                         virtualIp("web", "{addresses: [192.0.2.5/24], failover: " + failover + "}")
                                 .getSpec(),
                         List.of(BALANCED)))

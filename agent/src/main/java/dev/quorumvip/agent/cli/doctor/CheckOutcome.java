@@ -10,7 +10,7 @@ import dev.quorumvip.api.Severity;
  * @param detail what it is like
  * @param mend what to do about it; empty if nothing need be done
  */
-public record Finding(Level level, String what, String detail, String mend) {
+public record CheckOutcome(Level level, String what, String detail, String mend) {
 
     /** How bad it is. */
     public enum Level {
@@ -34,20 +34,20 @@ public record Finding(Level level, String what, String detail, String mend) {
     }
 
     /** A finding of the agent. */
-    static Finding of(String what, dev.quorumvip.api.Finding found) {
-        return new Finding(Level.of(found.severity()), what, found.cause(), found.nextStep());
+    static CheckOutcome of(String what, dev.quorumvip.api.Finding found) {
+        return new CheckOutcome(Level.of(found.severity()), what, found.cause(), found.nextStep());
     }
 
-    static Finding ok(String what, String detail) {
-        return new Finding(Level.OK, what, detail, "");
+    static CheckOutcome ok(String what, String detail) {
+        return new CheckOutcome(Level.OK, what, detail, "");
     }
 
-    static Finding warn(String what, String detail, String mend) {
-        return new Finding(Level.WARN, what, detail, mend);
+    static CheckOutcome warn(String what, String detail, String mend) {
+        return new CheckOutcome(Level.WARN, what, detail, mend);
     }
 
-    static Finding fail(String what, String detail, String mend) {
-        return new Finding(Level.FAIL, what, detail, mend);
+    static CheckOutcome fail(String what, String detail, String mend) {
+        return new CheckOutcome(Level.FAIL, what, detail, mend);
     }
 
     /** One line: {@code FAIL  interface eth9      does not exist  → …}. */

@@ -15,7 +15,7 @@ import java.time.Duration;
  * @param senderLateness how late the client's sender was at worst; such time is no outage
  * @param observerBlindness the longest time in which the nodes were not asked
  */
-public record Sight(
+public record WatchResult(
         Duration outage,
         Duration doubleAnswer,
         int doubleAnswers,

@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
  * Parts a node from others at the bridge's ports, by nftables in the hub's namespace: whatever they send each other is
  * lost there, multicast and broadcast too, and no link goes down. Needs the program {@code nft} and Linux 5.16.
  */
-final class PortFilter {
+final class BridgeFilter {
     /** One end of a veth on the bridge, and whose it is. */
-    record Port(String name, MacAddress mac) {}
+    record Port(String name, NodeMac mac) {}
 
     private final NetworkNamespace hub;
 
-    PortFilter(NetworkNamespace hub) {
+    BridgeFilter(NetworkNamespace hub) {
         this.hub = hub;
     }
 
@@ -26,7 +26,7 @@ final class PortFilter {
     }
 
     private void nft(String script) {
-        Command.run(hub.inside(List.of("nft", script)));
+        Programs.run(hub.inside(List.of("nft", script)));
     }
 
     /** Dropped where frames leave the bridge: only there is it known for whom a flooded one is. */

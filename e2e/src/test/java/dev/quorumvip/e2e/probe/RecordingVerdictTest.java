@@ -2,23 +2,23 @@ package dev.quorumvip.e2e.probe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.e2e.net.MacAddress;
-import dev.quorumvip.e2e.probe.Verdict.DoubleAnswer;
-import dev.quorumvip.e2e.probe.Verdict.Holding;
+import dev.quorumvip.e2e.net.NodeMac;
+import dev.quorumvip.e2e.probe.RecordingVerdict.DoubleAnswer;
+import dev.quorumvip.e2e.probe.RecordingVerdict.Holding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class VerdictTest {
-    private static final MacAddress A = new MacAddress(0xa);
-    private static final MacAddress B = new MacAddress(0xb);
+class RecordingVerdictTest {
+    private static final NodeMac A = new NodeMac(0xa);
+    private static final NodeMac B = new NodeMac(0xb);
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     private static final long ROUND_MICROS = 10_000;
 
     private final List<Answer> answers = new ArrayList<>();
-    private final List<Announcement> announcements = new ArrayList<>();
+    private final List<SeenAnnouncement> announcements = new ArrayList<>();
 
     @Test
     void handoverIsNoDoubleAnswer() {
@@ -149,7 +149,7 @@ class VerdictTest {
     void outageThatDoesNotEndReachesToTheEndOfTheRecording() {
         answer(A, 0, 0);
         assertThat(verdict(100).longestOutageSince(at(0, 0)).duration()).isEqualTo(Duration.ofSeconds(1));
-        assertThat(new Verdict(recording(100, List.of()))
+        assertThat(new RecordingVerdict(recording(100, List.of()))
                         .longestOutageSince(at(20, 0))
                         .duration())
                 .isEqualTo(Duration.ofMillis(800));
@@ -176,16 +176,16 @@ class VerdictTest {
                         new Holding(A, at(90, 0), at(90, 0)));
     }
 
-    private void answer(MacAddress mac, int round, long micros) {
+    private void answer(NodeMac mac, int round, long micros) {
         answers.add(new Answer(mac, round, at(round, micros), at(round, micros + 30)));
     }
 
-    private void announcement(MacAddress mac, int round, long micros) {
-        announcements.add(new Announcement(mac, Announcement.Form.REQUEST, at(round, micros)));
+    private void announcement(NodeMac mac, int round, long micros) {
+        announcements.add(new SeenAnnouncement(mac, SeenAnnouncement.Form.REQUEST, at(round, micros)));
     }
 
-    private Verdict verdict(int rounds) {
-        return new Verdict(recording(rounds, answers));
+    private RecordingVerdict verdict(int rounds) {
+        return new RecordingVerdict(recording(rounds, answers));
     }
 
     private Recording recording(int rounds, List<Answer> answers) {

@@ -9,7 +9,7 @@ import java.util.Locale;
 
 /** Why the VIP leaves its holder. */
 @SuppressWarnings("ImmutableEnumChecker") // made by List.of
-enum Departure {
+enum MoveCause {
     /** {@code vip move}; only our agents have it. */
     MOVE,
     TERM(Fault.TERMINATE),
@@ -21,7 +21,7 @@ enum Departure {
 
     private final List<Fault> faults;
 
-    Departure(Fault... faults) {
+    MoveCause(Fault... faults) {
         this.faults = List.of(faults);
     }
 

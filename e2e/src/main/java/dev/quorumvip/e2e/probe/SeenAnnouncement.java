@@ -1,10 +1,10 @@
 package dev.quorumvip.e2e.probe;
 
-import dev.quorumvip.e2e.net.MacAddress;
+import dev.quorumvip.e2e.net.NodeMac;
 import java.time.Instant;
 
 /** What told everybody on the segment of the virtual IP, seen by the client. */
-public record Announcement(MacAddress mac, Form form, Instant at) {
+public record SeenAnnouncement(NodeMac mac, Form form, Instant at) {
     public enum Form {
         /** A gratuitous ARP request. */
         REQUEST,

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Changes a virtual IP that nobody watches, over and over, by one agent after the other. */
-final class Load implements AutoCloseable {
+final class WriteLoad implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(250);
 
     private final Cluster cluster;
@@ -16,7 +16,7 @@ final class Load implements AutoCloseable {
     private final Thread thread;
     private volatile boolean closed;
 
-    Load(Cluster cluster) {
+    WriteLoad(Cluster cluster) {
         this.cluster = cluster;
         this.thread = Thread.ofPlatform().daemon().name("load").start(this::run);
     }

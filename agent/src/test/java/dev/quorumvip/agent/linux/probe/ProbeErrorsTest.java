@@ -6,10 +6,10 @@ import java.net.ConnectException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ReasonsTest {
+class ProbeErrorsTest {
     @ParameterizedTest
     @ValueSource(strings = {"Connection refused", "Connection refused (connect failed)"})
     void aRefusalReadsTheSameWithEveryJava(String message) {
-        assertThat(Reasons.of(new ConnectException(message))).isEqualTo("connection refused");
+        assertThat(ProbeErrors.of(new ConnectException(message))).isEqualTo("connection refused");
     }
 }

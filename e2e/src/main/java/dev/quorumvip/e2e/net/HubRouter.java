@@ -3,13 +3,13 @@ package dev.quorumvip.e2e.net;
 import java.util.List;
 
 /** The hub of a routed {@link TestNetwork}. It has the address 1 in the clients' subnet and in each node's. */
-final class Router {
+final class HubRouter {
     private static final String GATEWAY = TestNetwork.SUBNET + "1";
     private static final String GATEWAY6 = TestNetwork.SUBNET6 + "1";
 
     private final NetworkNamespace hub;
 
-    Router(NetworkNamespace hub) {
+    HubRouter(NetworkNamespace hub) {
         this.hub = hub;
     }
 
@@ -86,6 +86,6 @@ final class Router {
     }
 
     private void nft(String script) {
-        Command.run(hub.inside(List.of("nft", script)));
+        Programs.run(hub.inside(List.of("nft", script)));
     }
 }

@@ -5,7 +5,7 @@ import dev.quorumvip.client.AgentCallException;
 import java.util.Optional;
 
 /** An agent's events, one after the other. */
-public interface EventStream extends AutoCloseable {
+public interface EventSubscription extends AutoCloseable {
     /**
      * Waits for the next one.
      *

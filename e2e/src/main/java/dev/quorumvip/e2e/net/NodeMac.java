@@ -7,13 +7,13 @@ import java.util.HexFormat;
  *
  * @param value its 48 bits
  */
-public record MacAddress(long value) {
-    public static final MacAddress BROADCAST = new MacAddress(0xffff_ffff_ffffL);
-    public static final MacAddress UNKNOWN = new MacAddress(0);
+public record NodeMac(long value) {
+    public static final NodeMac BROADCAST = new NodeMac(0xffff_ffff_ffffL);
+    public static final NodeMac UNKNOWN = new NodeMac(0);
     private static final HexFormat COLONS = HexFormat.ofDelimiter(":");
 
     /** @param text six hexadecimal bytes parted by colons */
-    public static MacAddress parse(String text) {
+    public static NodeMac parse(String text) {
         long value = 0;
         byte[] bytes = COLONS.parseHex(text);
         if (bytes.length != 6) {
@@ -22,7 +22,7 @@ public record MacAddress(long value) {
         for (byte b : bytes) {
             value = value << 8 | (b & 0xff);
         }
-        return new MacAddress(value);
+        return new NodeMac(value);
     }
 
     public byte[] bytes() {

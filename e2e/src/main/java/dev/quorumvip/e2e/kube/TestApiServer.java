@@ -3,8 +3,8 @@ package dev.quorumvip.e2e.kube;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPPool;
 import dev.quorumvip.crd.VirtualIPStatus;
-import dev.quorumvip.e2e.agent.AgentOptions;
 import dev.quorumvip.e2e.agent.Launcher;
+import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.NetworkNamespace;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.Relay;
@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * A Kubernetes API server on the observer's address of a test network, with our resources and the operator's rights. There
  * are no kubelets: nodes and agents' Pods are told to it as kubelets would.
  */
-public final class ControlPlane implements AutoCloseable {
+public final class TestApiServer implements AutoCloseable {
     public static final String NAMESPACE = "quorum-vip";
 
     /** The Helm release that agents' Pods belong to. Its objects have other names than those installed here. */
@@ -53,7 +53,7 @@ public final class ControlPlane implements AutoCloseable {
     private final Relay relay;
     private final KubernetesClient client;
 
-    private ControlPlane(
+    private TestApiServer(
             NetworkNamespace namespace, Path directory, ApiServer server, Relay relay, KubernetesClient client) {
         this.namespace = namespace;
         this.directory = directory;
@@ -64,7 +64,7 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     /** Starts one, and installs what our chart would. */
-    public static ControlPlane start(TestNetwork network, KubeAssets assets, Path directory) throws IOException {
+    public static TestApiServer start(TestNetwork network, KubeAssets assets, Path directory) throws IOException {
         NetworkNamespace namespace = network.observer();
         ApiServer server = ApiServer.start(
                 new ApiServerOptions(assets, directory).inNamespace(namespace.name(), TestNetwork.OBSERVER_ADDRESS));
@@ -83,7 +83,7 @@ public final class ControlPlane implements AutoCloseable {
                 .build();
         KubernetesClient client =
                 new KubernetesClientBuilder().withConfig(config).build();
-        ControlPlane plane = new ControlPlane(namespace, directory, server, relay, client);
+        TestApiServer plane = new TestApiServer(namespace, directory, server, relay, client);
         try {
             plane.install();
             return plane;
@@ -298,7 +298,7 @@ public final class ControlPlane implements AutoCloseable {
                         .withImage("quorum-vip")
                         .addNewPort()
                         .withName("rest")
-                        .withContainerPort(AgentOptions.HTTP_PORT)
+                        .withContainerPort(StartOptions.HTTP_PORT)
                         .endPort()
                         .endContainer()
                         .endSpec()

@@ -15,7 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Our agents, with one of the timing profiles. */
-public enum QuorumVip implements Contender {
+public enum QuorumVipContender implements Contender {
     FAST(Duration.ofMillis(200)),
     BALANCED(Duration.ofMillis(500)),
     CONSERVATIVE(Duration.ofSeconds(2));
@@ -30,7 +30,7 @@ public enum QuorumVip implements Contender {
 
     private final Duration lease;
 
-    QuorumVip(Duration lease) {
+    QuorumVipContender(Duration lease) {
         this.lease = lease;
     }
 

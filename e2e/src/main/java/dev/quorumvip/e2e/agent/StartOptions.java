@@ -15,13 +15,13 @@ import java.util.stream.Collectors;
  * @param settings values by option, each of which can be replaced
  * @param more further arguments, as they are
  */
-public record AgentOptions(SortedMap<String, String> settings, List<String> more) {
+public record StartOptions(SortedMap<String, String> settings, List<String> more) {
     public static final int CLUSTER_PORT = 8800;
     public static final int HTTP_PORT = 9900;
 
     /** Those of a node that founds a cluster alone; see {@link #joining} and {@link #foundedBy} for others. */
-    public static AgentOptions alone(Node node, Path dataDir, Path secretFile) {
-        return new AgentOptions(
+    public static StartOptions alone(Node node, Path dataDir, Path secretFile) {
+        return new StartOptions(
                 new TreeMap<>(Map.of(
                         // The namespaces of one machine share its host name.
                         "--node-name", node.name(),
@@ -38,47 +38,47 @@ public record AgentOptions(SortedMap<String, String> settings, List<String> more
         return node.address() + ":" + CLUSTER_PORT;
     }
 
-    public AgentOptions joining(List<Node> members) {
+    public StartOptions joining(List<Node> members) {
         return set("--join", addresses(members));
     }
 
-    public AgentOptions foundedBy(List<Node> founders) {
+    public StartOptions foundedBy(List<Node> founders) {
         return set("--initial-peers", addresses(founders));
     }
 
     /** With another {@code HOST:PORT} towards its peers. */
-    public AgentOptions at(String bindCluster) {
+    public StartOptions at(String bindCluster) {
         return set("--bind-cluster", bindCluster);
     }
 
-    public AgentOptions storedIn(Path dataDir) {
+    public StartOptions storedIn(Path dataDir) {
         return set("--data-dir", dataDir.toString());
     }
 
     /** With REST at this {@code HOST:PORT}. */
-    public AgentOptions servingOn(String httpAddress) {
+    public StartOptions servingOn(String httpAddress) {
         return set("--bind-http", httpAddress);
     }
 
     /** With the interface of this name, or {@code auto}. */
-    public AgentOptions on(String interfaceName) {
+    public StartOptions on(String interfaceName) {
         return set("--iface", interfaceName);
     }
 
-    public AgentOptions withSecret(Path secretFile) {
+    public StartOptions withSecret(Path secretFile) {
         return set("--cluster-secret-file", secretFile.toString());
     }
 
-    private AgentOptions set(String option, String value) {
+    private StartOptions set(String option, String value) {
         SortedMap<String, String> changed = new TreeMap<>(settings);
         changed.put(option, value);
-        return new AgentOptions(changed, more);
+        return new StartOptions(changed, more);
     }
 
-    public AgentOptions with(String... arguments) {
+    public StartOptions with(String... arguments) {
         List<String> all = new ArrayList<>(more);
         all.addAll(List.of(arguments));
-        return new AgentOptions(settings, List.copyOf(all));
+        return new StartOptions(settings, List.copyOf(all));
     }
 
     public String nodeName() {
@@ -94,6 +94,6 @@ public record AgentOptions(SortedMap<String, String> settings, List<String> more
     }
 
     private static String addresses(List<Node> nodes) {
-        return nodes.stream().map(AgentOptions::clusterAddress).collect(Collectors.joining(","));
+        return nodes.stream().map(StartOptions::clusterAddress).collect(Collectors.joining(","));
     }
 }

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class PortFilterTest {
+class BridgeFilterTest {
     @Test
     void dropsAtEveryPortWhatComesFromTheOtherSide() {
-        PortFilter.Port node = new PortFilter.Port("port1", new MacAddress(1));
-        String script = PortFilter.script(
+        BridgeFilter.Port node = new BridgeFilter.Port("port1", new NodeMac(1));
+        String script = BridgeFilter.script(
                 node,
                 List.of(
-                        new PortFilter.Port("port2", new MacAddress(2)),
-                        new PortFilter.Port("client", new MacAddress(9))));
+                        new BridgeFilter.Port("port2", new NodeMac(2)),
+                        new BridgeFilter.Port("client", new NodeMac(9))));
         assertThat(script.lines())
                 .containsExactly(
                         "add table netdev parted_port1",
