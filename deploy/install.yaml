@@ -2082,10 +2082,10 @@ rules:
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create]
-  # Labels, addresses and Pod networks of nodes, and whether a node is gone.
+  # Labels, addresses and Pod networks of nodes, and whether a node is gone. Nodes whose agent is a static Pod are labelled.
   - apiGroups: [""]
     resources: [nodes]
-    verbs: [list, watch]
+    verbs: [list, watch, patch]
 ---
 # Source: quorum-vip/templates/operator-rbac.yaml
 # Outlasts helm uninstall, as the service account does: the operator is stopped after its other rights are gone, and then sets
@@ -2203,6 +2203,11 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [list, watch]
+  # Their secret and certificates, which the other agents need too.
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: [quorum-vip-control-plane]
+    verbs: [get]
 ---
 # Source: quorum-vip/templates/operator-rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -2288,6 +2293,13 @@ spec:
         kubernetes.io/os: linux
       tolerations:
         - operator: Exists
+      affinity:
+        nodeAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+            - matchExpressions:
+              - key: quorumvip.io/static-pod
+                operator: DoesNotExist
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532

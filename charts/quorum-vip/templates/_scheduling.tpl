@@ -56,3 +56,15 @@
 {{- end -}}
 {{- $runs -}}
 {{- end -}}
+
+{{/* agent.affinity, without the nodes that the operator has labelled because their agent is a static Pod. */}}
+{{- define "quorum-vip.agentAffinity" -}}
+{{- $affinity := deepCopy (.Values.agent.affinity | default dict) -}}
+{{- $free := dict "key" "quorumvip.io/static-pod" "operator" "DoesNotExist" -}}
+{{- $terms := list -}}
+{{- range $term := dig "nodeAffinity" "requiredDuringSchedulingIgnoredDuringExecution" "nodeSelectorTerms" (list (dict)) $affinity -}}
+{{- $terms = append $terms (set $term "matchExpressions" (append ($term.matchExpressions | default list) $free)) -}}
+{{- end -}}
+{{- $required := dict "requiredDuringSchedulingIgnoredDuringExecution" (dict "nodeSelectorTerms" $terms) -}}
+{{- toYaml (mergeOverwrite $affinity (dict "nodeAffinity" $required)) -}}
+{{- end -}}

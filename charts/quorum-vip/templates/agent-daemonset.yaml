@@ -50,10 +50,8 @@ spec:
       tolerations:
         {{- toYaml . | nindent 8 }}
       {{- end }}
-      {{- with .Values.agent.affinity }}
       affinity:
-        {{- toYaml . | nindent 8 }}
-      {{- end }}
+        {{- include "quorum-vip.agentAffinity" . | nindent 8 }}
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532

@@ -49,10 +49,10 @@ rules:
   - apiGroups: [events.k8s.io]
     resources: [events]
     verbs: [create]
-  # Labels, addresses and Pod networks of nodes, and whether a node is gone.
+  # Labels, addresses and Pod networks of nodes, and whether a node is gone. Nodes whose agent is a static Pod are labelled.
   - apiGroups: [""]
     resources: [nodes]
-    verbs: [list, watch]
+    verbs: [list, watch, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -138,6 +138,12 @@ rules:
     resources: [secrets]
     resourceNames: {{ toJson $secrets }}
     verbs: [get]
+  {{- if eq .Release.Namespace "kube-system" }}
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: [quorum-vip-control-plane]
+    verbs: [get]
+  {{- end }}
   {{- end }}
   # Leader election.
   - apiGroups: [coordination.k8s.io]
@@ -177,6 +183,13 @@ rules:
   - apiGroups: [""]
     resources: [pods]
     verbs: [list, watch]
+  {{- if $secrets }}
+  # Their secret and certificates, which the other agents need too.
+  - apiGroups: [""]
+    resources: [secrets]
+    resourceNames: [quorum-vip-control-plane]
+    verbs: [get]
+  {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -1,13 +1,16 @@
-# Adopts the API servers' existing virtual IP. Deleting this resource removes the address. See docs/kubernetes/CONTROL-PLANE.md.
+# The API servers' virtual IP with k3s or RKE2, or for static Pods with a configuration for each machine.
+# See docs/kubernetes/CONTROL-PLANE.md.
 apiVersion: quorumvip.io/v1alpha1
 kind: VirtualIP
 metadata: {name: control-plane}
 spec:
   addresses: [192.0.2.5/24]
-  nodeExpressions: [{key: node-role.kubernetes.io/control-plane, operator: Exists}]
+  nodeSelector: {quorumvip.io/control-plane: "true"}
   healthChecks:
+    - {name: listening, listening: {port: 6443}, interval: 100ms, failureThreshold: 1}
     - name: apiserver
-      http: {port: 6443, scheme: HTTPS, path: /readyz, tls: {skipVerify: true}}
-      interval: 1s
-      timeout: 1s
+      http: {port: 6443, scheme: HTTPS, path: /readyz, statuses: ["200-299", "401"], tls: {skipVerify: true}}
+      interval: 500ms
+      timeout: 500ms
+      failureThreshold: 2
   ifNoneHealthy: Stay

@@ -17,15 +17,22 @@ data:
         addresses:
         - 192.0.2.5/24
         healthChecks:
+        - name: listening
+          listening:
+            port: 6443
         - name: apiserver
           http:
             port: 6443
             scheme: https
             path: /readyz
+            statuses:
+            - 200-299
+            - "401"
             tls:
               skipVerify: true
-          interval: 1s
-          timeout: 1s
+          interval: 500ms
+          timeout: 500ms
+          failures: 2
         ifNoneHealthy: stay
 ---
 apiVersion: apps/v1
@@ -106,6 +113,7 @@ spec:
               valueFrom: {fieldRef: {fieldPath: status.hostIP}}
             - name: QUORUMVIP_NODE_NAME
               valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
+            - {name: QUORUMVIP_DATA_DIR, value: /var/lib/quorumvip}
             - {name: QUORUMVIP_BIND_CLUSTER, value: "$(HOST_IP):8800"}
             - {name: QUORUMVIP_BIND_HTTP, value: "$(HOST_IP):9900"}
             - {name: QUORUMVIP_HTTP, value: "$(HOST_IP):9900"}

@@ -12,15 +12,22 @@ vips:
     addresses:
     - 192.0.2.5/24
     healthChecks:
+    - name: listening
+      listening:
+        port: 6443
     - name: apiserver
       http:
         port: 6443
         scheme: https
         path: /readyz
+        statuses:
+        - 200-299
+        - "401"
         tls:
           skipVerify: true
-      interval: 1s
-      timeout: 1s
+      interval: 500ms
+      timeout: 500ms
+      failures: 2
     ifNoneHealthy: stay
 ---
 apiVersion: v1
@@ -75,6 +82,7 @@ spec:
       env:
         - name: QUORUMVIP_NODE_NAME
           valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
+        - {name: QUORUMVIP_DATA_DIR, value: /var/lib/quorumvip}
         - {name: QUORUMVIP_HTTP, value: "192.0.2.11:9900"}
         - {name: QUORUMVIP_TLS_CERT_FILE, value: "/etc/quorumvip/tls/tls.crt"}
         - {name: QUORUMVIP_TLS_KEY_FILE, value: "/etc/quorumvip/tls/tls.key"}

@@ -2,22 +2,14 @@ package dev.quorumvip.tls;
 
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
-import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.security.interfaces.EdECPrivateKey;
-import java.security.spec.NamedParameterSpec;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.HexFormat;
-import javax.crypto.KDF;
-import javax.crypto.spec.HKDFParameterSpec;
 import javax.security.auth.x500.X500Principal;
 
 /**
@@ -29,7 +21,7 @@ import javax.security.auth.x500.X500Principal;
 record SecretKeyPair(String id, PrivateKey key, X509Certificate certificate) {
     private static final String ALGORITHM = "Ed25519";
     private static final String SALT = "quorum-vip raft tls 1";
-    private static final int KEY_BYTES = 32;
+
     private static final int ID_BYTES = 8;
 
     /** RFC 8410 §3: id-Ed25519. */
@@ -40,36 +32,13 @@ record SecretKeyPair(String id, PrivateKey key, X509Certificate certificate) {
 
     static SecretKeyPair of(byte[] secret) {
         try {
-            KeyPair pair = pair(derive(secret, "key", KEY_BYTES));
-            String id = HexFormat.of().formatHex(derive(secret, "id", ID_BYTES));
+            KeyDerivation keys = new KeyDerivation(SALT, secret);
+            KeyPair pair = keys.keyPair("key");
+            String id = HexFormat.of().formatHex(keys.bytes("id", ID_BYTES));
             return new SecretKeyPair(id, pair.getPrivate(), certificate(pair));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot derive a TLS key from the cluster secret", e);
         }
-    }
-
-    private static byte[] derive(byte[] secret, String purpose, int length) throws GeneralSecurityException {
-        return KDF.getInstance("HKDF-SHA256")
-                .deriveData(HKDFParameterSpec.ofExtract()
-                        .addIKM(secret)
-                        .addSalt(SALT.getBytes(StandardCharsets.US_ASCII))
-                        .thenExpand(purpose.getBytes(StandardCharsets.US_ASCII), length));
-    }
-
-    /** Any 32 bytes are a private key. The JDK computes a public key only in its generator, so that is given the bytes. */
-    private static KeyPair pair(byte[] privateKey) throws GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance(ALGORITHM);
-        generator.initialize(NamedParameterSpec.ED25519, new SecureRandom() {
-            @Override
-            public void nextBytes(byte[] bytes) {
-                System.arraycopy(privateKey, 0, bytes, 0, bytes.length);
-            }
-        });
-        KeyPair pair = generator.generateKeyPair();
-        if (!Arrays.equals(((EdECPrivateKey) pair.getPrivate()).getBytes().orElse(null), privateKey)) {
-            throw new GeneralSecurityException(generator.getProvider() + " has generated another key");
-        }
-        return pair;
     }
 
     /** RFC 5280 §4.1, version 1. */

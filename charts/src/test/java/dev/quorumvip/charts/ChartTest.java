@@ -137,6 +137,35 @@ class ChartTest {
     }
 
     @Test
+    void agentAvoidsNodesWithAStaticPodWhateverElseItsAffinitySays() {
+        String terms = "agent.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms";
+
+        assertThat(requiredOfNodes(Chart.render())).containsExactly(List.of("quorumvip.io/static-pod DoesNotExist"));
+        assertThat(requiredOfNodes(Chart.render(
+                        terms + "[0].matchExpressions[0].key=edge",
+                        terms + "[0].matchExpressions[0].operator=Exists",
+                        terms + "[1].matchExpressions[0].key=core",
+                        terms + "[1].matchExpressions[0].operator=Exists")))
+                .containsExactly(
+                        List.of("edge Exists", "quorumvip.io/static-pod DoesNotExist"),
+                        List.of("core Exists", "quorumvip.io/static-pod DoesNotExist"));
+    }
+
+    private static List<List<String>> requiredOfNodes(Rendered rendered) {
+        PodSpec pod = rendered.only(DaemonSet.class).getSpec().getTemplate().getSpec();
+        return pod
+                .getAffinity()
+                .getNodeAffinity()
+                .getRequiredDuringSchedulingIgnoredDuringExecution()
+                .getNodeSelectorTerms()
+                .stream()
+                .map(term -> term.getMatchExpressions().stream()
+                        .map(expression -> expression.getKey() + " " + expression.getOperator())
+                        .toList())
+                .toList();
+    }
+
+    @Test
     void agentIsToldItsNodesNameAndAddress() {
         List<EnvVar> environment = environment(Chart.render("agent.ipv6=true", "agent.restPort=9901"));
         assertThat(environment)
@@ -222,7 +251,9 @@ class ChartTest {
             if (rule.getResources().contains("secrets") && !rule.getVerbs().equals(List.of("create"))) {
                 assertThat(rule.getVerbs()).containsExactly("get");
                 assertThat(rule.getResourceNames())
-                        .containsExactly("quorum-vip-cluster", "quorum-vip-agent-tls", "quorum-vip-operator-tls");
+                        .isIn(
+                                List.of("quorum-vip-cluster", "quorum-vip-agent-tls", "quorum-vip-operator-tls"),
+                                List.of("quorum-vip-control-plane"));
             }
             assertThat(rule.getApiGroups()).doesNotContain("*");
         });

@@ -4,6 +4,7 @@ import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.crd.ConditionType;
 import dev.quorumvip.e2e.agent.Launcher;
 import dev.quorumvip.e2e.kube.TestApiServer;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * A control plane's own virtual IP, as docs/kubernetes/CONTROL-PLANE.md makes it: it is served before there is an API server, and
+ * A control plane's own virtual IP, with a configuration for each machine: it is served before there is an API server, and
  * operator and resource come later.
  */
 @SuppressWarnings("NullAway.Init") // the fields are set before each test
@@ -94,6 +95,15 @@ class AdoptionIT extends KubernetesFixture {
                         .equals(clusterId));
         Thread.sleep(SETTLED.toMillis());
         assertThat(first().at("/spec/owner").isMissingNode()).isTrue();
+        awaitTrue(
+                "the operator has marked the static Pods as those that vote",
+                () -> rest(node(1))
+                        .members()
+                        .filter(member -> member.path("labels").has(MemberLabels.CONTROL_PLANE))
+                        .map(member -> member.path("name").asText())
+                        .sorted()
+                        .toList()
+                        .equals(allBut(node(4)).stream().map(Node::name).toList()));
         assertNobodyMovedIt();
     }
 
@@ -116,9 +126,20 @@ class AdoptionIT extends KubernetesFixture {
                 () -> condition(CONTROL_PLANE, ConditionType.QUORUM_AVAILABLE).startsWith("True "));
     }
 
-    /** The API server looks at every field, as it would at what a kubelet shows it of a static Pod. */
     @Test
     @Order(3)
+    void deletingThatResourceLeavesTheVip() {
+        apply(CONTROL_PLANE, "{addresses: [" + CIDR + "]}");
+        awaitCondition(CONTROL_PLANE, ConditionType.READY, "True Held");
+
+        kubernetes.kubectl().run("delete", "virtualip", CONTROL_PLANE);
+
+        assertNobodyMovedIt();
+    }
+
+    /** The API server looks at every field, as it would at what a kubelet shows it of a static Pod. */
+    @Test
+    @Order(4)
     void whatTheManifestCommandPrintsIsWhatAnApiServerTakes() throws Exception {
         List<String> options = List.of(
                 "--vip=192.0.2.5/24",
@@ -131,10 +152,11 @@ class AdoptionIT extends KubernetesFixture {
         machine.add("--node-ip=192.0.2.11");
         assertTaken(printed("static-pod", machine).split("(?m)^---$", -1)[1]);
         assertTaken(printed("daemonset", options));
+        assertTaken(Files.readString(Launcher.path().resolveSibling("../deploy/static-pod/quorum-vip.yaml")));
     }
 
     @Test
-    @Order(4)
+    @Order(5)
     void itFailsOverToAnotherMachineWithTheApiServerDead() {
         apply(CONTROL_PLANE, "{addresses: [" + CIDR + "]}");
         awaitCondition(CONTROL_PLANE, ConditionType.READY, "True Held");

@@ -15,13 +15,16 @@ import dev.quorumvip.operator.formation.Recovery;
 import dev.quorumvip.operator.formation.RosterPublisher;
 import dev.quorumvip.operator.leadership.Term;
 import dev.quorumvip.operator.members.NodeInformer;
+import dev.quorumvip.operator.members.StaticPodLabeller;
 import dev.quorumvip.operator.quorum.QuorumListener;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.quorum.QuorumWatch;
 import dev.quorumvip.operator.service.ServiceController;
 import dev.quorumvip.operator.service.Surroundings;
+import dev.quorumvip.operator.vip.ControlPlaneVips;
 import dev.quorumvip.operator.vip.FinalStatuses;
 import dev.quorumvip.operator.vip.Orphans;
+import dev.quorumvip.operator.vip.VirtualIPMirror;
 import dev.quorumvip.operator.vip.VirtualIPReconciler;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NodeBuilder;
@@ -68,6 +71,8 @@ final class ReconcilingTerm implements Term {
     private final RosterPublisher roster;
     private final EventPoster poster;
     private final VirtualIPReconciler reconciler;
+    private final VirtualIPMirror mirror;
+    private final StaticPodLabeller labeller;
     private final ServiceController services;
     private final io.javaoperatorsdk.operator.Operator operator;
     private final Thread starter = Thread.ofPlatform().name("reconciler-start").unstarted(this::startReconciling);
@@ -107,6 +112,8 @@ final class ReconcilingTerm implements Term {
         poster = new EventPoster(
                 client, settings.identity(), () -> vips().known(), name -> vips().virtualIp(name), nanos, wall);
         reconciler = new VirtualIPReconciler(watch, agents, poster, nanos, wall, metrics);
+        mirror = new VirtualIPMirror(client, watch, agents, reconciler, poster, nanos, wall);
+        labeller = new StaticPodLabeller(client, pods, nodes, nanos);
         services = new ServiceController(
                 client,
                 settings.services(),
@@ -132,6 +139,7 @@ final class ReconcilingTerm implements Term {
                                 .setMaxInterval(RETRY_MOST.toMillis())
                                 .setMaxAttempts(-1))
                         .withGenerationAware(false)
+                        .withGenericFilter(vip -> !ControlPlaneVips.isMirror(vip))
                         .withRateLimiter(new LinearRateLimiter(Duration.ofSeconds(1), RECONCILES_A_SECOND))
                         .withOnUpdateFilter(reconciler::isNews));
     }
@@ -144,6 +152,8 @@ final class ReconcilingTerm implements Term {
         watch.start();
         keeper.start();
         roster.start();
+        mirror.start();
+        labeller.start();
         starter.start();
     }
 
@@ -220,6 +230,8 @@ final class ReconcilingTerm implements Term {
         return watch.live()
                 && keeper.live()
                 && roster.live()
+                && mirror.live()
+                && labeller.live()
                 && poster.live()
                 && (starter.isAlive() || (reconciling && services.live()));
     }
@@ -240,7 +252,7 @@ final class ReconcilingTerm implements Term {
     public void close() {
         starter.interrupt();
         List<AutoCloseable> parts =
-                List.of(services, keeper, roster, operator::stop, watch, poster, nodes, pods, agents);
+                List.of(services, keeper, roster, mirror, labeller, operator::stop, watch, poster, nodes, pods, agents);
         for (AutoCloseable part : parts) {
             try {
                 part.close();

@@ -1,11 +1,13 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.cli.manifest.StaticPodFiles;
 import dev.quorumvip.client.AgentClient;
 import dev.quorumvip.client.ClientTls;
 import dev.quorumvip.client.Endpoint;
 import dev.quorumvip.tls.TlsFiles;
 import dev.quorumvip.tls.TlsFilesException;
 import dev.quorumvip.tls.TlsIdentity;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -71,6 +73,12 @@ final class CallOptions {
                 .filter(file -> !file.isBlank())
                 .map(Path::of)
                 .toList();
+        if (files.isEmpty()
+                && endpoint.hostPort().equals(StaticPodFiles.HTTP)
+                && Files.isReadable(StaticPodFiles.TLS.key())) {
+            files = List.of(
+                    StaticPodFiles.TLS.certificate(), StaticPodFiles.TLS.key(), StaticPodFiles.TLS.authorities());
+        }
         if (files.isEmpty()) {
             return new AgentClient(endpoint, timeout, Optional.empty());
         }

@@ -19,8 +19,15 @@ final class FormerNode {
 
     private static final String DIRECTORY = "former";
 
+    /** A control plane's static Pod records there which Kubernetes cluster the directory belongs to. */
+    private static final String KUBERNETES = "kubernetes";
+
+    /** The static Pod moves the data of another Kubernetes cluster there. */
+    private static final String OTHER_CLUSTER_PREFIX = "other-cluster-";
+
     private static final Set<String> STAYS = Set.of(
             DIRECTORY,
+            KUBERNETES,
             DirectoryLock.FILE_NAME,
             RecordSet.SUCCESSION,
             RecordSet.BOUND,
@@ -53,7 +60,7 @@ final class FormerNode {
             for (Path file : list(directory)) {
                 Path target = former.resolve(file.getFileName());
                 String name = file.getFileName().toString();
-                if (STAYS.contains(name) || name.startsWith(VIPS_PREFIX)) {
+                if (STAYS.contains(name) || name.startsWith(VIPS_PREFIX) || name.startsWith(OTHER_CLUSTER_PREFIX)) {
                     continue;
                 }
                 if (Files.exists(target)) {

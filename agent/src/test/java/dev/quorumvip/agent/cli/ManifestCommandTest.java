@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,13 +10,18 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.ConfigFlags;
+import dev.quorumvip.agent.model.check.CheckTiming;
+import dev.quorumvip.agent.model.check.HealthCheck;
 import dev.quorumvip.agent.model.check.HttpCheck;
+import dev.quorumvip.agent.model.check.ListeningCheck;
 import dev.quorumvip.agent.model.definition.DefinitionReader;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.NoneHealthyPolicy;
+import dev.quorumvip.api.MemberLabels;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -48,6 +54,74 @@ class ManifestCommandTest {
         assertThat(documents(run.out())).isEqualTo(golden("static-pod.yaml"));
         assertThat(run.out())
                 .contains("# /etc/quorumvip/quorumvip.yaml: ", "# /etc/kubernetes/manifests/quorum-vip.yaml: ");
+    }
+
+    @Test
+    void theManifestInDeployIsWhatTheCommandPrints() throws Exception {
+        String version = YAML.readTree(
+                        Path.of("../charts/quorum-vip/Chart.yaml").toFile())
+                .path("appVersion")
+                .asText();
+
+        Execution run =
+                of("static-pod", List.of("--vip=192.0.2.5/24", "--image=ghcr.io/quorum-vip/quorum-vip:" + version));
+
+        assertThat(run.err()).isEmpty();
+        assertThat(run.out()).containsOnlyOnce("192.0.2.");
+        assertThat(Path.of("../deploy/static-pod/quorum-vip.yaml"))
+                .as(
+                        "to update it, run:  bin/quorumvip manifest static-pod --vip 192.0.2.5/24 > deploy/static-pod/quorum-vip.yaml")
+                .hasContent(run.out());
+    }
+
+    @Test
+    void onlyTheInitContainerSeesKubeadmsDirectoryAndTheAgentNoneOfItsFiles() throws Exception {
+        JsonNode pod =
+                YAML.readTree(of("static-pod", List.of("--vip=192.0.2.5/24")).out());
+
+        assertThat(pod.at("/spec/containers/0/volumeMounts").findValuesAsText("name"))
+                .containsExactly("data", "config", "tmp");
+        assertThat(pod.at("/spec/containers/1/volumeMounts").findValuesAsText("name"))
+                .containsExactly("data", "config", "kubeconfig");
+    }
+
+    @Test
+    void theAgentOfEveryMachineWaitsForAnInstructionAndMeetsTheBudgets() throws Exception {
+        AgentConfig config = load(kubeadmConfig("[2001:db8::11]:8800"), Map.of());
+
+        assertThat(config.awaitFounding()).isTrue();
+        assertThat(config.labels()).containsOnlyKeys(MemberLabels.CONTROL_PLANE);
+        List<HealthCheck> checks = Objects.requireNonNull(config.foundingVips().get("control-plane"))
+                .healthChecks();
+        CheckTiming ended = checks.getFirst().timing();
+        CheckTiming hangs = checks.getLast().timing();
+        assertThat(ended.interval().multipliedBy(ended.failureThreshold())).isLessThan(Duration.ofMillis(250));
+        assertThat(hangs.interval().multipliedBy(hangs.failureThreshold()).plus(hangs.timeout()))
+                .isLessThan(Duration.ofMillis(1_750));
+        assertThat(hangs.failureThreshold()).isGreaterThan(1);
+    }
+
+    @Test
+    void aMachineWhoseOwnAddressIsTheVipDoesNotStart() {
+        assertThatThrownBy(() -> load(kubeadmConfig("[2001:db8::5]:8800"), Map.of()))
+                .hasMessageContaining("is also an address of virtual IP 'control-plane'");
+    }
+
+    @Test
+    void theManifestForEveryMachineHasNoConfigurationDirectory() {
+        assertThat(of("static-pod", List.of("--vip=192.0.2.5/24", "--config-dir=/etc/vip"))
+                        .err())
+                .contains("error: 1 problem", "--config-dir: has no effect without --node-ip");
+    }
+
+    /** As the init container completes it. */
+    private Path kubeadmConfig(String bindCluster) throws Exception {
+        String config = YAML.readTree(of("static-pod", List.of("--vip=2001:db8::5/64", "--interface=eth0"))
+                        .out())
+                .at("/spec/initContainers/0/env/0/value")
+                .asText();
+        return write("bind-cluster: \"" + bindCluster + "\"\n"
+                + config.replace("/run/quorumvip-control-plane/cluster.secret", secret().toString()));
     }
 
     @Test
@@ -103,7 +177,12 @@ class ManifestCommandTest {
         VipDefinition vip = Objects.requireNonNull(config.foundingVips().get("api"));
         assertThat(vip.addresses()).hasToString("[192.0.2.5/24, 192.0.2.6/24]");
         assertThat(vip.ifNoneHealthy()).isEqualTo(NoneHealthyPolicy.STAY);
-        assertThat(vip.healthChecks()).singleElement().isInstanceOfSatisfying(HttpCheck.class, check -> {
+        assertThat(vip.healthChecks())
+                .hasSize(2)
+                .first()
+                .isInstanceOfSatisfying(
+                        ListeningCheck.class, check -> assertThat(check.port()).isEqualTo(8443));
+        assertThat(vip.healthChecks()).last().isInstanceOfSatisfying(HttpCheck.class, check -> {
             assertThat(check.host()).isEqualTo("127.0.0.1");
             assertThat(check.port()).isEqualTo(8443);
             assertThat(check.path()).isEqualTo("/livez?verbose");
@@ -125,7 +204,7 @@ class ManifestCommandTest {
             assertThat(asked.path("host").asText()).isEqualTo("127.0.0.1");
         }
         assertThat(pod.at("/spec/containers/0/env").findValuesAsText("name"))
-                .containsExactly("QUORUMVIP_NODE_NAME", "QUORUMVIP_HTTP");
+                .containsExactly("QUORUMVIP_NODE_NAME", "QUORUMVIP_DATA_DIR", "QUORUMVIP_HTTP");
         JsonNode daemonSet = documents(of("daemonset", plain()).out()).get(1);
         assertThat(daemonSet.at("/spec/template/spec/containers/0/env").toString())
                 .contains("{\"name\":\"QUORUMVIP_BIND_HTTP\",\"value\":\"127.0.0.1:9900\"}")
@@ -272,7 +351,9 @@ class ManifestCommandTest {
 
     @Test
     void whatIsRequiredIsNamed() {
-        assertThat(of("static-pod", List.of()).err())
+        assertThat(of("static-pod", List.of()).err()).contains("error: 1 problem", "--vip: is required");
+        assertThat(of("static-pod", List.of("--node-ip=192.0.2.11")).err()).contains("error: 3 problems");
+        assertThat(of("systemd", List.of()).err())
                 .contains(
                         "error: 4 problems",
                         "--node-ip: is required",

@@ -31,6 +31,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -43,6 +44,8 @@ public final class TestApiServer implements AutoCloseable {
 
     /** The Helm release that agents' Pods belong to. Its objects have other names than those installed here. */
     public static final String RELEASE = "test";
+
+    public static final int KUBEADM_PORT = 6443;
 
     private static final String SERVICE_ACCOUNT = "quorum-vip-operator";
 
@@ -129,6 +132,7 @@ public final class TestApiServer implements AutoCloseable {
                         client.pods().inAnyNamespace().list().getItems(),
                         client.configMaps().inNamespace(NAMESPACE).list().getItems(),
                         client.secrets().inNamespace(NAMESPACE).list().getItems(),
+                        client.secrets().inNamespace("kube-system").list().getItems(),
                         client.leases().inNamespace(NAMESPACE).list().getItems())
                 .flatMap(List::stream)
                 .forEach(this::delete);
@@ -236,6 +240,28 @@ public final class TestApiServer implements AutoCloseable {
         }
     }
 
+    /** Makes it answer on port 6443 of a node, as if it ran there. */
+    public Relay serveOn(Node node) throws Exception {
+        URI url = URI.create(server.url());
+        return Relay.onPort(node.namespace(), KUBEADM_PORT, new InetSocketAddress(url.getHost(), url.getPort()));
+    }
+
+    /** A kubeconfig with the rights of kubeadm's {@code controller-manager.conf}, for use with {@link #serveOn}. */
+    public Path controllerManagerKubeconfig() throws IOException {
+        String account = "controller-manager";
+        Path file = directory.resolve(account + ".kubeconfig");
+        if (!Files.exists(file)) {
+            kubectl()
+                    .run(
+                            "create",
+                            "clusterrolebinding",
+                            account,
+                            "--clusterrole=system:kube-controller-manager",
+                            "--serviceaccount=" + NAMESPACE + ":" + account);
+        }
+        return viaPort(kubeconfigOf(account, file), KUBEADM_PORT, file);
+    }
+
     /** Starts a replica of the operator that knows no other way to the API server. */
     public OperatorReplica operator(String identity, Relay way, String... arguments) throws IOException {
         Path file = viaPort(operatorKubeconfig(), way.port(), directory.resolve(identity + ".kubeconfig"));
@@ -243,13 +269,16 @@ public final class TestApiServer implements AutoCloseable {
         return OperatorReplica.start(home, namespace, file, logs.resolve(identity + ".log"), identity, arguments);
     }
 
-    /** By kubectl, which runs inside: this JVM has no way to the server's own address. */
     private Path operatorKubeconfig() throws IOException {
-        Path file = directory.resolve("operator.kubeconfig");
+        return kubeconfigOf(SERVICE_ACCOUNT, directory.resolve("operator.kubeconfig"));
+    }
+
+    /** By kubectl, which runs inside: this JVM has no way to the server's own address. */
+    private Path kubeconfigOf(String account, Path file) throws IOException {
         if (!Files.exists(file)) {
-            kubectl().run("create", "serviceaccount", SERVICE_ACCOUNT, "--namespace=" + NAMESPACE);
+            kubectl().run("create", "serviceaccount", account, "--namespace=" + NAMESPACE);
             String token = kubectl()
-                    .run("create", "token", SERVICE_ACCOUNT, "--namespace=" + NAMESPACE, "--duration=12h")
+                    .run("create", "token", account, "--namespace=" + NAMESPACE, "--duration=12h")
                     .strip();
             String admins = Files.readString(server.adminKubeconfig());
             Files.writeString(file, admins.replaceFirst("token: .*", "token: " + token));
@@ -259,15 +288,18 @@ public final class TestApiServer implements AutoCloseable {
 
     /** Tells of a node, and of the agent's Pod on it, as a DaemonSet makes it. */
     public void register(Node node) {
-        register(node, NAMESPACE);
+        registerNode(node);
+        registerPod(node, NAMESPACE, RELEASE, Map.of());
     }
 
     /** Tells of a node, and of a static Pod on it, which is in another namespace than all else of ours. */
     public void registerStatic(Node node) {
-        register(node, "kube-system");
+        registerNode(node);
+        registerPod(node, "kube-system", "control-plane", Map.of("kubernetes.io/config.mirror", "hash"));
     }
 
-    private void register(Node node, String podNamespace) {
+    /** Tells of a node alone. */
+    public void registerNode(Node node) {
         client.nodes()
                 .resource(new NodeBuilder()
                         .withNewMetadata()
@@ -281,13 +313,17 @@ public final class TestApiServer implements AutoCloseable {
                         .endSpec()
                         .build())
                 .create();
+    }
+
+    private void registerPod(Node node, String podNamespace, String instance, Map<String, String> annotations) {
         Pod pod = client.pods()
                 .inNamespace(podNamespace)
                 .resource(new PodBuilder()
                         .withNewMetadata()
                         .withName("quorum-vip-agent-" + node.name())
                         .addToLabels("app.kubernetes.io/name", "quorum-vip")
-                        .addToLabels("app.kubernetes.io/instance", RELEASE)
+                        .withAnnotations(annotations)
+                        .addToLabels("app.kubernetes.io/instance", instance)
                         .addToLabels("app.kubernetes.io/component", "agent")
                         .endMetadata()
                         .withNewSpec()

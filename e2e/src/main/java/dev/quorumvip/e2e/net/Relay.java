@@ -40,6 +40,11 @@ public final class Relay implements AutoCloseable {
         return new Relay(namespace, target, namespace.call(Relay::listen));
     }
 
+    /** Listens on a port of all the namespace's addresses from now on. */
+    public static Relay onPort(NetworkNamespace namespace, int port, InetSocketAddress target) throws Exception {
+        return new Relay(namespace, target, namespace.call(() -> new ServerSocket(port)));
+    }
+
     private static ServerSocket listen() throws IOException {
         return new ServerSocket(0, 64, InetAddress.getLoopbackAddress());
     }

@@ -1,6 +1,7 @@
 package dev.quorumvip.operator.agents;
 
 import dev.quorumvip.api.ClusterStanding;
+import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.RecoveryPlan;
 import dev.quorumvip.api.VipSpec;
@@ -18,6 +19,9 @@ public interface AgentApi {
 
     /** All that it can vouch for. */
     NodeStatus status() throws AgentCallException;
+
+    /** The cluster's members. */
+    List<MemberStatus> members() throws AgentCallException;
 
     /** The subnets of the agent's machine, by interface name. */
     Map<String, List<String>> subnets() throws AgentCallException;

@@ -10,10 +10,17 @@ import java.util.Objects;
  * @param host the node's address, without brackets
  * @param restPort where it serves REST
  * @param running whether the kubelet says that its container runs
+ * @param staticPod whether the kubelet runs it from a file
  */
-public record AgentPod(String node, String host, int restPort, boolean running) implements Comparable<AgentPod> {
+public record AgentPod(String node, String host, int restPort, boolean running, boolean staticPod)
+        implements Comparable<AgentPod> {
     private static final Comparator<AgentPod> BY_NODE =
             Comparator.comparing(AgentPod::node).thenComparing(AgentPod::host).thenComparingInt(AgentPod::restPort);
+
+    /** One that is no static Pod. */
+    public AgentPod(String node, String host, int restPort, boolean running) {
+        this(node, host, restPort, running, false);
+    }
 
     /** {@code HOST:PORT} of its REST face. */
     public String rest() {

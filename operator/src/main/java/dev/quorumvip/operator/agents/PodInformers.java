@@ -9,11 +9,13 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +25,13 @@ import java.util.stream.Collectors;
 public final class PodInformers implements AgentPods, AutoCloseable {
     /** The port of that name serves REST. */
     static final String REST_PORT = "rest";
+
+    /** The kubelet sets it on the API server's copy of a static Pod. */
+    private static final String MIRROR_ANNOTATION = "kubernetes.io/config.mirror";
+
+    /** Of two Pods for one port, the greater one has it. */
+    private static final Comparator<AgentPod> HAS_PORT =
+            Comparator.comparing(AgentPod::running).thenComparing(AgentPod::staticPod);
 
     private final int restPort;
     private final List<SharedIndexInformer<Pod>> informers = new ArrayList<>();
@@ -59,7 +68,7 @@ public final class PodInformers implements AgentPods, AutoCloseable {
         for (SharedIndexInformer<Pod> informer : informers) {
             informer.getStore().list().stream()
                     .flatMap(pod -> agent(pod, restPort).stream())
-                    .forEach(agent -> byAddress.merge(agent.rest(), agent, (a, b) -> a.running() ? a : b));
+                    .forEach(agent -> byAddress.merge(agent.rest(), agent, BinaryOperator.maxBy(HAS_PORT)));
         }
         return byAddress.values().stream().sorted().toList();
     }
@@ -80,7 +89,7 @@ public final class PodInformers implements AgentPods, AutoCloseable {
     }
 
     /** The agent in a Pod; empty while it has no node, or its node no address. */
-    static Optional<AgentPod> agent(Pod pod, int restPort) {
+    public static Optional<AgentPod> agent(Pod pod, int restPort) {
         PodStatus status = pod.getStatus();
         if (status == null || status.getHostIP() == null || pod.getSpec().getNodeName() == null) {
             return Optional.empty();
@@ -89,7 +98,11 @@ public final class PodInformers implements AgentPods, AutoCloseable {
             return Optional.empty();
         }
         return Optional.of(new AgentPod(
-                pod.getSpec().getNodeName(), status.getHostIP(), port(pod).orElse(restPort), runs(pod)));
+                pod.getSpec().getNodeName(),
+                status.getHostIP(),
+                port(pod).orElse(restPort),
+                runs(pod),
+                pod.getMetadata().getAnnotations().containsKey(MIRROR_ANNOTATION)));
     }
 
     /** A Pod whose container ends again and again stays in the phase Running. */

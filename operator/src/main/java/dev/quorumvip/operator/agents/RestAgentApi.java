@@ -6,6 +6,8 @@ import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.api.ClusterRequest;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.LabelsRequest;
+import dev.quorumvip.api.MemberList;
+import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.MoveRequest;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.ProblemReason;
@@ -41,6 +43,11 @@ record RestAgentApi(AgentClient client) implements AgentApi, AutoCloseable {
     @Override
     public NodeStatus status() throws AgentCallException {
         return client.get("/v1/status", NodeStatus.class);
+    }
+
+    @Override
+    public List<MemberStatus> members() throws AgentCallException {
+        return client.get("/v1/members", MemberList.class).members();
     }
 
     @Override

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * After a cluster was seen: remember it, and have unformed agents join it.
  * After the founders were written down: tell each of them, as often as it takes; the agents see to it that one cluster
  *     comes of it.
+ * After a static Pod was seen, running or not: nothing is founded. Static Pods found their cluster and join it themselves.
  * After an agent runs that does not answer: nothing is founded. It may be in a cluster, and that may hold VIPs.
  * After as many unformed agents as there are to be founders were reached, or all there are for a while, or all that run for
  *     longer: decide on them.
@@ -62,6 +63,7 @@ public record FormationPlanner(int foundersWanted) {
             return List.of(new FormationStep.Halt(twoClusters(agents, known)));
         }
         List<AgentSight> unformed = agents.stream()
+                .filter(a -> !a.agent().staticPod())
                 .filter(a -> a.state().filter(MembershipState.UNFORMED::equals).isPresent())
                 .sorted(Comparator.comparing(AgentSight::agent))
                 .toList();
@@ -133,7 +135,8 @@ public record FormationPlanner(int foundersWanted) {
         if (agents.isEmpty()) {
             return List.of(new FormationStep.Wait("there are no agents"));
         }
-        boolean others = agents.stream().anyMatch(a -> a.state().isPresent() && !unformed.contains(a));
+        boolean others = agents.stream()
+                .anyMatch(a -> a.agent().staticPod() || (a.state().isPresent() && !unformed.contains(a)));
         if (others) {
             // They were told by their own configuration whom to form a cluster with.
             return List.of(new FormationStep.Wait("the agents are forming a cluster from their own configuration"));

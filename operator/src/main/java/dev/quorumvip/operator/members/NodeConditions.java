@@ -18,6 +18,11 @@ public final class NodeConditions {
 
     private NodeConditions() {}
 
+    /** Whether {@link #label} gives such names. */
+    static boolean isLabel(String name) {
+        return name.startsWith(PREFIX);
+    }
+
     /** The label that is {@code "true"} for members whose node meets all of them. */
     public static String label(List<NodeExpression> conditions) {
         UUID hash = UUID.nameUUIDFromBytes(conditions.toString().getBytes(StandardCharsets.UTF_8));

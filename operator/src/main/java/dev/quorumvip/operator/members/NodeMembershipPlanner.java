@@ -40,7 +40,7 @@ public final class NodeMembershipPlanner {
     public static final String DRAIN_LABEL = MemberLabels.DRAINED_WITH_NODE;
 
     /** How long a node object must be gone: a node that registers anew is away for a moment. */
-    static final Duration NODE_GONE = Duration.ofSeconds(10);
+    public static final Duration NODE_GONE = Duration.ofSeconds(10);
 
     /** How long a node must be without an agent's Pod: an update replaces it within a minute or two. */
     static final Duration AGENT_GONE = Duration.ofMinutes(5);
@@ -68,11 +68,18 @@ public final class NodeMembershipPlanner {
             long now) {
         Map<String, NodeFacts> byName = nodes.stream().collect(Collectors.toMap(NodeFacts::name, n -> n));
         Set<String> withPod = agents.stream().map(AgentPod::node).collect(Collectors.toSet());
+        Set<String> withStaticPod =
+                agents.stream().filter(AgentPod::staticPod).map(AgentPod::node).collect(Collectors.toSet());
         List<MemberStep> steps = new ArrayList<>();
         for (MemberStatus member : members) {
             Optional.ofNullable(byName.get(member.name()))
                     .filter(node -> withPod.contains(member.name()) || marked(member))
-                    .ifPresent(node -> inStep(member, node, asked, steps));
+                    .ifPresent(node -> inStep(
+                            member,
+                            node,
+                            asked,
+                            lasting(member, withStaticPod.contains(member.name()), node, asked),
+                            steps));
         }
         // If no member has a node, they have probably not registered yet, and there is nobody to hand over to.
         if (members.stream().anyMatch(member -> isLive(member) && byName.containsKey(member.name()))) {
@@ -93,15 +100,43 @@ public final class NodeMembershipPlanner {
         return steps;
     }
 
-    private static void inStep(MemberStatus member, NodeFacts node, Set<String> asked, List<MemberStep> steps) {
+    /**
+     * The labels that a member has even if its node does not. Without them, a control plane's VIP could lose its holder while
+     * Kubernetes lacks an object: a static Pod's mirror, or the VirtualIP with the conditions.
+     */
+    private static Map<String, String> lasting(
+            MemberStatus member, boolean staticPod, NodeFacts node, Set<String> asked) {
+        Map<String, String> lasting = new TreeMap<>(member.labels());
+        lasting.keySet()
+                .removeIf(name -> !NodeConditions.isLabel(name)
+                        || !asked.contains(name)
+                        || node.labels().containsKey(name));
+        if (staticPod || isControlPlane(member)) {
+            lasting.put(MemberLabels.CONTROL_PLANE, "true");
+        }
+        return lasting;
+    }
+
+    /** Whether the member belongs to a control plane. */
+    public static boolean isControlPlane(MemberStatus member) {
+        return member.labels().containsKey(MemberLabels.CONTROL_PLANE);
+    }
+
+    private static void inStep(
+            MemberStatus member,
+            NodeFacts node,
+            Set<String> asked,
+            Map<String, String> lasting,
+            List<MemberStep> steps) {
         boolean ours = member.labels().containsKey(DRAIN_LABEL);
         boolean drain = node.leaving().isPresent();
         List<String> names = node.labels().keySet().stream()
                 .sorted(Comparator.comparing((String name) -> !asked.contains(name))
                         .thenComparing(Comparator.naturalOrder()))
                 .toList();
-        int kept = Math.min(names.size(), LABELS_MAX);
+        int kept = Math.min(names.size(), LABELS_MAX - lasting.size());
         Map<String, String> wanted = wanted(node, names.subList(0, kept), drain && (ours || !member.drained()));
+        wanted.putAll(lasting);
         if (!wanted.equals(member.labels())) {
             steps.add(new MemberStep.Label(member.name(), wanted, names.subList(kept, names.size())));
         }
@@ -150,7 +185,8 @@ public final class NodeMembershipPlanner {
         if (!hasNode && nodeSince >= NODE_GONE.toNanos()) {
             return Optional.of(new MemberStep.Remove(member.name(), "the node was deleted"));
         }
-        if (!hasAgent && agentSince >= AGENT_GONE.toNanos()) {
+        // A control-plane machine that has shut down has no Pod, but must keep its vote.
+        if (!hasAgent && !isControlPlane(member) && agentSince >= AGENT_GONE.toNanos()) {
             return Optional.of(new MemberStep.Remove(member.name(), "the node no longer runs an agent"));
         }
         return Optional.empty();

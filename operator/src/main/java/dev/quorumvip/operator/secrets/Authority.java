@@ -27,7 +27,13 @@ final class Authority {
     private static final Duration CLOCKS_DIFFER_BY = Duration.ofDays(1);
 
     /** RFC 5758 §3.2: ecdsa-with-SHA256. */
-    private static final byte[] ALGORITHM = Der.sequence(Der.identifier("2a8648ce3d040302"));
+    private static final Algorithm ECDSA = new Algorithm("SHA256withECDSA", "2a8648ce3d040302");
+
+    /** RFC 8410 §3: id-Ed25519. */
+    private static final Algorithm ED25519 = new Algorithm("Ed25519", "2b6570");
+
+    /** RFC 5280 §4.1.2.5: no expiry. */
+    private static final Instant NEVER = Instant.parse("9999-12-31T23:59:59Z");
 
     /** Of the extensions in RFC 5280 §4.2.1. */
     private static final String SUBJECT_KEY = "551d0e";
@@ -46,21 +52,40 @@ final class Authority {
 
     private final SecureRandom random = new SecureRandom();
     private final X500Principal name = new X500Principal("CN=quorum-vip");
-    private final KeyPair keys = keys();
+    private final KeyPair keys;
+    private final Algorithm algorithm;
     private final Instant from;
     private final Instant until;
     private final String certificate;
 
     /** @param validity of its own certificate and of all that it issues */
     Authority(Instant now, Duration validity) {
-        this.from = now.minus(CLOCKS_DIFFER_BY);
-        this.until = now.plus(validity);
+        this(keys(), ECDSA, now.minus(CLOCKS_DIFFER_BY), now.plus(validity));
+    }
+
+    /** One whose certificates are valid whatever a machine's clock shows. All that have the same key trust each other's. */
+    Authority(KeyPair ed25519) {
+        this(ed25519, ED25519, Instant.EPOCH, NEVER);
+    }
+
+    private Authority(KeyPair keys, Algorithm algorithm, Instant from, Instant until) {
+        this.keys = keys;
+        this.algorithm = algorithm;
+        this.from = from;
+        this.until = until;
         this.certificate = signed(
                 name,
                 keys.getPublic(),
                 extension(BASIC_CONSTRAINTS, true, Der.sequence(Der.yes())),
                 // keyCertSign and cRLSign
                 extension(KEY_USAGE, true, Der.bits(1, new byte[] {0x06})));
+    }
+
+    /** A signature algorithm, by its name in the JDK and its object identifier. */
+    private record Algorithm(String name, String identifier) {
+        byte[] encoded() {
+            return Der.sequence(Der.identifier(identifier));
+        }
     }
 
     /** A certificate with its key, both PEM. */
@@ -72,17 +97,19 @@ final class Authority {
     }
 
     /** A certificate for an agent or an operator, which are server and client both. */
-    Issued issue(TlsRole role) {
+    Issued issue(TlsRole... roles) {
         KeyPair own = keys();
-        byte[] dnsName = Der.element(0x82, role.dnsName().getBytes(StandardCharsets.US_ASCII));
+        byte[][] dnsNames = Arrays.stream(roles)
+                .map(role -> Der.element(0x82, role.dnsName().getBytes(StandardCharsets.US_ASCII)))
+                .toArray(byte[][]::new);
         String issued = signed(
-                new X500Principal("CN=" + role.dnsName()),
+                new X500Principal("CN=" + roles[0].dnsName()),
                 own.getPublic(),
                 extension(BASIC_CONSTRAINTS, true, Der.sequence()),
                 // digitalSignature
                 extension(KEY_USAGE, true, Der.bits(7, new byte[] {(byte) 0x80})),
                 extension(EXTENDED_KEY_USAGE, false, SERVER_AND_CLIENT),
-                extension(ALTERNATIVE_NAME, false, Der.sequence(dnsName)),
+                extension(ALTERNATIVE_NAME, false, Der.sequence(dnsNames)),
                 extension(AUTHORITY_KEY, false, Der.sequence(Der.element(0x80, keyId(keys.getPublic())))));
         return new Issued(issued, pem("PRIVATE KEY", own.getPrivate().getEncoded()));
     }
@@ -94,19 +121,19 @@ final class Authority {
         byte[] content = Der.sequence(
                 Der.element(0xA0, Der.integer(BigInteger.TWO)),
                 Der.integer(new BigInteger(SERIAL_BITS, random).add(BigInteger.ONE)),
-                ALGORITHM,
+                algorithm.encoded(),
                 name.getEncoded(),
                 Der.sequence(Der.time(from), Der.time(until)),
                 subject.getEncoded(),
                 key.getEncoded(),
                 Der.element(0xA3, Der.sequence(all)));
         try {
-            Signature signature = Signature.getInstance("SHA256withECDSA");
+            Signature signature = Signature.getInstance(algorithm.name());
             signature.initSign(keys.getPrivate());
             signature.update(content);
-            return pem("CERTIFICATE", Der.sequence(content, ALGORITHM, Der.bits(0, signature.sign())));
+            return pem("CERTIFICATE", Der.sequence(content, algorithm.encoded(), Der.bits(0, signature.sign())));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the JDK cannot sign with EC keys", e);
+            throw new IllegalStateException("the JDK cannot sign with " + algorithm.name(), e);
         }
     }
 

@@ -21,6 +21,7 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -37,16 +38,19 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The operator's Secret has the agents' certificate too. So both come from one authority, however many replicas are at it,
  * and wherever one of them is stopped.
+ *
+ * <p>If a control plane has static Pods, the Secrets get what these have published, so that all agents trust each other.
  */
 public final class SecretKeeper extends Loop {
     private static final Logger LOG = LoggerFactory.getLogger(SecretKeeper.class);
 
     private static final Duration PAUSE = Duration.ofSeconds(30);
-    private static final int SECRET_BYTES = 32;
+    static final int SECRET_BYTES = 32;
 
-    private static final String CERTIFICATE = "tls.crt";
-    private static final String KEY = "tls.key";
-    private static final String AUTHORITIES = "ca.crt";
+    static final String CLUSTER_SECRET = "secret";
+    static final String CERTIFICATE = "tls.crt";
+    static final String KEY = "tls.key";
+    static final String AUTHORITIES = "ca.crt";
     private static final String AGENTS_CERTIFICATE = "agent.crt";
     private static final String AGENTS_KEY = "agent.key";
 
@@ -103,7 +107,7 @@ public final class SecretKeeper extends Loop {
 
     /** Makes what is missing. */
     synchronized void keep() throws IOException {
-        names.cluster().ifPresent(name -> present(name, "Opaque", SecretKeeper::clusterSecret));
+        names.cluster().ifPresent(name -> present(name, "Opaque", this::clusterSecret));
         if (names.tls().isPresent()) {
             Map<String, String> own = present(names.tls().get().operator(), "kubernetes.io/tls", this::identities);
             present(names.tls().get().agent(), "kubernetes.io/tls", () -> agents(own));
@@ -130,10 +134,26 @@ public final class SecretKeeper extends Loop {
         if (there == null) {
             there = create(name, type, Optional.ofNullable(known.get(name)).orElseGet(made));
         }
-        Map<String, String> data =
-                each(there.getData(), text -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
+        Map<String, String> data = decoded(there);
         known.put(name, data);
         return data;
+    }
+
+    private static Map<String, String> decoded(Secret secret) {
+        return each(secret.getData(), text -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
+    }
+
+    /** Some of what the static Pods of a control plane have published; empty if there are none. */
+    private Optional<Map<String, String>> ofControlPlane(String... keys) {
+        return Optional.ofNullable(client.secrets()
+                        .inNamespace(ControlPlaneTrust.NAMESPACE)
+                        .withName(ControlPlaneTrust.SECRET)
+                        .get())
+                .map(secret -> {
+                    Map<String, String> data = new HashMap<>(decoded(secret));
+                    data.keySet().retainAll(List.of(keys));
+                    return data;
+                });
     }
 
     private Secret create(String name, String type, Map<String, String> data) {
@@ -169,14 +189,23 @@ public final class SecretKeeper extends Loop {
                 .collect(Collectors.toMap(Map.Entry::getKey, entry -> change.apply(entry.getValue())));
     }
 
-    private static Map<String, String> clusterSecret() {
+    private Map<String, String> clusterSecret() {
+        return ofControlPlane(CLUSTER_SECRET).orElseGet(SecretKeeper::randomSecret);
+    }
+
+    private static Map<String, String> randomSecret() {
         byte[] random = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(random);
-        return Map.of("secret", HexFormat.of().formatHex(random));
+        return Map.of(CLUSTER_SECRET, HexFormat.of().formatHex(random));
     }
 
     private Map<String, String> identities() {
-        Authority authority = new Authority(wall.instant(), validity);
+        return ofControlPlane(CERTIFICATE, KEY, AUTHORITIES, AGENTS_CERTIFICATE, AGENTS_KEY)
+                .orElseGet(() -> identities(new Authority(wall.instant(), validity)));
+    }
+
+    /** The content of the operator's Secret. */
+    static Map<String, String> identities(Authority authority) {
         Issued operator = authority.issue(TlsRole.OPERATOR);
         Issued agent = authority.issue(TlsRole.AGENT);
         return Map.of(

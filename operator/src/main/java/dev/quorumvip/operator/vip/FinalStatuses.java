@@ -4,8 +4,6 @@ import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.operator.failures.Reason;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.fabric8.kubernetes.client.dsl.base.PatchContext;
-import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -75,16 +73,8 @@ public final class FinalStatuses {
     }
 
     private void write(VirtualIP vip, Instant now) {
-        // As the reconciler's field manager: the holder is then removed, and a later operator can remove what is set
-        // here.
-        PatchContext apply = new PatchContext.Builder()
-                .withPatchType(PatchType.SERVER_SIDE_APPLY)
-                .withFieldManager(VirtualIPReconciler.NAME)
-                .withForce(true)
-                .build();
         try {
-            VirtualIP patch = VirtualIPReconciler.statusOnly(vip, Statuses.unobserved(vip, now));
-            client.resource(patch).subresource("status").patch(apply);
+            VirtualIPReconciler.applyStatus(client, vip, Statuses.unobserved(vip, now));
         } catch (KubernetesClientException e) {
             LOG.atWarn()
                     .addKeyValue("vip", vip.getMetadata().getName())

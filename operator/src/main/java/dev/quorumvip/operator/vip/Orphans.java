@@ -62,7 +62,8 @@ public final class Orphans {
             if (owner != null
                     && VipSpecs.isVirtualIp(owner)
                     && !known.get().contains(owner)
-                    && !status.beingDeleted()) {
+                    && !status.beingDeleted()
+                    && !ControlPlaneVips.outlivesResource(name, view)) {
                 orphans.add(new Orphan(name, owner));
             }
         });

@@ -136,7 +136,9 @@ final class Statuses {
 
     /** Whether the agents' VIP belongs to this object. */
     static boolean belongs(VipStatus status, VirtualIP vip) {
-        return VipSpecs.owner(vip).equals(status.spec().owner());
+        return ControlPlaneVips.isMirror(vip)
+                ? ControlPlaneVips.isMirrored(status)
+                : VipSpecs.owner(vip).equals(status.spec().owner());
     }
 
     private static Map<String, Word> words(

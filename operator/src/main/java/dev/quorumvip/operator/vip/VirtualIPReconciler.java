@@ -19,6 +19,8 @@ import dev.quorumvip.operator.quorum.Reach;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.api.reconciler.Cleaner;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -209,7 +211,10 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
 
     private void reconcileChanged(IndexerResourceCache<VirtualIP> all, QuorumView before, QuorumView now) {
         if (!now.saysTheSameOfAll(before)) {
-            all.list().map(ResourceID::fromResource).forEach(told::propagateEvent);
+            all.list()
+                    .filter(vip -> !ControlPlaneVips.isMirror(vip))
+                    .map(ResourceID::fromResource)
+                    .forEach(told::propagateEvent);
             return;
         }
         Set<String> names = new HashSet<>(now.vips().keySet());
@@ -218,7 +223,9 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
                 .filter(name -> !now.vip(name).equals(before.vip(name))
                         || !now.findingsOf(name).equals(before.findingsOf(name)))
                 .map(ResourceID::new)
-                .filter(id -> all.get(id).isPresent())
+                .filter(id -> all.get(id)
+                        .filter(vip -> !ControlPlaneVips.isMirror(vip))
+                        .isPresent())
                 .forEach(told::propagateEvent);
     }
 
@@ -228,6 +235,13 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         QuorumView view = watch.view();
         if (view.equals(QuorumView.NOTHING)) {
             return UpdateControl.<VirtualIP>noUpdate().rescheduleAfter(AGENTS_ANSWER);
+        }
+        if (ControlPlaneVips.isMirror(vip)
+                || view.vip(vip.getMetadata().getName())
+                        .filter(ControlPlaneVips::isMirrored)
+                        .isPresent()) {
+            // The resource must not replace that definition. It is a mirror, or is about to become one.
+            return UpdateControl.noUpdate();
         }
         VipSpec wanted = VipSpecs.of(vip, view.featureLevel());
         boolean programmed = view.vip(vip.getMetadata().getName())
@@ -372,6 +386,16 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         };
     }
 
+    /** Writes a status outside a reconciliation. As the same field manager, each writer can remove what another has set. */
+    static void applyStatus(KubernetesClient client, VirtualIP vip, VirtualIPStatus status) {
+        PatchContext apply = new PatchContext.Builder()
+                .withPatchType(PatchType.SERVER_SIDE_APPLY)
+                .withFieldManager(NAME)
+                .withForce(true)
+                .build();
+        client.resource(statusOnly(vip, status)).subresource("status").patch(apply);
+    }
+
     /** The resource for a patch that changes only the status. */
     static VirtualIP statusOnly(VirtualIP vip, VirtualIPStatus status) {
         VirtualIP patch = new VirtualIP();
@@ -402,6 +426,10 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         Optional<AgentApi> agent = watch.source().map(agents::to);
         if (!view.confirmed() || agent.isEmpty()) {
             return DeleteControl.noFinalizerRemoval().rescheduleAfter(DELETION_POLL);
+        }
+        if (ControlPlaneVips.outlivesResource(name, view)) {
+            LOG.atWarn().addKeyValue("vip", name).log("the VirtualIP was deleted, but the API server's VIP stays");
+            return DeleteControl.defaultDelete();
         }
         try {
             // Asks the agent, because the view may be from before the deletion.

@@ -10,6 +10,7 @@ import static dev.quorumvip.operator.Samples.unformed;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.api.MembershipState;
+import dev.quorumvip.operator.agents.AgentPod;
 import dev.quorumvip.operator.quorum.AgentSight;
 import java.time.Duration;
 import java.util.List;
@@ -125,6 +126,24 @@ class FormationPlannerTest {
         assertThat(next(List.of(forming, unformed(2), unformed(3), unformed(4)), Optional.empty(), LONG))
                 .singleElement()
                 .isInstanceOf(FormationStep.Wait.class);
+    }
+
+    @Test
+    void leavesFoundingAndJoiningToStaticPods() {
+        AgentSight stopped = AgentSight.unreached(new AgentPod("n1", "10.0.0.1", 9900, false, true), "no answer");
+        AgentSight waiting = AgentSight.of(
+                new AgentPod("n1", "10.0.0.1", 9900, true, true), standing(1, null, MembershipState.UNFORMED, 0));
+
+        for (AgentSight staticPod : List.of(stopped, waiting)) {
+            assertThat(next(List.of(staticPod, unformed(2), unformed(3), unformed(4)), Optional.empty(), LONG))
+                    .singleElement()
+                    .isInstanceOf(FormationStep.Wait.class);
+        }
+        assertThat(next(
+                        List.of(waiting, member(2, CLUSTER)),
+                        Optional.of(new Founding(THREE, Optional.of(CLUSTER))),
+                        LONG))
+                .isEmpty();
     }
 
     @Test

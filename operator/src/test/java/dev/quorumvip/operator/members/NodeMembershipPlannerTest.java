@@ -4,9 +4,12 @@ import static dev.quorumvip.operator.Samples.agent;
 import static dev.quorumvip.operator.Samples.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.api.MemberStatus;
+import dev.quorumvip.crd.NodeExpression;
 import dev.quorumvip.operator.agents.AgentPod;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +45,33 @@ class NodeMembershipPlannerTest {
     @Test
     void givesAMemberItsNodesLabelsAndAMark() {
         assertThat(next(List.of(member(1, Map.of("old", "x"), false, true)), List.of(node(1)), BOTH, 0))
+                .containsExactly(new MemberStep.Label("n1", MARKED, List.of()));
+    }
+
+    @Test
+    void aStaticPodsMemberBelongsToTheControlPlaneEvenWhileItHasNoPod() {
+        Map<String, String> labels = new HashMap<>(MARKED);
+        labels.put(MemberLabels.CONTROL_PLANE, "true");
+        List<AgentPod> staticPod = List.of(new AgentPod("n1", "10.0.0.1", 9900, true, true));
+        List<MemberStatus> off = List.of(member(1, labels, false, false));
+
+        assertThat(next(List.of(member(1, MARKED, false, true)), List.of(node(1)), staticPod, 0))
+                .containsExactly(new MemberStep.Label("n1", labels, List.of()));
+        assertThat(next(off, List.of(node(1)), List.of(), 0)).isEmpty();
+        assertThat(next(off, List.of(node(1)), List.of(), at(Duration.ofDays(1))))
+                .isEmpty();
+    }
+
+    @Test
+    void keepsTheLabelOfAConditionForAsLongAsAVipSelectsIt() {
+        String condition = NodeConditions.label(List.of(NodeExpression.NOT_EXCLUDED));
+        Map<String, String> labels = new HashMap<>(MARKED);
+        labels.put(condition, "true");
+        List<MemberStatus> members = List.of(member(1, labels, false, true));
+
+        assertThat(planner.next(members, List.of(node(1)), BOTH, Set.of(condition), 0))
+                .isEmpty();
+        assertThat(next(members, List.of(node(1)), BOTH, 0))
                 .containsExactly(new MemberStep.Label("n1", MARKED, List.of()));
     }
 

@@ -166,6 +166,12 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
         }
 
         @Override
+        public List<MemberStatus> members() throws AgentCallException {
+            answering();
+            return List.copyOf(members.values());
+        }
+
+        @Override
         public Map<String, List<String>> subnets() {
             return Map.of();
         }

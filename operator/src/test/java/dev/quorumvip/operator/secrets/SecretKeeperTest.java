@@ -83,6 +83,28 @@ class SecretKeeperTest {
     }
 
     @Test
+    void takesWhatTheStaticPodsOfAControlPlaneHavePublished() throws Exception {
+        ControlPlaneTrust trust = new ControlPlaneTrust("key");
+        Map<String, String> published = trust.forChart();
+        SecretBuilder secret = new SecretBuilder()
+                .withNewMetadata()
+                .withName(ControlPlaneTrust.SECRET)
+                .withNamespace(ControlPlaneTrust.NAMESPACE)
+                .endMetadata();
+        published.forEach((key, text) ->
+                secret.addToData(key, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8))));
+        client.resource(secret.build()).create();
+
+        keeper().keep();
+
+        assertThat(secrets().get("cluster")).containsOnlyKeys("secret");
+        assertThat(text("cluster", "secret")).isEqualTo(trust.clusterSecret());
+        assertThat(text("operator", "tls.crt")).isEqualTo(published.get("tls.crt"));
+        assertThat(TlsRole.of(open(files("agent"), TlsRole.AGENT).certificate()))
+                .containsExactly(TlsRole.AGENT);
+    }
+
+    @Test
     void secretsOfAnEarlierReleaseStayAsTheyAre() throws Exception {
         Map<String, String> old = Map.of("tls.crt", "b2xk", "tls.key", "b2xk", "ca.crt", "b2xk");
         secret("operator", old);

@@ -5,11 +5,14 @@ import static dev.quorumvip.operator.Samples.told;
 import static dev.quorumvip.operator.Samples.unconfirmed;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.api.VipState;
+import dev.quorumvip.operator.Samples;
 import dev.quorumvip.operator.quorum.QuorumView;
 import dev.quorumvip.operator.quorum.Reach;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -28,6 +31,18 @@ class OrphansTest {
         assertThat(orphans.find(WEB, 0)).isEmpty();
         assertThat(orphans.find(WEB, LATER - 1)).isEmpty();
         assertThat(orphans.find(WEB, LATER)).containsExactly(new Orphans.Orphan("web", "kubernetes/uid-of-web"));
+    }
+
+    @Test
+    void ignoresTheVipOfAControlPlane() {
+        QuorumView view = confirmed(
+                List.of(Samples.member(1, Map.of(MemberLabels.CONTROL_PLANE, "true"), false, true)),
+                told("control-plane", VipState.HELD, "n1"),
+                told("web", VipState.HELD, "n1"));
+
+        orphans.find(view, 0);
+
+        assertThat(orphans.find(view, LATER)).extracting(Orphans.Orphan::vip).containsExactly("web");
     }
 
     @Test

@@ -97,6 +97,14 @@ final class PeerRules {
                     ConfigKey.BIND_CLUSTER,
                     cluster + " is a loopback address: only agents on this machine can reach it");
         }
+        reader.yaml().vips().forEach((name, vip) -> {
+            if (vip.addresses().stream().anyMatch(address -> address.ip().equals(cluster.ip()))) {
+                reader.problem(
+                        ConfigKey.BIND_CLUSTER,
+                        cluster + " is also an address of virtual IP '" + name
+                                + "': choose an unused address for the virtual IP");
+            }
+        });
         bindHttp.filter(http -> http.port() == cluster.port() && overlaps(cluster, http.host()))
                 .ifPresent(http -> reader.problem(
                         ConfigKey.BIND_HTTP,

@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.Subnets;
 import dev.quorumvip.agent.model.definition.VipAddressText;
 import dev.quorumvip.agent.model.definition.VipName;
+import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.api.VipAddressException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The virtual IP that the cluster is to begin with. */
@@ -24,6 +26,8 @@ final class FirstVip {
 
     /** kubeadm's certificates have this name, and not 127.0.0.1, which is asked. */
     private static final String API_SERVER = "kubernetes";
+
+    private static final String KUBEADM_PORT = "6443";
 
     private final ManifestOptions options;
     private final CommandSpec command;
@@ -47,25 +51,40 @@ final class FirstVip {
             refuseGiven("--health-check-", "has no effect with --join: the cluster already has its virtual IPs");
             return Map.of();
         }
+        return define(options.healthCheckPort, Map.of(), machines);
+    }
+
+    /** The definition by name, for the static Pod that is the same on every machine. The operator recognises its selector. */
+    Map<String, Object> ofKubeadm() {
+        return define(
+                options.healthCheckPort == null ? KUBEADM_PORT : options.healthCheckPort,
+                Map.of(MemberLabels.CONTROL_PLANE, "true"),
+                Set.of());
+    }
+
+    private Map<String, Object> define(@Nullable String port, Map<String, String> selector, Set<String> machines) {
+        List<Map<String, Object>> checks = checks(port);
         String name = options.vipName == null ? NAME : options.vipName;
         VipName.problemOf("name", name).ifPresent(problem -> problems.add("--vip-name", problem.message()));
         if (options.vips == null) {
             problems.add("--vip", "is required: specify the virtual IP as ADDRESS/PREFIX, such as 192.0.2.5/24");
-            check();
             return Map.of();
         }
         Map<String, Object> definition = new LinkedHashMap<>();
         definition.put("addresses", options.vips);
+        if (!selector.isEmpty()) {
+            definition.put("nodeSelector", selector);
+        }
         if ("route".equals(options.advertise)) {
             definition.put("advertise", options.advertise);
         } else if (options.advertise != null && !options.advertise.equals("layer2")) {
             problems.add("--advertise", "'" + options.advertise + "' is neither layer2 nor route");
         }
-        check().ifPresent(check -> {
-            definition.put("healthChecks", List.of(check));
+        if (!checks.isEmpty()) {
+            definition.put("healthChecks", checks);
             // etcd without a quorum makes every API server unwell: no reason to move the address, or to take it away.
             definition.put("ifNoneHealthy", "stay");
-        });
+        }
         ConfigDraft.problemsOf(definition).forEach(problem -> problems.add(option(problem.field()), problem.message()));
         refuseMachines(machines);
         return Map.of(name, definition);
@@ -77,28 +96,41 @@ final class FirstVip {
                 .forEach(option -> problems.add(option.longestName(), reason));
     }
 
-    private Optional<Map<String, Object>> check() {
-        if (options.healthCheckPort == null) {
+    /** One check finds an API server that has ended within 0.1 s. The other finds one that hangs within 1.6 s. */
+    private List<Map<String, Object>> checks(@Nullable String portOption) {
+        if (portOption == null) {
             refuseGiven("--health-check-", "has no effect without --health-check-port");
-            return Optional.empty();
+            return List.of();
         }
+        int port = port(portOption);
+        Map<String, Object> listening = new LinkedHashMap<>();
+        listening.put("name", "listening");
+        listening.put("listening", Map.of("port", port));
+
         Map<String, Object> http = new LinkedHashMap<>();
-        try {
-            http.put("port", Integer.parseInt(options.healthCheckPort));
-        } catch (NumberFormatException e) {
-            problems.add("--health-check-port", "'" + options.healthCheckPort + "' is not a number from 1 to 65535");
-            http.put("port", 1);
-        }
+        http.put("port", port);
         http.put("scheme", "https");
         http.put("path", options.healthCheckPath == null ? "/readyz" : options.healthCheckPath);
+        // With --anonymous-auth=false, 401 is the only answer that a check can get.
+        http.put("statuses", List.of("200-299", "401"));
         http.put("tls", trust());
-        Map<String, Object> check = new LinkedHashMap<>();
-        check.put("name", "apiserver");
-        check.put("http", http);
-        check.put("interval", "1s");
-        // An API server that has just started is slow to shake hands.
-        check.put("timeout", "1s");
-        return Optional.of(check);
+        Map<String, Object> ready = new LinkedHashMap<>();
+        ready.put("name", "apiserver");
+        ready.put("http", http);
+        ready.put("interval", "500ms");
+        ready.put("timeout", "500ms");
+        // One slow answer moves nothing.
+        ready.put("failures", 2);
+        return List.of(listening, ready);
+    }
+
+    private int port(String text) {
+        try {
+            return Integer.parseInt(text);
+        } catch (NumberFormatException e) {
+            problems.add("--health-check-port", "'" + text + "' is not a number from 1 to 65535");
+            return 1;
+        }
     }
 
     /** It asks 127.0.0.1, where only a program of this machine can answer; who that is, kubeadm's CA could not tell yet. */

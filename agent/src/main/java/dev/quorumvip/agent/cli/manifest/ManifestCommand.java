@@ -80,7 +80,11 @@ public final class ManifestCommand implements Runnable {
         }
 
         static String withPodSpec(TemplateValues values, String file) {
-            return values.with("pod-spec", values.fill("pod-spec.yaml")).fill(file);
+            TemplateValues containers = values.byName().containsKey("kubeadm")
+                    ? values.with("init-container", values.fill("prepare-container.yaml"))
+                            .with("membership-container", values.fill("membership-container.yaml"))
+                    : values.with("init-container", values.fill("chown-container.yaml"));
+            return values.with("pod-spec", containers.fill("pod-spec.yaml")).fill(file);
         }
 
         final void warnWithoutTls(SetupProblems problems) {
@@ -96,11 +100,13 @@ public final class ManifestCommand implements Runnable {
     /** A Pod that the kubelet runs by itself. It can have no Secrets and no ConfigMaps: what it needs is on the machine. */
     @Command(
             name = "static-pod",
-            description = "Print a static Pod manifest and the agent's configuration for this machine. With "
-                    + "kubeadm, a machine runs static Pods only after 'kubeadm init' or 'kubeadm join'. "
-                    + "The first agent must therefore create the quorum-vip cluster alone. On the first machine, "
-                    + "give only" + " its own address in --peers. "
-                    + "On the other machines, use --join.")
+            description = {
+                "Print a static Pod manifest for kubeadm. It needs only --vip, and is the same on every control-plane machine. "
+                        + "The Pod finds its address, interface and peers, uses TLS, and checks the API server on port 6443.",
+                "With --node-ip, print a manifest and a configuration for one machine instead. You then provide the secret "
+                        + "and the certificates. On the first machine, give only its own address in --peers. On the other "
+                        + "machines, use --join."
+            })
     static final class StaticPod extends Kind {
         @Mixin
         private ManifestOptions.OfMachine machine = new ManifestOptions.OfMachine();
@@ -110,6 +116,9 @@ public final class ManifestCommand implements Runnable {
 
         @Override
         TemplateValues read(SetupReader reader, SetupProblems problems) {
+            if (isForEveryMachine()) {
+                return reader.ofKubeadm(machine).with("image", reader.image(image));
+            }
             if (options.peers != null && options.peers.size() > 1) {
                 problems.warn(
                         "--peers",
@@ -123,12 +132,15 @@ public final class ManifestCommand implements Runnable {
 
         @Override
         List<ManifestFile> files(TemplateValues values) {
-            return List.of(
-                    config(values),
-                    new ManifestFile(
-                            "/etc/kubernetes/manifests/quorum-vip.yaml",
-                            "the agent as a static Pod, which the kubelet runs",
-                            withPodSpec(values, "static-pod.yaml")));
+            ManifestFile pod = new ManifestFile(
+                    "/etc/kubernetes/manifests/quorum-vip.yaml",
+                    "the agent as a static Pod, which the kubelet runs",
+                    withPodSpec(values, "static-pod.yaml"));
+            return isForEveryMachine() ? List.of(pod) : List.of(config(values), pod);
+        }
+
+        private boolean isForEveryMachine() {
+            return machine.nodeIp == null && machine.join == null && options.peers == null;
         }
     }
 

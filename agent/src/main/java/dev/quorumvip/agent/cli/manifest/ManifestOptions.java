@@ -42,7 +42,8 @@ final class ManifestOptions {
     @Option(
             names = "--interface",
             paramLabel = "IF",
-            description = "The interface of this machine that carries virtual IPs. Required.")
+            description =
+                    "The interface of this machine that carries virtual IPs. Required, except for a static Pod without --node-ip.")
     @Nullable
     String interfaceName;
 
@@ -109,7 +110,10 @@ final class ManifestOptions {
 
     /** What is asked besides where the files are for one machine. */
     static final class OfMachine {
-        @Option(names = "--node-ip", paramLabel = "IP", description = "This machine's own address. Required.")
+        @Option(
+                names = "--node-ip",
+                paramLabel = "IP",
+                description = "This machine's own address. Required with --peers or --join.")
         @Nullable
         String nodeIp;
 

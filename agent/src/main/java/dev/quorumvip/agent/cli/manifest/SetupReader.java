@@ -6,6 +6,8 @@ import dev.quorumvip.agent.app.config.ConfigFlags;
 import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.model.AgentVersion;
+import dev.quorumvip.agent.quorum.membership.VoterRules;
+import dev.quorumvip.api.MemberLabels;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -77,6 +79,39 @@ final class SetupReader {
                 .with("all", "");
     }
 
+    /** For every control-plane machine of kubeadm, whose init container adds the rest; of no use if there were problems. */
+    TemplateValues ofKubeadm(ManifestOptions.OfMachine machine) {
+        if (machine.configDir != null) {
+            problems.add("--config-dir", "has no effect without --node-ip: the Pod writes its own configuration");
+        }
+        String dataDir = dataDir(StaticPodFiles.DIRECTORY);
+        Map<String, Object> config = new LinkedHashMap<>();
+        config.put("data-dir", dataDir);
+        // The operator connects to the kubelet's address, which need not be the API server's.
+        config.put("bind-http", "0.0.0.0:" + REST_PORT);
+        config.put("iface", options.interfaceName == null ? "auto" : options.interfaceName);
+        config.put("await-founding", true);
+        config.put("labels", List.of(MemberLabels.CONTROL_PLANE + "=true"));
+        config.put("max-voters", VoterRules.MOST_VOTERS);
+        complete(config, StaticPodFiles.DIRECTORY + "/cluster.secret", Optional.empty());
+        config.put("vips", new FirstVip(options, command, problems).ofKubeadm());
+        return new TemplateValues(Map.of(
+                "data-dir",
+                dataDir,
+                "config-dir",
+                StaticPodFiles.DIRECTORY,
+                "config",
+                ConfigDraft.text(config),
+                "bind-http",
+                StaticPodFiles.HTTP,
+                "probe",
+                "scheme: HTTPS, host: 127.0.0.1",
+                "tls",
+                "",
+                "kubeadm",
+                ""));
+    }
+
     /** The image, or this release's. */
     String image(ManifestOptions.OfImage option) {
         String image = option.image == null ? "ghcr.io/quorum-vip/quorum-vip:" + AgentVersion.text() : option.image;
@@ -90,13 +125,7 @@ final class SetupReader {
             Optional<String> own, @Nullable List<String> joinOption, String configDir, String secretFile) {
         List<String> peers = addresses("--peers", options.peers);
         List<String> join = addresses("--join", joinOption);
-        String dataDir = directory("--data-dir", options.dataDir, "/var/lib/quorumvip");
-        if (isWithin(dataDir, configDir) || isWithin(configDir, dataDir)) {
-            problems.add(
-                    "--data-dir",
-                    dataDir + " and the configuration directory " + configDir
-                            + " must be different directories, and neither may contain the other");
-        }
+        String dataDir = dataDir(configDir);
         // In a DaemonSet the kubelet puts the address in. IPv6 wants brackets before a port.
         String host = own.map(SetupReader::inUrl)
                 .orElse(peers.stream().anyMatch(ip -> ip.contains(":")) ? "[$(HOST_IP)]" : "$(HOST_IP)");
@@ -118,14 +147,7 @@ final class SetupReader {
         if (peers.isEmpty() != join.isEmpty()) {
             config.put(join.isEmpty() ? "initial-peers" : "join", endpoints(join.isEmpty() ? peers : join));
         }
-        config.put("cluster-secret-file", secretFile);
-        if (options.failoverProfile != null) {
-            config.put("failover-profile", options.failoverProfile);
-        }
-        if (options.bgpPeers != null) {
-            config.put("bgp-peers", options.bgpPeers);
-        }
-        inspect(config, own.isPresent() ? own : peers.stream().findFirst());
+        complete(config, secretFile, own.isPresent() ? own : peers.stream().findFirst());
         Set<String> machines = new HashSet<>(peers);
         own.ifPresent(machines::add);
         Map<String, Object> vips = new FirstVip(options, command, problems).read(joinOption != null, machines);
@@ -141,6 +163,29 @@ final class SetupReader {
                 // Asked where REST listens: with TLS at the node's address, which is the Pod's.
                 "probe", options.tls ? "scheme: HTTPS" : "scheme: HTTP, host: 127.0.0.1"));
         return options.tls ? values.with("tls", "") : values;
+    }
+
+    private String dataDir(String configDir) {
+        String dataDir = directory("--data-dir", options.dataDir, "/var/lib/quorumvip");
+        if (isWithin(dataDir, configDir) || isWithin(configDir, dataDir)) {
+            problems.add(
+                    "--data-dir",
+                    dataDir + " and the configuration directory " + configDir
+                            + " must be different directories, and neither may contain the other");
+        }
+        return dataDir;
+    }
+
+    /** Adds the settings that every kind of manifest has, and checks all of them. */
+    private void complete(Map<String, Object> config, String secretFile, Optional<String> own) {
+        config.put("cluster-secret-file", secretFile);
+        if (options.failoverProfile != null) {
+            config.put("failover-profile", options.failoverProfile);
+        }
+        if (options.bgpPeers != null) {
+            config.put("bgp-peers", options.bgpPeers);
+        }
+        inspect(config, own);
     }
 
     /** Has the agent's own loader look at it. What this machine has, or has in its environment, does not count. */

@@ -23,7 +23,8 @@ public record Availability(
         return live.contains(node)
                 && !unfit.contains(node)
                 && !state.isVoter(node)
-                && !VoterPlanner.isLeaving(state, node);
+                && !VoterPlanner.isLeaving(state, node)
+                && ControlPlaneVotes.allow(state, node);
     }
 
     /** The members whose votes should go to others. A drained member is better than none, and so is a stopping one. */

@@ -24,6 +24,8 @@ import java.util.stream.Stream;
  * <p>A voter that is {@linkplain Availability#departing departing} is replaced by a spare that stays. Without one, it keeps
  * its vote, so that any majority of the voters serves after a shutdown. The set shrinks only for a drained voter that stops
  * when the quorum would otherwise end, and only until the voters that still run are a majority.
+ *
+ * <p>With a {@linkplain ControlPlaneVotes control plane}, only its members vote, and a drain never shrinks the set.
  */
 public final class VoterPlanner {
     private final ClusterState state;
@@ -62,7 +64,10 @@ public final class VoterPlanner {
             return Optional.empty();
         }
         VoterPlanner planner = new VoterPlanner(state, nodes, leader, preferred, rules);
-        return planner.change().filter(planner::keepsLivingMajority);
+        return planner.towardsControlPlane()
+                .filter(planner::keepsLivingMajority)
+                .or(planner::change)
+                .filter(planner::keepsLivingMajority);
     }
 
     private VoterPlanner(
@@ -84,6 +89,20 @@ public final class VoterPlanner {
                         .thenComparing(n -> !preferred.contains(n))
                         .thenComparing(zones.fewestFirst()))
                 .toList();
+    }
+
+    /** Moves a vote that a member outside the control plane has. A silent member of the control plane keeps its own. */
+    private Optional<Change> towardsControlPlane() {
+        List<NodeId> outside = inOrderOfRemoval(voters().filter(v -> !ControlPlaneVotes.allow(state, v)));
+        if (outside.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!spares.isEmpty() && voters.members().size() <= rules.most()) {
+            return addSpare();
+        }
+        boolean controlPlaneVotes =
+                voters().anyMatch(v -> !outside.contains(v) && nodes.live().contains(v));
+        return controlPlaneVotes ? firstSafeRemoval(outside) : Optional.empty();
     }
 
     private Optional<Change> change() {
@@ -129,8 +148,9 @@ public final class VoterPlanner {
     }
 
     private boolean mayShrink() {
-        return voters().filter(v -> goingDown.contains(v) && nodes.live().contains(v))
-                .anyMatch(v -> rules.drainOnStop() || (nodes.drained().contains(v) && !onlyShutsDown(v)));
+        return !ControlPlaneVotes.apply(state)
+                && voters().filter(v -> goingDown.contains(v) && nodes.live().contains(v))
+                        .anyMatch(v -> rules.drainOnStop() || (nodes.drained().contains(v) && !onlyShutsDown(v)));
     }
 
     private boolean onlyShutsDown(NodeId node) {

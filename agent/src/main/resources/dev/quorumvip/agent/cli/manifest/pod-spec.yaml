@@ -23,26 +23,7 @@ securityContext:
   seccompProfile:
     type: RuntimeDefault
 initContainers:
-  # The kubelet makes the directory for root.
-  - name: data-directory
-    image: ${image}
-    imagePullPolicy: IfNotPresent
-    command: [/usr/bin/chown, "65532:65532", ${data-dir}]
-    securityContext:
-      runAsNonRoot: false
-      runAsUser: 0
-      runAsGroup: 0
-      allowPrivilegeEscalation: false
-      readOnlyRootFilesystem: true
-      capabilities:
-        drop: [ALL]
-        add: [CHOWN]
-    resources:
-      requests: {cpu: 10m, memory: 16Mi}
-      limits: {memory: 64Mi}
-    volumeMounts:
-      - name: data
-        mountPath: ${data-dir}
+  ${init-container}
 containers:
   - name: agent
     image: ${image}
@@ -54,6 +35,8 @@ containers:
       # The member has the node's name, by which the operator knows it.
       - name: QUORUMVIP_NODE_NAME
         valueFrom: {fieldRef: {fieldPath: spec.nodeName}}
+      # The image sets this variable, which wins over the configuration file.
+      - {name: QUORUMVIP_DATA_DIR, value: ${data-dir}}
       ${all}- {name: QUORUMVIP_BIND_CLUSTER, value: "${bind-cluster}"}
       ${all}- {name: QUORUMVIP_BIND_HTTP, value: "${bind-http}"}
       # For the commands that are run in this container.
@@ -92,18 +75,25 @@ containers:
     volumeMounts:
       - {name: data, mountPath: ${data-dir}}
       ${one}- {name: config, mountPath: ${config-dir}, readOnly: true}
+      ${kubeadm}- {name: config, mountPath: ${config-dir}, readOnly: true}
       ${all}- {name: config, mountPath: ${config-dir}/quorumvip.yaml, subPath: quorumvip.yaml, readOnly: true}
       ${all}- {name: cluster-secret, mountPath: ${config-dir}/cluster, readOnly: true}
       ${all}${tls}- {name: tls, mountPath: ${config-dir}/tls, readOnly: true}
       # For programs that the agent runs. Images of 0.1.0 unpack a native library there.
       - {name: tmp, mountPath: /tmp}
+  ${membership-container}
 volumes:
   - name: data
     hostPath: {path: ${data-dir}, type: DirectoryOrCreate}
   - name: config
     ${one}# Must exist, with cluster.secret readable by user 65532.
     ${one}hostPath: {path: ${config-dir}, type: Directory}
+    ${kubeadm}hostPath: {path: ${config-dir}, type: DirectoryOrCreate}
     ${all}configMap: {name: quorum-vip-control-plane}
+  ${kubeadm}- name: kubernetes
+  ${kubeadm}  hostPath: {path: /etc/kubernetes, type: Directory}
+  ${kubeadm}- name: kubeconfig
+  ${kubeadm}  hostPath: {path: /etc/kubernetes/controller-manager.conf, type: File}
   ${all}- name: cluster-secret
   ${all}  secret: {secretName: quorum-vip-control-plane-secret, defaultMode: 288, items: [{key: secret, path: secret}]}
   - name: tmp

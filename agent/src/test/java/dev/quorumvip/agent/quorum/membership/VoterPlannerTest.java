@@ -200,6 +200,25 @@ class VoterPlannerTest {
     }
 
     @Test
+    void votesMoveFromWorkersToTheControlPlaneOnceOneOfItsMembersLives() {
+        ClusterState state = state(4, 3)
+                .apply(new Command.LabelMember(
+                        new NodeId(4), new TreeMap<>(Map.of(MemberLabels.CONTROL_PLANE, "true"))))
+                .state();
+
+        assertThat(votersAtLast(state, available(nodes(1, 2, 3), nodes(4)), VoterRules.DEFAULT))
+                .isEqualTo(nodes(1, 2, 3));
+        assertThat(votersAtLast(state, available(nodes(1, 2, 3, 4), nodes()), atMost(3)))
+                .isEqualTo(nodes(4));
+        assertThat(votersAtLast(
+                        state.apply(new Command.StartRemoval(new NodeId(4))).state(),
+                        available(nodes(1, 2, 3, 4), nodes()),
+                        VoterRules.DEFAULT))
+                .as("the last member of the control plane leaves")
+                .isEqualTo(nodes(1, 2, 3));
+    }
+
+    @Test
     void whateverIsDrainedTheVotersAreNoFewerUntilItStopsAndThenTheOthersAreAMajority() {
         for (int members = 2; members <= 6; members++) {
             Set<NodeId> all = nodes(LongStream.rangeClosed(1, members).toArray());

@@ -1,0 +1,28 @@
+package dev.quorumvip.agent.quorum.membership;
+
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Member;
+import dev.quorumvip.api.MemberLabels;
+
+/**
+ * Restricts the votes to the members of a Kubernetes control plane, if there are any. The agents of other nodes start only when
+ * the control plane's VIP is served. If that needed their votes, nothing would start after a power cut.
+ */
+final class ControlPlaneVotes {
+    private ControlPlaneVotes() {}
+
+    /** Whether the cluster has a member of a control plane. */
+    static boolean apply(ClusterState state) {
+        return state.members().values().stream().anyMatch(member -> isLabelled(member) && !member.leaving());
+    }
+
+    /** Whether the node may vote. */
+    static boolean allow(ClusterState state, NodeId node) {
+        return state.member(node).filter(ControlPlaneVotes::isLabelled).isPresent() || !apply(state);
+    }
+
+    private static boolean isLabelled(Member member) {
+        return member.labels().containsKey(MemberLabels.CONTROL_PLANE);
+    }
+}

@@ -1,0 +1,20 @@
+# Founds or joins the cluster, and removes the members of deleted Nodes. Serving and failover do not need it.
+- name: membership
+  image: ${image}
+  imagePullPolicy: IfNotPresent
+  command: [/opt/quorumvip/bin/quorumvip-operator, membership, --data-dir, ${data-dir}, --run-dir, ${config-dir}]
+  securityContext:
+    runAsNonRoot: false
+    runAsUser: 0
+    allowPrivilegeEscalation: false
+    readOnlyRootFilesystem: true
+    capabilities:
+      drop: [ALL]
+      add: [CHOWN, DAC_OVERRIDE]
+  resources:
+    requests: {cpu: 50m, memory: 128Mi}
+    limits: {memory: 256Mi}
+  volumeMounts:
+    - {name: data, mountPath: ${data-dir}}
+    - {name: config, mountPath: ${config-dir}, readOnly: true}
+    - {name: kubeconfig, mountPath: /etc/kubernetes/controller-manager.conf, readOnly: true}

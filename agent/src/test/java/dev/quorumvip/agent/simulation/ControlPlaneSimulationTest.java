@@ -1,0 +1,154 @@
+package dev.quorumvip.agent.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.VoterSetVersion;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.agent.quorum.membership.MembershipController;
+import dev.quorumvip.api.MemberLabels;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+/** Any majority of a control plane's machines serves. They are machines 0 to 2; the others are workers, which need the VIP. */
+class ControlPlaneSimulationTest {
+    private static final Logger LOG = (Logger) LoggerFactory.getLogger("dev.quorumvip.agent");
+    private static final int[] CONTROL_PLANE = {0, 1, 2};
+    private static final Duration LONG_REBOOT = MembershipController.LOST_AFTER.multipliedBy(2);
+
+    @BeforeAll
+    static void beQuiet() {
+        LOG.setLevel(Level.OFF);
+    }
+
+    @AfterAll
+    static void speakAgain() {
+        LOG.setLevel(null);
+    }
+
+    @ParameterizedTest(name = "machine {0} stays off")
+    @ValueSource(ints = {0, 1, 2})
+    void twoMachinesServeAfterARebootAndAPowerCut(int off) {
+        assertThat(servesAfterRebootAndPowerCut(withWorkers(true), off)).isTrue();
+    }
+
+    @Test
+    void withoutTheLabelTheyWaitForTheWorkers() {
+        assertThat(servesAfterRebootAndPowerCut(withWorkers(false), 0)).isFalse();
+    }
+
+    private static boolean servesAfterRebootAndPowerCut(CalmCluster cluster, int off) {
+        cluster.stop(2);
+        cluster.world.time.pass(LONG_REBOOT);
+        cluster.world.restart(cluster.machine(2));
+        cluster.awaitRest();
+        cluster.world.machines().forEach(SimulatedMachine::kill);
+        return twoServe(cluster, off);
+    }
+
+    @Test
+    void noWorkerEverGetsAVote() {
+        CalmCluster cluster = controlPlane(6);
+        VoterSetVersion first = cluster.state().voters().orElseThrow().version();
+
+        cluster.join(3, 5);
+        cluster.awaitRest();
+        cluster.drain(1);
+        cluster.machine(2).kill();
+        cluster.world.time.pass(LONG_REBOOT);
+
+        assertThat(cluster.state().voters().orElseThrow().version()).isEqualTo(first);
+        assertThat(voters(cluster)).isEqualTo(nodes(cluster, CONTROL_PLANE));
+    }
+
+    @ParameterizedTest(name = "a machine is off: {0}")
+    @ValueSource(booleans = {false, true})
+    void aClusterInWhichWorkersVoteCorrectsItself(boolean oneIsOff) {
+        CalmCluster cluster = withWorkers(false);
+        assertThat(voters(cluster)).hasSize(5);
+        if (oneIsOff) {
+            cluster.machine(2).kill();
+        }
+
+        label(cluster);
+
+        assertThat(cluster.await(() -> voters(cluster).equals(nodes(cluster, CONTROL_PLANE))))
+                .isTrue();
+        cluster.world.time.pass(LONG_REBOOT);
+        assertThat(voters(cluster)).isEqualTo(nodes(cluster, CONTROL_PLANE));
+        assertThat(cluster.comesToServeWithout()).isTrue();
+    }
+
+    @ParameterizedTest(name = "machine {0} stays off")
+    @ValueSource(ints = {0, 1, 2})
+    void twoMachinesServeAfterAllWereShutDownInTurn(int off) {
+        CalmCluster cluster = controlPlane(3);
+        for (int number : CONTROL_PLANE) {
+            cluster.drain(number);
+            cluster.world.time.pass(Duration.ofSeconds(1));
+            cluster.stop(number);
+        }
+
+        assertThat(voters(cluster)).isEqualTo(nodes(cluster, CONTROL_PLANE));
+
+        assertThat(twoServe(cluster, off)).isTrue();
+    }
+
+    private static boolean twoServe(CalmCluster cluster, int off) {
+        cluster.world.time.pass(Duration.ofSeconds(5));
+        IntStream.of(CONTROL_PLANE)
+                .filter(number -> number != off)
+                .forEach(number -> cluster.world.restart(cluster.machine(number)));
+        return cluster.comesToServeWithout();
+    }
+
+    private static CalmCluster controlPlane(int machines) {
+        CalmCluster cluster = new CalmCluster(machines, FailoverProfile.BALANCED, Optional::of);
+        cluster.form(3);
+        label(cluster);
+        return cluster;
+    }
+
+    private static CalmCluster withWorkers(boolean labelled) {
+        CalmCluster cluster = new CalmCluster(6, FailoverProfile.BALANCED, Optional::of);
+        cluster.form(3);
+        if (labelled) {
+            label(cluster);
+        }
+        cluster.join(3, 5);
+        cluster.awaitRest();
+        return cluster;
+    }
+
+    private static void label(CalmCluster cluster) {
+        for (NodeId node : nodes(cluster, CONTROL_PLANE)) {
+            cluster.world.raft.append(
+                    List.of(new Command.LabelMember(node, new TreeMap<>(Map.of(MemberLabels.CONTROL_PLANE, "true")))));
+        }
+    }
+
+    private static Set<NodeId> voters(CalmCluster cluster) {
+        return cluster.state().voters().orElseThrow().members().keySet();
+    }
+
+    private static Set<NodeId> nodes(CalmCluster cluster, int... numbers) {
+        return IntStream.of(numbers)
+                .mapToObj(number -> cluster.machine(number).node)
+                .collect(Collectors.toSet());
+    }
+}

@@ -1,0 +1,106 @@
+package dev.quorumvip.operator;
+
+import dev.quorumvip.client.ClientTls;
+import dev.quorumvip.operator.agents.AgentConnections;
+import dev.quorumvip.operator.controlplane.AgentData;
+import dev.quorumvip.operator.controlplane.KubeadmFiles;
+import dev.quorumvip.operator.controlplane.LocalApiServer;
+import dev.quorumvip.operator.controlplane.MembershipKeeper;
+import dev.quorumvip.operator.controlplane.Preparation;
+import dev.quorumvip.operator.controlplane.RunDirectory;
+import dev.quorumvip.operator.failures.Reason;
+import dev.quorumvip.tls.TlsFilesException;
+import dev.quorumvip.tls.TlsIdentity;
+import dev.quorumvip.tls.TlsRole;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** The commands of the containers that a control plane's static Pod has beside the agent. */
+@Command(mixinStandardHelpOptions = true, versionProvider = Operator.VersionLine.class)
+abstract class StaticPodCommand implements Callable<Integer> {
+    @Option(names = "--data-dir", required = true, description = "the agent's data directory")
+    Path dataDir = Path.of("");
+
+    @Option(
+            names = "--run-dir",
+            required = true,
+            description = "the directory for the agent's configuration and credentials")
+    Path runDir = Path.of("");
+
+    @Option(names = "--kubernetes-dir", description = "kubeadm's directory; default: ${DEFAULT-VALUE}")
+    Path kubernetesDir = Path.of("/etc/kubernetes");
+
+    abstract void run(KubeadmFiles kubeadm, RunDirectory run, AgentData data)
+            throws IOException, TlsFilesException, InterruptedException;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        OperatorLogSetup.apply(OperatorLogSetup.Format.text, Level.INFO);
+        try {
+            run(new KubeadmFiles(kubernetesDir), new RunDirectory(runDir), new AgentData(dataDir));
+            return 0;
+        } catch (IOException | TlsFilesException | KubernetesClientException e) {
+            LoggerFactory.getLogger(StaticPodCommand.class)
+                    .atError()
+                    .addKeyValue("reason", Reason.of(e))
+                    .log("cannot continue");
+            return 1;
+        }
+    }
+
+    @Command(
+            name = "prepare",
+            description = "In a control plane's static Pod: write the agent's configuration and credentials.")
+    static final class Prepare extends StaticPodCommand {
+        @Option(
+                names = "--agent-config",
+                required = true,
+                defaultValue = "${env:AGENT_CONFIG}",
+                description =
+                        "the text of the agent's configuration, without bind-cluster; default: the variable AGENT_CONFIG")
+        private String config = "";
+
+        @Override
+        void run(KubeadmFiles kubeadm, RunDirectory run, AgentData data) throws IOException, InterruptedException {
+            new Preparation(
+                            kubeadm,
+                            run,
+                            data,
+                            endpoint -> LocalApiServer.at(endpoint, kubeadm.kubeconfig()),
+                            InstantSource.system())
+                    .prepare(config);
+        }
+    }
+
+    @Command(
+            name = "membership",
+            description =
+                    "In a control plane's static Pod: found or join the cluster, and remove the members of deleted Nodes.")
+    static final class Membership extends StaticPodCommand {
+        @Override
+        void run(KubeadmFiles kubeadm, RunDirectory run, AgentData data)
+                throws IOException, TlsFilesException, InterruptedException {
+            try (TlsIdentity identity = TlsIdentity.open(
+                            run.tls(),
+                            Optional.of(TlsRole.OPERATOR),
+                            InstantSource.system(),
+                            new TlsIdentity.Listener() {});
+                    AgentConnections agents =
+                            new AgentConnections(OperatorProcess.AGENT_CALL, Optional.of(ClientTls.of(identity)));
+                    LocalApiServer kubernetes = LocalApiServer.at(run.apiServer(), kubeadm.kubeconfig())) {
+                MembershipKeeper keeper = new MembershipKeeper(kubernetes, agents, run, data, System::nanoTime);
+                while (true) {
+                    Thread.sleep(keeper.step());
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package dev.quorumvip.operator.controlplane;
+
+import dev.quorumvip.operator.failures.Reason;
+import dev.quorumvip.operator.secrets.ControlPlaneTrust;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Prepares a machine for its agent: writes the configuration and credentials, and sets the data of another Kubernetes cluster
+ * aside. It needs the API server only if there is data, and kubeadm's key has been written since that was last used.
+ *
+ * @param connect connects to the API server at {@code HOST:PORT}
+ */
+public record Preparation(
+        KubeadmFiles kubeadm,
+        RunDirectory run,
+        AgentData data,
+        Function<String, LocalApiServer> connect,
+        InstantSource wall) {
+    private static final Logger LOG = LoggerFactory.getLogger(Preparation.class);
+    private static final Duration ASK_AGAIN = Duration.ofMillis(500);
+
+    /** @param config the agent's configuration, without its address */
+    public void prepare(String config) throws IOException, InterruptedException {
+        String apiServer = kubeadm.apiServer();
+        ControlPlaneTrust trust = kubeadm.trust();
+        String stamp = kubeadm.stamp(trust);
+        if (isForeign(apiServer, stamp)) {
+            Path aside = data.setAside(wall.instant());
+            LOG.atWarn().addKeyValue("directory", aside).log("set aside the data of another Kubernetes cluster");
+        }
+        data.giveToAgent();
+        run.write(config, apiServer, trust, stamp);
+        LOG.atInfo().addKeyValue("api_server", apiServer).log("this machine is prepared");
+    }
+
+    private boolean isForeign(String apiServer, String stamp) throws IOException, InterruptedException {
+        Optional<AgentData.Origin> origin = data.origin();
+        if (origin.isEmpty()) {
+            // A static Pod starts after kubeadm has written its keys.
+            Instant keyWrittenAt = kubeadm.keyWrittenAt();
+            return data.createdAt().filter(keyWrittenAt::isAfter).isPresent();
+        }
+        return !origin.get().stamp().equals(stamp) && !origin.get().cluster().equals(awaitClusterUid(apiServer));
+    }
+
+    /** A new key may also be a rotation. To set the data aside then could cost the cluster its majority. */
+    private String awaitClusterUid(String apiServer) throws InterruptedException {
+        Waiting waiting = new Waiting(LOG);
+        try (LocalApiServer kubernetes = connect.apply(apiServer)) {
+            while (true) {
+                try {
+                    return kubernetes.clusterUid();
+                } catch (KubernetesClientException e) {
+                    waiting.because(
+                            "kubeadm's key has changed, and only this machine's API server can tell whether the "
+                                    + "data directory belongs to its cluster: " + Reason.of(e));
+                    Thread.sleep(ASK_AGAIN);
+                }
+            }
+        }
+    }
+}
