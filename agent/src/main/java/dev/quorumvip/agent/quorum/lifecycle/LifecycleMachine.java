@@ -17,6 +17,7 @@ import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
 import dev.quorumvip.agent.quorum.recovery.RetirementNotices;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.api.MemberLabels;
 import dev.quorumvip.api.MembershipState;
 import java.time.Duration;
 import java.util.List;
@@ -558,12 +559,19 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
             return;
         }
         removed = true;
-        LOG.error(
-                "this node was removed from the cluster: it holds no VIPs. To join again, stop the agent and run 'quorumvip reset'");
+        // A static Pod is not recreated when its Node returns, and its machine must vote again.
+        boolean startsAgain = config.awaitFounding() && parts.labels().containsKey(MemberLabels.CONTROL_PLANE);
+        if (!startsAgain) {
+            LOG.error(
+                    "this node was removed from the cluster: it holds no VIPs. To join again, stop the agent and run 'quorumvip reset'");
+        }
         parts.journal()
-                .membership(
-                        new Membership(known.clusterId(), known.contacts(), known.raftIncarnation(), true),
-                        this::stopRaft);
+                .membership(new Membership(known.clusterId(), known.contacts(), known.raftIncarnation(), true), () -> {
+                    stopRaft();
+                    if (startsAgain) {
+                        host.restart();
+                    }
+                });
     }
 
     @Override

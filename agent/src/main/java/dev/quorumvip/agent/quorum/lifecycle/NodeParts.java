@@ -7,6 +7,7 @@ import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Outbox;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import java.time.Duration;
+import java.util.SortedMap;
 
 /** The parts of an agent that its {@link LifecycleMachine} uses. */
 public interface NodeParts {
@@ -23,6 +24,9 @@ public interface NodeParts {
     MembershipStore journal();
 
     LeaseVoter leaseVoter();
+
+    /** The labels in this node's configuration. */
+    SortedMap<String, String> labels();
 
     /** The promise that this node asks of the voters with each renewal. */
     Duration promise();

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Any majority of a control plane's machines serves. They are machines 0 to 2; the others are workers, which need the VIP. */
-class ControlPlaneSimulationTest {
+class ControlPlaneVotesSimulationTest {
     private static final Logger LOG = (Logger) LoggerFactory.getLogger("dev.quorumvip.agent");
     private static final int[] CONTROL_PLANE = {0, 1, 2};
     private static final Duration LONG_REBOOT = MembershipController.LOST_AFTER.multipliedBy(2);
