@@ -10,7 +10,8 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
-import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchCondition;
@@ -31,7 +32,7 @@ import java.util.stream.Stream;
  * The direction of dependencies: groups use only earlier groups, each library has one adapter, and the core does no I/O
  * and reads no clock.
  */
-@AnalyzeClasses(packages = "dev.quorumvip.agent", importOptions = DoNotIncludeTests.class)
+@AnalyzeClasses(packages = "dev.quorumvip.agent", importOptions = ArchitectureTest.WithoutTests.class)
 class ArchitectureTest {
     /** The top-level packages. Each may use only those before it. */
     private static final List<String> GROUPS = List.of(
@@ -40,6 +41,7 @@ class ArchitectureTest {
             "quorum",
             "placement",
             "serving",
+            "status",
             "storage",
             "raft",
             "linux",
@@ -132,6 +134,7 @@ class ArchitectureTest {
     static final ArchRule onlyLayer2AndItsWiringKnowArp = onlyIn(
             "..agent.serving.layer2..",
             "..agent.serving.layer2..",
+            "..agent.status..",
             "..agent.linux..",
             "..agent.app..",
             "..agent.elect..",
@@ -360,6 +363,20 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule packagesFormNoCycle =
             slices().matching("dev.quorumvip.agent.(**)").should().beFreeOfCycles();
+
+    /** Leaves out the tests, wherever a build tool has put them. */
+    static final class WithoutTests implements ImportOption {
+        private static final String TESTS = ArchitectureTest.class
+                .getProtectionDomain()
+                .getCodeSource()
+                .getLocation()
+                .getPath();
+
+        @Override
+        public boolean includes(Location location) {
+            return !location.contains(TESTS);
+        }
+    }
 
     private static String[] packagesOf(List<String> groups) {
         return groups.stream()

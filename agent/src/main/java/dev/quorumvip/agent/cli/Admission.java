@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.app.member.PortReport;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.quorum.founding.ClusterBootstrap;
+import dev.quorumvip.agent.status.PortReport;
 import dev.quorumvip.api.BlockedPort;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.MemberStatus;

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.app.findings.MachineFindings;
+import dev.quorumvip.agent.status.MachineFindings;
 import dev.quorumvip.api.CheckStatus;
 import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.VipHealthStatus;

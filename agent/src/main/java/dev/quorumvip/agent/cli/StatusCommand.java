@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.app.findings.Diagnosis;
+import dev.quorumvip.agent.status.Diagnosis;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.app.findings.VipFindings;
+import dev.quorumvip.agent.status.VipFindings;
 import dev.quorumvip.api.AddressConflictStatus;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.SightingStatus;

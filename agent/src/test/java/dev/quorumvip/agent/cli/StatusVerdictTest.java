@@ -2,13 +2,13 @@ package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.app.findings.Diagnosis;
-import dev.quorumvip.agent.app.findings.MachineFindings;
-import dev.quorumvip.agent.app.findings.Obstacle;
 import dev.quorumvip.agent.net.rest.FakeControlPlane;
 import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
 import dev.quorumvip.agent.net.rest.RunningServer;
 import dev.quorumvip.agent.quorum.recovery.Outage;
+import dev.quorumvip.agent.status.Diagnosis;
+import dev.quorumvip.agent.status.MachineFindings;
+import dev.quorumvip.agent.status.Obstacle;
 import dev.quorumvip.api.CheckStatus;
 import dev.quorumvip.api.FenceLayer;
 import dev.quorumvip.api.Finding;

@@ -2,7 +2,6 @@ package dev.quorumvip.agent.simulation;
 
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.app.member.ClusterStatusReport;
 import dev.quorumvip.agent.app.member.DefinitionsQuery;
 import dev.quorumvip.agent.app.member.Fence;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
@@ -36,6 +35,7 @@ import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
 import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
+import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.Json;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package dev.quorumvip.agent.simulation;
 
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.app.member.ClusterStatusReport;
 import dev.quorumvip.agent.app.recovery.SavedDefinitionViews;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
@@ -27,6 +26,7 @@ import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourProbe;
+import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.api.MemberStatus;
 import java.time.Duration;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.app.member;
 
-import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
@@ -9,6 +8,7 @@ import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.holder.HolderLog;
+import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.api.VipTransition;

@@ -32,6 +32,9 @@ import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.connection.ConnectionTable;
 import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
+import dev.quorumvip.agent.status.ClusterStatusReport;
+import dev.quorumvip.agent.status.FindingExchange;
+import dev.quorumvip.agent.status.MemberFacts;
 import dev.quorumvip.agent.storage.BoundRecord;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
@@ -56,7 +59,7 @@ import org.slf4j.LoggerFactory;
  * The agent as a member of a cluster: ties session, voter, leader and holder together, and passes each datagram to the
  * class it concerns.
  */
-public final class ClusterMember implements RunningMember, SessionClient.Events {
+public final class ClusterMember implements RunningMember, MemberFacts, SessionClient.Events {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
 
     /**
@@ -221,7 +224,8 @@ public final class ClusterMember implements RunningMember, SessionClient.Events 
         holder.connections().start(clusterId, this, kernel, before);
     }
 
-    Optional<PortWatch> ports() {
+    @Override
+    public Optional<PortWatch> ports() {
         return ports;
     }
 
@@ -322,12 +326,12 @@ public final class ClusterMember implements RunningMember, SessionClient.Events 
         joins.handle(join);
     }
 
-    /** The feature level in this node's replica, and the members that keep it from rising. */
+    @Override
     public FeatureLevelStatus featureLevel() {
         return leader.levels().status(parts.consensus().applied().state());
     }
 
-    /** How many failures the cluster survives; empty unless this node votes or leads, with a quorum and a current log. */
+    @Override
     public Optional<FailureTolerance> failureTolerance() {
         ClusterState state = parts.consensus().applied().state();
         long now = parts.loop().now();
@@ -396,11 +400,13 @@ public final class ClusterMember implements RunningMember, SessionClient.Events 
         return session;
     }
 
-    PeerEligibility peerAbilities() {
+    @Override
+    public PeerEligibility peerAbilities() {
         return peerAbilities;
     }
 
-    FindingExchange findings() {
+    @Override
+    public FindingExchange findings() {
         return findings;
     }
 
@@ -422,20 +428,23 @@ public final class ClusterMember implements RunningMember, SessionClient.Events 
         return holder.keeper().interfacesFor(vip);
     }
 
-    FailureMemory failures() {
+    @Override
+    public FailureMemory failures() {
         return leader.failures();
     }
 
-    /** The wall-clock time, for display only. */
-    Instant wallNow() {
+    @Override
+    public Instant wallNow() {
         return Instant.ofEpochMilli(parts.wallClock().millis());
     }
 
+    @Override
     public SegmentMonitor segment() {
         return holder.segment();
     }
 
-    PeerView peers() {
+    @Override
+    public PeerView peers() {
         return peers;
     }
 
@@ -447,7 +456,7 @@ public final class ClusterMember implements RunningMember, SessionClient.Events 
         return holder.interfaceUsable();
     }
 
-    /** The VIP that this node has bound and advertised under this grant. */
+    @Override
     public Optional<HeldVip> held(GrantNumber grant) {
         return holder.advertised(grant);
     }

@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.app.member;
 
-import dev.quorumvip.agent.app.findings.MachineFindings;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.runtime.FindingBoard;
+import dev.quorumvip.agent.status.MachineFindings;
 import java.time.Duration;
 
 /** Tells a lease that expired because the agent got no CPU from one that the voters did not confirm. For the loop's thread. */

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.app.member;
 
-import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.DefinitionNumber;
 import dev.quorumvip.agent.model.cluster.MacAddress;
@@ -14,6 +13,7 @@ import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter.Defined;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.VipStatus;

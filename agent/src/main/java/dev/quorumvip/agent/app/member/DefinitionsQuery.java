@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.app.member;
 
-import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
+import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipStatus;
 import java.nio.charset.StandardCharsets;

@@ -38,6 +38,7 @@ import dev.quorumvip.agent.serving.holder.AddressKeeper;
 import dev.quorumvip.agent.serving.holder.HolderListener;
 import dev.quorumvip.agent.serving.layer2.Layer2Advertiser;
 import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
+import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.Severity;
 import java.io.IOException;

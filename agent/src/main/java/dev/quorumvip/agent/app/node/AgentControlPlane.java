@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.app.node;
 
-import dev.quorumvip.agent.app.findings.Obstacle;
-import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
@@ -26,6 +24,9 @@ import dev.quorumvip.agent.quorum.founding.InstructionHandler.Refusal;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.raft.GatheredProposals;
 import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.agent.status.ClusterStatusReport.View;
+import dev.quorumvip.agent.status.FeatureLevelText;
+import dev.quorumvip.agent.status.Obstacle;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.MemberStatus;

@@ -12,6 +12,7 @@ import dev.quorumvip.agent.net.rest.ConflictException;
 import dev.quorumvip.agent.net.rest.ControlPlaneException;
 import dev.quorumvip.agent.net.rest.InvalidRequestException;
 import dev.quorumvip.agent.net.rest.UnknownNameException;
+import dev.quorumvip.agent.status.FeatureLevelText;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.ProblemReason;

@@ -1,9 +1,6 @@
 package dev.quorumvip.agent.app.node;
 
-import dev.quorumvip.agent.app.findings.Diagnosis;
 import dev.quorumvip.agent.app.member.AgentParts;
-import dev.quorumvip.agent.app.member.ClusterStatusReport;
-import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.events.EventLog;
 import dev.quorumvip.agent.net.rest.ClusterUnavailableException;
@@ -12,6 +9,9 @@ import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler.Refusal;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.serving.HeldVip;
+import dev.quorumvip.agent.status.ClusterStatusReport;
+import dev.quorumvip.agent.status.ClusterStatusReport.View;
+import dev.quorumvip.agent.status.Diagnosis;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.Finding;

@@ -1,8 +1,6 @@
 package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.member.AgentParts;
-import dev.quorumvip.agent.app.member.ClusterStatusReport;
-import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.app.recovery.FormerVips;
 import dev.quorumvip.agent.app.recovery.RecoveryPlans;
 import dev.quorumvip.agent.app.recovery.SavedDefinitionViews;
@@ -17,6 +15,8 @@ import dev.quorumvip.agent.quorum.recovery.RecoveryProtocol.Refusal;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.status.ClusterStatusReport;
+import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.Recovered;
 import dev.quorumvip.api.RecoveryPlan;

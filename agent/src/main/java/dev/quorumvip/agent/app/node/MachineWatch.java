@@ -1,13 +1,13 @@
 package dev.quorumvip.agent.app.node;
 
-import dev.quorumvip.agent.app.findings.KernelSettings;
-import dev.quorumvip.agent.app.findings.KernelSettings.Use;
-import dev.quorumvip.agent.app.findings.MachineFindings;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.app.member.KnownVips;
 import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.serving.address.Link;
+import dev.quorumvip.agent.status.KernelSettings;
+import dev.quorumvip.agent.status.KernelSettings.Use;
+import dev.quorumvip.agent.status.MachineFindings;
 import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.HealthReport;
 import java.time.Duration;

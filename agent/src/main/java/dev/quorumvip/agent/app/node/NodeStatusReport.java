@@ -1,13 +1,8 @@
 package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
-import dev.quorumvip.agent.app.findings.Diagnosis;
-import dev.quorumvip.agent.app.findings.MachineFindings;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.app.member.ClusterStatusReport;
-import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
-import dev.quorumvip.agent.app.member.PortReport;
 import dev.quorumvip.agent.model.AgentVersion;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
@@ -16,6 +11,11 @@ import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
 import dev.quorumvip.agent.quorum.recovery.Outage;
 import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
+import dev.quorumvip.agent.status.ClusterStatusReport;
+import dev.quorumvip.agent.status.ClusterStatusReport.View;
+import dev.quorumvip.agent.status.Diagnosis;
+import dev.quorumvip.agent.status.MachineFindings;
+import dev.quorumvip.agent.status.PortReport;
 import dev.quorumvip.api.BlockedPort;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.FeatureLevelStatus;

@@ -2,7 +2,6 @@ package dev.quorumvip.agent.app.node;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.member.AgentParts;
-import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.app.member.DefinitionsQuery;
 import dev.quorumvip.agent.linux.netlink.SmallSegments;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -21,6 +20,7 @@ import dev.quorumvip.agent.runtime.SharedAnswers;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
+import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.api.ClusterEvent;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.quorumvip.agent.app.node;
 
-import dev.quorumvip.agent.app.member.ClusterStatusReport;
-import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.net.rest.MemberLookup;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.SharedAnswers;
 import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.agent.status.ClusterStatusReport;
+import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipStatus;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.quorumvip.agent.app.recovery;
 
-import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.raft.StoredLog;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
+import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.agent.storage.DurableRecord;
 import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.agent.storage.StoredMember;

@@ -1,10 +1,10 @@
 package dev.quorumvip.agent.app.recovery;
 
-import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
+import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.MemberStatus;

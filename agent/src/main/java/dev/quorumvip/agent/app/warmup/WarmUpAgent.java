@@ -2,7 +2,6 @@ package dev.quorumvip.agent.app.warmup;
 
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.app.member.ClusterStatusReport;
 import dev.quorumvip.agent.app.member.Fence;
 import dev.quorumvip.agent.app.member.Journal;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
@@ -31,6 +30,7 @@ import dev.quorumvip.agent.serving.fence.SourceNat;
 import dev.quorumvip.agent.serving.hook.HookWatch;
 import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
 import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
+import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.api.Json;
 import java.time.Instant;
 import java.util.Collection;

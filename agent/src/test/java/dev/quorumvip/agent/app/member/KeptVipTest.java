@@ -15,6 +15,7 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
+import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
 import java.net.InetAddress;

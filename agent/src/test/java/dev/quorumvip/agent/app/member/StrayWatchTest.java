@@ -15,6 +15,7 @@ import dev.quorumvip.agent.model.protocol.Message.Stray;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
+import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.agent.testkit.Outgoing.Sent;
 import dev.quorumvip.api.AddressConflictStatus;
 import java.time.Duration;

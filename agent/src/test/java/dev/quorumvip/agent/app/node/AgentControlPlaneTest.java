@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.quorumvip.agent.app.member.ClusterStatusReport.View;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
@@ -25,6 +24,7 @@ import dev.quorumvip.agent.net.rest.UnknownNameException;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler.Refusal;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.agent.testkit.LoopBench;
 import dev.quorumvip.agent.testkit.Sample;
 import dev.quorumvip.agent.testkit.ScriptedConsensus;

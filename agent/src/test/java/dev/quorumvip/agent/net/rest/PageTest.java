@@ -3,11 +3,11 @@ package dev.quorumvip.agent.net.rest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.quorumvip.agent.app.findings.Diagnosis;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
+import dev.quorumvip.agent.status.Diagnosis;
 import dev.quorumvip.agent.testkit.Ports;
 import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.api.EventType;

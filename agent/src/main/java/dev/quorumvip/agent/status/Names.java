@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.app.findings;
+package dev.quorumvip.agent.status;
 
 import java.util.Collection;
 import java.util.stream.Collectors;

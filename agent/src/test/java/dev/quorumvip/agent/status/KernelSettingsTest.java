@@ -1,9 +1,9 @@
-package dev.quorumvip.agent.app.findings;
+package dev.quorumvip.agent.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.app.findings.KernelSettings.Use;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.status.KernelSettings.Use;
 import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.Severity;
 import java.io.IOException;

@@ -1,6 +1,5 @@
-package dev.quorumvip.agent.app.member;
+package dev.quorumvip.agent.status;
 
-import dev.quorumvip.agent.app.findings.Diagnosis;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
@@ -22,7 +21,7 @@ public final class PortReport {
      *
      * @param members for their names. Without them, machines are named by their addresses
      */
-    public static @Nullable List<BlockedPort> of(ClusterMember cluster, List<MemberStatus> members) {
+    public static @Nullable List<BlockedPort> of(MemberFacts cluster, List<MemberStatus> members) {
         Map<NodeId, ClusterAddress> voters = cluster.session().voters().members();
         List<BlockedPort> blocked = cluster.ports().stream()
                 .flatMap(ports -> ports.blocked().stream())

@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.app.node;
+package dev.quorumvip.agent.status;
 
 import dev.quorumvip.agent.model.definition.VipDefinition.LaterField;
 import dev.quorumvip.api.FeatureLevelStatus;
@@ -7,11 +7,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Messages about the feature level. Each says what the user can do. */
-final class FeatureLevelText {
+public final class FeatureLevelText {
     private FeatureLevelText() {}
 
     /** @param cluster null if the leader runs 0.1.0, which has no feature levels */
-    static String refusal(LaterField field, @Nullable FeatureLevelStatus cluster) {
+    public static String refusal(LaterField field, @Nullable FeatureLevelStatus cluster) {
         String needs = "'" + field.name() + "' needs feature level " + field.level() + ", but the cluster is at level "
                 + (cluster == null ? 1 : cluster.level()) + ". ";
         // An older leader reports only on the levels that it knows.

@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.app.findings;
+package dev.quorumvip.agent.status;
 
 import static dev.quorumvip.api.Severity.CRITICAL;
 import static dev.quorumvip.api.Severity.INFO;

@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.app.member;
+package dev.quorumvip.agent.status;
 
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -123,7 +123,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
     public static final View NOTHING = new View(List.of(), List.of(), RebalanceStatus.OFF, null, 0);
 
     /** Whether this node's own replica can answer for the cluster; otherwise a voter must be asked. */
-    public boolean canAnswer(ClusterMember cluster) {
+    public boolean canAnswer(MemberFacts cluster) {
         ClusterState state = consensus.applied().state();
         return state.isVoter(self)
                 && state.voters()
@@ -133,7 +133,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
     }
 
     /** The view of this node's own replica; from the loop's thread. */
-    public View view(ClusterMember cluster, long now) {
+    public View view(MemberFacts cluster, long now) {
         Consensus.Applied applied = consensus.applied();
         ClusterState state = applied.state();
         boolean confirmed = confirmed(cluster, now);
@@ -151,7 +151,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 confirmed ? reported(state, cluster, now) : List.of());
     }
 
-    private List<Finding> reported(ClusterState state, ClusterMember cluster, long now) {
+    private List<Finding> reported(ClusterState state, MemberFacts cluster, long now) {
         return state.members().values().stream()
                 .filter(member -> cluster.peers().heardWithin(member.id(), heardSpan, now))
                 .flatMap(member -> member.session().stream()
@@ -161,7 +161,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
     }
 
     /** The view's members alone, which are few. */
-    public List<MemberStatus> members(ClusterMember cluster, long now) {
+    public List<MemberStatus> members(MemberFacts cluster, long now) {
         ClusterState state = consensus.applied().state();
         boolean confirmed = confirmed(cluster, now);
         return state.members().values().stream()
@@ -170,7 +170,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
     }
 
     /** The view's VIP of this name alone. */
-    public Optional<VipStatus> vip(String name, ClusterMember cluster, long now) {
+    public Optional<VipStatus> vip(String name, MemberFacts cluster, long now) {
         ClusterState state = consensus.applied().state();
         boolean confirmed = confirmed(cluster, now);
         return state.vip(name).map(v -> vip(v, state, cluster, confirmed, now));
@@ -219,11 +219,11 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
     }
 
     /** Whether a majority answers this node and its log keeps up with theirs. */
-    public boolean confirmed(ClusterMember cluster, long now) {
+    public boolean confirmed(MemberFacts cluster, long now) {
         return cluster.session().confirmedAt(now);
     }
 
-    private VipStatus vip(Vip vip, ClusterState state, ClusterMember cluster, boolean confirmed, long now) {
+    private VipStatus vip(Vip vip, ClusterState state, MemberFacts cluster, boolean confirmed, long now) {
         @Nullable HolderStatus holder = null;
         VipState where = VipState.UNKNOWN;
         if (confirmed) {
@@ -260,7 +260,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                         .orElse(null));
     }
 
-    private static List<InabilityStatus> unable(Vip vip, ClusterState state, ClusterMember cluster, long now) {
+    private static List<InabilityStatus> unable(Vip vip, ClusterState state, MemberFacts cluster, long now) {
         return state.members().values().stream()
                 .flatMap(member -> whyUnable(member.id(), vip, state, cluster, now).stream()
                         .map(why -> new InabilityStatus(member.name(), why)))
@@ -268,8 +268,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
     }
 
     /** By the node's own report; or, if no node has the VIP, because this one has just failed to hold it. */
-    private static Optional<String> whyUnable(
-            NodeId node, Vip vip, ClusterState state, ClusterMember cluster, long now) {
+    private static Optional<String> whyUnable(NodeId node, Vip vip, ClusterState state, MemberFacts cluster, long now) {
         Optional<String> reported = vip.definition().needsEligibility()
                 ? cluster.peerAbilities().inability(node, vip.number()).map(Enum::name)
                 : Optional.empty();
@@ -308,7 +307,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
     }
 
     /** What the segment has answered about the VIP's addresses, judged by who holds it now: it may have moved since. */
-    private List<SightingStatus> seen(Vip vip, ClusterState state, ClusterMember cluster, long now) {
+    private List<SightingStatus> seen(Vip vip, ClusterState state, MemberFacts cluster, long now) {
         Set<MacAddress> holder = vip.holder()
                 .flatMap(state::member)
                 .map(member -> Set.copyOf(member.macs()))
@@ -325,7 +324,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 .toList();
     }
 
-    private Optional<Holding> seen(Assignment assignment, ClusterMember cluster, long now) {
+    private Optional<Holding> seen(Assignment assignment, MemberFacts cluster, long now) {
         NodeId node = assignment.session().node();
         if (node.equals(self)) {
             return cluster.held(assignment.grant()).map(ClusterStatusReport::holding);
@@ -359,7 +358,7 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
                 transition.timing().map(ClusterEvents::times).orElse(null));
     }
 
-    private MemberStatus member(Member member, ClusterState state, ClusterMember cluster, boolean confirmed, long now) {
+    private MemberStatus member(Member member, ClusterState state, MemberFacts cluster, boolean confirmed, long now) {
         boolean isSelf = member.id().equals(self);
         boolean voter = state.isVoter(member.id());
         boolean live =

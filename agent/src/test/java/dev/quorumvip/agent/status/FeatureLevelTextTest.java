@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.app.node;
+package dev.quorumvip.agent.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

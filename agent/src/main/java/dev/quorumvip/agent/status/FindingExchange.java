@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.app.member;
+package dev.quorumvip.agent.status;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns this node's findings into datagrams for the voters, and collects those of other nodes. Times are in nanoseconds. */
-final class FindingExchange {
+public final class FindingExchange {
     /** A datagram may be lost, and a new voter has heard none. */
     static final Duration REPEAT = Duration.ofSeconds(8);
 
@@ -35,12 +35,12 @@ final class FindingExchange {
     private final Map<NodeId, Report> reports = new HashMap<>();
     private @Nullable Report sent;
 
-    FindingExchange(UUID clusterId) {
+    public FindingExchange(UUID clusterId) {
         this.clusterId = clusterId;
     }
 
     /** The datagrams that are due: none while the node has no findings, or has just sent the same. */
-    List<Findings> toSend(SessionId session, List<Finding> own, long now) {
+    public List<Findings> toSend(SessionId session, List<Finding> own, long now) {
         SortedMap<Integer, Finding> next = new TreeMap<>();
         own.stream().limit(MOST).forEach(finding -> next.put(next.size(), fitted(finding)));
         Report last = sent;
@@ -71,7 +71,7 @@ final class FindingExchange {
                 : new String(bytes, 0, Findings.LONGEST_TEXT - CUT.length() - 2, StandardCharsets.UTF_8) + CUT;
     }
 
-    void heard(NodeId sender, Findings said, long now) {
+    public void heard(NodeId sender, Findings said, long now) {
         reports.values().removeIf(report -> now - report.at > FORGOTTEN.toNanos());
         Report former = reports.get(sender);
         SortedMap<Integer, Finding> findings = new TreeMap<>();

@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.app.findings;
+package dev.quorumvip.agent.status;
 
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.SessionState;

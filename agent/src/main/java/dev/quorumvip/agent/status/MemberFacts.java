@@ -1,0 +1,44 @@
+package dev.quorumvip.agent.status;
+
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.placement.FailureMemory;
+import dev.quorumvip.agent.placement.eligibility.PeerEligibility;
+import dev.quorumvip.agent.quorum.membership.PeerView;
+import dev.quorumvip.agent.quorum.reach.PortWatch;
+import dev.quorumvip.agent.quorum.session.SessionClient;
+import dev.quorumvip.agent.serving.HeldVip;
+import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
+import dev.quorumvip.api.FailureTolerance;
+import dev.quorumvip.api.FeatureLevelStatus;
+import java.time.Instant;
+import java.util.Optional;
+
+/** What a running member knows besides the log. Views are derived from it, on the agent's loop. */
+public interface MemberFacts {
+    SessionClient session();
+
+    PeerView peers();
+
+    PeerEligibility peerAbilities();
+
+    FindingExchange findings();
+
+    FailureMemory failures();
+
+    SegmentMonitor segment();
+
+    /** Empty until the port tests have started. */
+    Optional<PortWatch> ports();
+
+    /** The feature level in this node's replica, and the members that keep it from rising. */
+    FeatureLevelStatus featureLevel();
+
+    /** How many failures the cluster survives; empty unless this node votes or leads, with a quorum and a current log. */
+    Optional<FailureTolerance> failureTolerance();
+
+    /** The VIP that this node has bound and advertised under this grant. */
+    Optional<HeldVip> held(GrantNumber grant);
+
+    /** The wall-clock time, for display only. */
+    Instant wallNow();
+}
