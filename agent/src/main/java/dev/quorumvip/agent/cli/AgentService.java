@@ -1,10 +1,10 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.raft.NewestDefinitions;
 import dev.quorumvip.agent.app.config.ConfigEdit;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.app.config.HostPort;
-import dev.quorumvip.agent.app.config.UnreadableTextException;
-import dev.quorumvip.agent.app.recovery.FormerVips;
+import dev.quorumvip.agent.runtime.files.UnreadableTextException;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.api.SavedVips;
@@ -177,7 +177,7 @@ final class AgentService {
         Path data = data();
         try {
             manager.stop();
-            DataDirectory.reset(data, FormerVips::save).ifPresent(saved);
+            DataDirectory.reset(data, NewestDefinitions::saveAsFormer).ifPresent(saved);
         } catch (IOException e) {
             throw failure(data, e);
         }

@@ -3,7 +3,7 @@ package dev.quorumvip.agent.cli;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.ConfigFlags;
 import dev.quorumvip.agent.app.config.ConfigInspection;
-import dev.quorumvip.agent.app.member.OtherAgents;
+import dev.quorumvip.agent.linux.nftables.OtherAgents;
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
 import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;

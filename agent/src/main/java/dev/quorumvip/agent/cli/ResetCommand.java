@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.app.recovery.FormerVips;
+import dev.quorumvip.agent.raft.NewestDefinitions;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.api.SavedVips;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ final class ResetCommand extends PrintingCommand {
 
     @Override
     void run() {
-        DataDirectory.reset(dataDir, FormerVips::save)
+        DataDirectory.reset(dataDir, NewestDefinitions::saveAsFormer)
                 .map(ResetCommand::describe)
                 .ifPresent(this::print);
         print("the data directory " + dataDir

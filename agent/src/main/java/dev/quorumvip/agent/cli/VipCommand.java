@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.app.config.DefinitionFiles;
+import dev.quorumvip.agent.storage.definition.DefinitionFiles;
 import dev.quorumvip.api.Accepted;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.MoveRequest;

@@ -1,4 +1,5 @@
 package dev.quorumvip.agent.elect;
+import dev.quorumvip.agent.runtime.CloseStack;
 
 import dev.quorumvip.agent.elect.config.ElectConfig;
 import dev.quorumvip.agent.elect.consul.ConsulClient;

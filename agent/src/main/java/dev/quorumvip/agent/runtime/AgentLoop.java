@@ -276,6 +276,15 @@ public final class AgentLoop implements AutoCloseable {
         runWithOutcomes(work);
     }
 
+    /** Runs all work that is due or queued, without waiting for more. For hosts that never start the loop's thread. */
+    public void turnQueued() {
+        turn(queue.poll());
+        catchUp();
+        if (!queue.isEmpty()) {
+            turn(queue.poll());
+        }
+    }
+
     /**
      * Runs the {@link LeaseWork} that is due. Call it only while the loop's own thread waits in a call to the kernel.
      *

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.serving;
 
+import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
@@ -76,4 +77,7 @@ public record HeldVip(
                 .map(ip -> AddressOnLink.single(linkOf(ip).index(), ip))
                 .toList();
     }
+
+/** What a renewal says about this VIP. */
+public Message.Holding holding() { return new Message.Holding(vip().grant(), link().mac().bits(), link().name(), boundAtMillis()); }
 }

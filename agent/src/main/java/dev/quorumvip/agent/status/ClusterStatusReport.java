@@ -327,15 +327,12 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
     private Optional<Holding> seen(Assignment assignment, MemberFacts cluster, long now) {
         NodeId node = assignment.session().node();
         if (node.equals(self)) {
-            return cluster.held(assignment.grant()).map(ClusterStatusReport::holding);
+            return cluster.held(assignment.grant()).map(HeldVip::holding);
         }
         return cluster.peers().recent(node, heardSpan, now).flatMap(h -> h.holding(assignment.grant()));
     }
 
-    public static Holding holding(HeldVip held) {
-        return new Holding(
-                held.vip().grant(), held.link().mac().bits(), held.link().name(), held.boundAtMillis());
-    }
+
 
     private static HolderStatus holder(Assignment assignment, Optional<Holding> seen, ClusterState state) {
         NodeId node = assignment.session().node();

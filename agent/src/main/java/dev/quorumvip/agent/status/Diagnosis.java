@@ -4,6 +4,7 @@ import static dev.quorumvip.api.Severity.CRITICAL;
 import static dev.quorumvip.api.Severity.INFO;
 import static dev.quorumvip.api.Severity.WARNING;
 
+import dev.quorumvip.agent.serving.local.CpuStarvation;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.api.BlockedPort;
 import dev.quorumvip.api.FailureTolerance;
@@ -180,7 +181,7 @@ public final class Diagnosis {
             return finding;
         }
         return reported.stream()
-                .filter(cpu -> cpu.code().equals(MachineFindings.CPU_STARVED)
+                .filter(cpu -> cpu.code().equals(CpuStarvation.CODE)
                         && cpu.subject().equals(finding.subject()))
                 .findFirst()
                 .map(cpu -> new Finding(

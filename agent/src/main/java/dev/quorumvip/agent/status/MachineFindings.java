@@ -23,7 +23,7 @@ public final class MachineFindings {
     public static final String NO_CLUSTER = "NO_CLUSTER";
 
     static final String NO_QUORUM = "NO_QUORUM";
-    static final String CPU_STARVED = "CPU_STARVED";
+
     static final String CHECK_FAILS = "HEALTH_CHECK_FAILS";
 
     private static final String FAILING = "FAILING";
@@ -76,14 +76,7 @@ public final class MachineFindings {
                         : "start the agents on those machines, or repair the network. If the machines are permanently lost, run 'quorumvip recover'");
     }
 
-    /** A lease has expired lately because the agent waited for a CPU. */
-    public static Finding cpuStarved() {
-        return Finding.of(
-                WARNING,
-                CPU_STARVED,
-                "this node's agent gets too little CPU time: its lease expired while it waited for a CPU",
-                "raise the agent's CPU request or weight, and remove any CPU limit. Or set 'rt-priority', or use a slower failover profile");
-    }
+
 
     /** One finding for each way in which a health check fails. */
     public static List<Finding> ofChecks(HealthReport report) {

@@ -1,5 +1,8 @@
 package dev.quorumvip.agent.status;
 
+import dev.quorumvip.agent.serving.local.LocalHolder;
+import java.util.List;
+import dev.quorumvip.api.Finding;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.placement.FailureMemory;
 import dev.quorumvip.agent.placement.eligibility.PeerEligibility;
@@ -41,4 +44,12 @@ public interface MemberFacts {
 
     /** The wall-clock time, for display only. */
     Instant wallNow();
+
+LocalHolder holder();
+
+/** Warnings, in sentences, about nodes that cannot join. */
+List<String> joinWarnings();
+
+/** Sends this node's findings to the voters, if that is due. */
+void tellFindings(List<Finding> own);
 }

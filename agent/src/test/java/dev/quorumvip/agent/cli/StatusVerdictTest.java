@@ -2,6 +2,7 @@ package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.serving.local.CpuStarvation;
 import dev.quorumvip.agent.net.rest.FakeControlPlane;
 import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
 import dev.quorumvip.agent.net.rest.RunningServer;
@@ -110,7 +111,7 @@ class StatusVerdictTest {
                 List.of(vip("web", PLAIN, null, null)),
                 MachineFindings.noQuorum("a", new Outage(Outage.Kind.NO_MAJORITY, List.of("a"), List.of("b", "c")))
                         .about("a"),
-                MachineFindings.cpuStarved().about("a"));
+                CpuStarvation.finding().about("a"));
 
         assertThat(status().out()).contains("too little CPU time").doesNotContain("network", "quorumvip recover");
         assertThat(status("-o", "json").out()).contains("CPU_STARVED").doesNotContain("network");

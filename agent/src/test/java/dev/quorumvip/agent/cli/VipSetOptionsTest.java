@@ -2,7 +2,7 @@ package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.app.config.DefinitionFiles;
+import dev.quorumvip.agent.storage.definition.DefinitionFiles;
 import dev.quorumvip.api.Json;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,5 +1,12 @@
 package dev.quorumvip.agent.simulation;
+import java.util.function.Function;
 
+import java.nio.file.Path;
+import dev.quorumvip.agent.model.check.CheckPolicy;
+import dev.quorumvip.agent.status.KernelSettings;
+import dev.quorumvip.agent.model.check.AllowedCommands;
+import dev.quorumvip.api.HealthReport;
+import dev.quorumvip.agent.status.NodeSetup;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
@@ -49,7 +56,10 @@ final class AdministeredCluster {
     final Map<UUID, SimulatedGroup> groups = new HashMap<>();
     final AdministratorChecks checks = new AdministratorChecks(this);
 
-    private final VipAddress vip;
+    /** The configuration of agents that start from now on, as their status sees it. */
+Function<SimulatedMachine, NodeSetup> setups = AdministeredCluster::faultlessSetup;
+
+private final VipAddress vip;
     private Set<SimulatedMachine> cutOff = Set.of();
     private @Nullable SimulatedMachine founder;
 
@@ -59,8 +69,12 @@ final class AdministeredCluster {
     private int edits;
 
     AdministeredCluster(long seed, AdministratorSabotage sabotage) {
+this(seed, sabotage, random -> plan(SIZES.get(random.nextInt(SIZES.size()))));
+}
+
+private AdministeredCluster(long seed, AdministratorSabotage sabotage, Function<RandomGenerator, StormPlan> plans) {
         this.sabotage = sabotage;
-        world = new SingleHolderSimulation(seed, Sabotage.NONE, AdministeredCluster::plan);
+        world = new SingleHolderSimulation(seed, Sabotage.NONE, plans);
         world.administered = true;
         world.drainOnStop = sabotage == AdministratorSabotage.STOP_COUNTS_AS_DRAIN;
         vip = world.wishes.addresses().getFirst();
@@ -68,10 +82,28 @@ final class AdministeredCluster {
         world.time.every(Duration.ofMillis(500), checks::checkStatus);
     }
 
-    private static StormPlan plan(RandomGenerator random) {
+    /** So many machines, on which no agent runs yet. Nothing happens to them unless the test asks for it. */
+static AdministeredCluster of(int machines) {
+return new AdministeredCluster(1, AdministratorSabotage.NONE, random -> plan(machines));
+}
+
+/** Starts all machines, and waits until they serve the VIP {@code web} and as many vote as can. */
+AdministeredCluster form() {
+found(world.machines().getFirst());
+world.machines().forEach(this::start);
+expect("the cluster is formed", () -> isWhole() && works());
+return this;
+}
+
+private static NodeSetup faultlessSetup(SimulatedMachine machine) {
+String name = "n" + machine.number;
+return new NodeSetup(name, TODAY, FailoverProfile.BALANCED, false, true, false, () -> new CheckPolicy(name, AllowedCommands.NONE, false), () -> new HealthReport(List.of()), List::of, new KernelSettings(Path.of("/no-sysctls"), Map::of), Runnable::run);
+}
+
+private static StormPlan plan(int machines) {
         StormPlan.Machine machine = new StormPlan.Machine(FailoverProfile.BALANCED.timing(), true, 1, "a");
         return new StormPlan(
-                Collections.nCopies(SIZES.get(random.nextInt(SIZES.size())), machine),
+                Collections.nCopies(machines, machine),
                 1,
                 true,
                 false,

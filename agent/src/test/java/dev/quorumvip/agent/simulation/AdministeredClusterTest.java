@@ -78,10 +78,6 @@ class AdministeredClusterTest {
     }
 
     private static AdministeredCluster formed(long seed) {
-        AdministeredCluster cluster = new AdministeredCluster(seed, AdministratorSabotage.NONE);
-        cluster.found(cluster.world.machines().getFirst());
-        cluster.world.machines().forEach(cluster::start);
-        cluster.expect("the cluster is formed", () -> cluster.isWhole() && cluster.works());
-        return cluster;
+        return new AdministeredCluster(seed, AdministratorSabotage.NONE).form();
     }
 }

@@ -1,9 +1,17 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.app.member.AgentParts;
+import dev.quorumvip.agent.runtime.Outbox;
+import dev.quorumvip.agent.app.member.MemberSettings;
+import dev.quorumvip.agent.serving.local.ClientConnections;
+import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
+import dev.quorumvip.agent.status.LeaderAnswers;
+import java.util.List;
+import dev.quorumvip.agent.serving.Advertiser;
+import dev.quorumvip.agent.app.member.Host;
+import dev.quorumvip.agent.app.member.Assembly;
+import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.app.member.DefinitionsQuery;
-import dev.quorumvip.agent.app.member.Fence;
+import dev.quorumvip.agent.serving.local.Fence;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -12,14 +20,12 @@ import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
-import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.FindingBoard;
-import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
@@ -27,17 +33,10 @@ import dev.quorumvip.agent.serving.address.SimulatedRouteTable;
 import dev.quorumvip.agent.serving.fence.FencePlan;
 import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.serving.fence.NoKernelFence;
-import dev.quorumvip.agent.serving.fence.PortFilter;
-import dev.quorumvip.agent.serving.fence.SourceNat;
 import dev.quorumvip.agent.serving.hook.HookWatch;
-import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
-import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
-import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
-import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
 import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.api.FailureTolerance;
-import dev.quorumvip.api.Json;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -46,25 +45,23 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** One life of an agent: the real desks on simulated ports. */
+/** One run of an agent's process: the real {@link Assembly} on simulated ports. */
 sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode {
     /** So short that the feature level rises in the midst of trouble. */
     private static final Duration DOWNGRADE_WINDOW = Duration.ofSeconds(1);
 
-    private static final FrameListener NOBODY = new FrameListener() {
-        @Override
-        public void onFailure(FramePortException failure) {}
-    };
+;
 
     final SingleHolderSimulation world;
     final SimulatedMachine machine;
     final NodeId self;
     private final AgentLoop loop;
     private final SimulatedReplica replica;
-    private final DefinitionsQuery definitions = new DefinitionsQuery();
+    private final AgentLoop connectionsLoop;
+private @Nullable Assembly assembly;
+private @Nullable LeaderAnswers answers;
 
-    @Nullable
-    ClusterMember inside;
+
 
     SimulatedLife(SingleHolderSimulation world, SimulatedMachine machine) {
         this.world = world;
@@ -73,15 +70,12 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
         this.loop = new AgentLoop("never started", () -> machine.readClock(Happening.HELD_UP_ELSEWHERE), e -> {
             throw new AssertionError(e);
         });
-        this.replica =
-                world.raft.join(self, work -> machine.run(this, work), () -> loop.unlessWaiting(this::consensusMoved));
+        this.connectionsLoop = new AgentLoop("never started", machine::clock, e -> { throw new AssertionError(e); });
+this.replica = world.raft.join(self, work -> machine.run(this, work), () -> loop.unlessWaiting(this::consensusMoved));
     }
 
     void begin(VoterSet known) {
-        AgentParts parts = parts(replica, new SimulatedDisk(machine.disk, machine, this, world));
-        ClusterMember begun = new ClusterMember(SingleHolderSimulation.CLUSTER, known, parts, this);
-        inside = begun;
-        begun.start();
+        assemble(replica, new SimulatedDisk(machine.disk, machine, this, world)).startMember(SingleHolderSimulation.CLUSTER, known, this);
     }
 
     /** A frame has left the interface. Nobody answers it. */
@@ -92,7 +86,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
         replica.close();
     }
 
-    AgentParts parts(Consensus consensus, SimulatedDisk disk) {
+    Assembly assemble(Consensus consensus, SimulatedDisk disk) {
         FramePort frames = new FramePort() {
             @Override
             public void send(byte[] frame) {
@@ -102,45 +96,38 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
             @Override
             public void close() {}
         };
-        LeaseVoter voter = new LeaseVoter(
-                new VoterTable(remembered(), machine.clock()),
-                disk,
-                () -> machine.readClock(Happening.HELD_UP_AS_VOTER),
-                r -> {});
-        Announcer announcer =
-                new Announcer((name, listener) -> frames, machine::clock, RouterRole.HOST, NOBODY, kind -> {});
-        return new AgentParts(
-                self,
-                machine.address,
-                loop,
-                () -> machine.readClock(Happening.HELD_UP_AS_HOLDER),
-                () -> Instant.ofEpochMilli(world.time.now() / 1_000_000),
-                this::send,
-                consensus,
-                disk,
-                voter,
-                machine.kernel,
-                machine.kernel.links(),
-                new SimulatedRouteTable(SimulatedKernel.INDEX),
-                announcer,
-                Map.of(
-                        Advertise.PROVIDER,
-                        world.cloud.advertiser(
-                                machine, this, loop, () -> inside == null ? FeatureLevel.FIRST : inside.level())),
-                fence(),
-                PortFilter.NONE,
-                SourceNat.NONE,
-                timing(),
-                DefaultInterface.named(SimulatedKernel.INTERFACE),
-                machine.labels(),
-                // All of a small cluster, so that the voters change as often as they can.
-                new VoterRules(VoterRules.MOST_VOTERS, VoterRules.DEFAULT_ZONE_LABEL, world.drainOnStop),
-                DOWNGRADE_WINDOW,
-                new SimulatedChecks(world, machine, this),
-                HookWatch.none(),
-                new FindingBoard(),
-                world.metrics);
-    }
+        Host.Kernel kernel = new Host.Kernel(machine.kernel, machine.kernel.links(), new SimulatedRouteTable(SimulatedKernel.INDEX), (name, listener) -> frames, fence());
+Advertiser.Factory provider = world.cloud.advertiser(machine, this, loop, () -> member().map(ClusterMember::level).orElse(FeatureLevel.FIRST));
+Host.Programs programs = new Host.Programs(Map.of(Advertise.PROVIDER, provider), new SimulatedChecks(world, machine, this), HookWatch.none(), new FindingBoard());
+Host.Tcp tcp = new Host.Tcp(world.network.connector(machine), new ClientConnections.Ports(machine.connections, List.of(), connectionsLoop, () -> {}));
+Host host = new Host(self, machine.address, loop, machine::readClock, () -> Instant.ofEpochMilli(world.time.now() / 1_000_000), outbox(), consensus, disk, new VoterTable(remembered(), machine.clock()), kernel, programs, Optional.of(tcp), world.metrics);
+// All of a small cluster, so that the voters change as often as they can.
+VoterRules voters = new VoterRules(VoterRules.MOST_VOTERS, VoterRules.DEFAULT_ZONE_LABEL, world.drainOnStop);
+Assembly made = new Assembly(host, new MemberSettings(timing(), DefaultInterface.named(SimulatedKernel.INTERFACE), machine.labels(), voters, DOWNGRADE_WINDOW, FrameBudget.NO_LIMIT));
+assembly = made;
+answers = new LeaderAnswers(consensus, () -> report(consensus).view(member().orElseThrow(), machine.clock()));
+return made;
+}
+
+/** Empty before this node is a member. */
+Optional<ClusterMember> member() { return Optional.ofNullable(assembly).flatMap(Assembly::member); }
+
+/** Whether it accepts connections on its cluster port. */
+boolean listens() { return true; }
+
+private Outbox outbox() {
+return new Outbox() {
+@Override
+public void send(ClusterAddress to, Message message) { SimulatedLife.this.send(to, message); }
+
+@Override
+public void sendUnsolicited(ClusterAddress to, Message message) {
+if (!world.network.isFirewalled(machine, to, PortWatch.Protocol.UDP)) {
+send(to, message);
+}
+}
+};
+}
 
     private PromisedRecord remembered() {
         PromisedRecord onDisk = machine.disk.promised;
@@ -187,78 +174,65 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
         world.network.send(machine, self, to, message);
     }
 
-    /** Work that overtakes timers that are due. */
-    interface Urgent extends LeaseWork {}
+    /** The work of the thread that receives datagrams. It only queues work for the loop. */
+interface Arrival extends Runnable {}
 
-    void turn(Runnable work) {
-        if (work instanceof Urgent urgent) {
-            loop.offerUrgent(urgent);
-            loop.turn(null);
-        } else {
-            loop.turn(work);
-        }
-        // What it has just asked for and had answered at once.
-        loop.turn(null);
-    }
+void turn(Runnable work) {
+if (work instanceof Arrival) {
+work.run();
+loop.turnQueued();
+} else {
+loop.turn(work);
+}
+// What it has just asked for and had answered at once.
+loop.turnQueued();
+}
 
-    /** Work arrives while the loop waits for the kernel. The stand-in does what it may of it. */
-    void turnWhileWaiting(Runnable work, Duration waited) {
-        loop.deliver(work);
-        if (loop.waited().isEmpty()) {
-            loop.turnWhileWaiting(waited);
-        }
-    }
+/** Work arrives while the loop waits for the kernel. The stand-in does what it may of it. */
+void turnWhileWaiting(Runnable work, Duration waited) {
+if (work instanceof Arrival) {
+work.run();
+} else {
+loop.deliver(work);
+}
+if (loop.waited().isEmpty()) {
+loop.turnWhileWaiting(waited);
+}
+}
 
-    void received(NodeId sender, ClusterAddress from, Message message) {
-        if (inside != null) {
-            inside.received(sender, from, (Message.InCluster) message);
-        }
-    }
+/** Runs the thread that resets connections. */
+void turnConnections() { connectionsLoop.turnQueued(); }
 
-    void observe(NetworkEvent event) {
-        if (inside != null) {
-            inside.observe(event);
-        }
-    }
+void received(NodeId sender, ClusterAddress from, Message message) {
+if (assembly != null) { assembly.received(sender, from, message); }
+}
 
-    void healthChanged(VipChange change) {
-        if (inside != null) {
-            inside.healthChanged(change);
-        }
-    }
+void observe(NetworkEvent event) { if (assembly != null) { assembly.observe(event); } }
 
-    /** Answers a spare's query, as the leader. */
-    byte[] answer(byte[] question) {
-        return answer(question, replica);
-    }
+void healthChanged(VipChange change) { if (assembly != null) { assembly.healthChanged(change); } }
 
-    byte[] answer(byte[] question, Consensus log) {
-        byte[] answer = DefinitionsQuery.is(question)
-                ? definitions.answer(log.applied().index(), () -> view(log))
-                : Json.bytes(view(log));
-        machine.load.answerBytes += answer.length;
-        return answer;
-    }
+/** Answers a spare's query, as the leader. */
+byte[] answer(byte[] question) {
+byte[] answer = Objects.requireNonNull(answers).answer(question);
+machine.load.answerBytes += answer.length;
+return answer;
+}
 
-    private ClusterStatusReport.View view(Consensus log) {
-        return report(log).view(Objects.requireNonNull(inside), machine.clock());
-    }
-
-    ClusterStatusReport report(Consensus log) {
+ClusterStatusReport report(Consensus log) {
         return new ClusterStatusReport(self, log, timing().leaseDuration());
     }
 
     /** How many VIPs it holds on to without a lease. */
     int kept() {
-        return inside == null ? 0 : inside.kept().size();
+        return member().map(in -> in.holder().keeper().kept().size()).orElse(0);
     }
 
     Optional<FailureTolerance> failureTolerance() {
-        return inside == null ? Optional.empty() : inside.failureTolerance();
+        return member().flatMap(ClusterMember::failureTolerance);
     }
 
     CompletableFuture<Void> stop() {
-        return inside == null ? CompletableFuture.completedFuture(null) : inside.stop();
+        return member().map(ClusterMember::stop).orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
     SimulatedReplica replica() {
@@ -266,9 +240,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
     }
 
     private void consensusMoved() {
-        if (inside != null) {
-            inside.consensusMoved();
-        }
+        member().ifPresent(ClusterMember::consensusMoved);
     }
 
     @Override

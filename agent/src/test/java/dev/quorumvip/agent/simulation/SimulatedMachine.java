@@ -1,12 +1,12 @@
 package dev.quorumvip.agent.simulation;
 
+import dev.quorumvip.agent.serving.connection.SimulatedConnectionTable;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.quorum.membership.Departure;
-import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import java.net.InetAddress;
@@ -39,6 +39,7 @@ final class SimulatedMachine {
     final ClusterAddress address;
     final StormPlan.Machine plan;
     final SimulatedKernel kernel;
+final SimulatedConnectionTable connections = new SimulatedConnectionTable();
     /** VIPs whose application does not work here, whatever the agent's process does. */
     final Set<String> failing = new HashSet<>();
 
@@ -258,15 +259,7 @@ final class SimulatedMachine {
         SimulatedLife now = life;
         if (now != null) {
             load.datagrams++;
-            Runnable work = () -> now.received(
-                    sender,
-                    from,
-                    message instanceof Message.InCluster inside ? world.mail.told(this, inside) : message);
-            if (message.keepsLease()) {
-                run(now, (SimulatedLife.Urgent) work::run);
-            } else {
-                run(now, message.isVoting() ? (LeaseWork) work::run : work);
-            }
+            run(now, (SimulatedLife.Arrival) () -> now.received(sender, from, message instanceof Message.InCluster inside ? world.mail.told(this, inside) : message));
         }
     }
 
@@ -343,7 +336,8 @@ final class SimulatedMachine {
         boolean awake = pace >= 1 || ++ticks % 4 == 0;
         if (now != null && !paused && awake) {
             run(now, () -> {});
-        }
+if (life == now && !paused) { now.turnConnections(); }
+}
     }
 
     /** On the loop of that life, if it still lives; later, if it is paused. */

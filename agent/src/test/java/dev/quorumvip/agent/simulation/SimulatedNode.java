@@ -1,14 +1,17 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.app.member.AgentParts;
+import java.nio.file.Path;
+import dev.quorumvip.agent.app.node.Node;
+import dev.quorumvip.agent.net.rest.ControlPlane;
+import dev.quorumvip.agent.runtime.Waiter;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.app.recovery.SavedDefinitionViews;
-import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.status.SavedDefinitionViews;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
-import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
@@ -17,12 +20,10 @@ import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.lifecycle.NodeHost;
 import dev.quorumvip.agent.quorum.lifecycle.NodeSettings;
-import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
-import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourProbe;
@@ -38,15 +39,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One life of an agent that runs the real {@link LifecycleMachine}: it founds, joins, stops, recovers and rejoins by itself. */
-final class SimulatedNode extends SimulatedLife implements NodeHost<ClusterMember> {
+final class SimulatedNode extends SimulatedLife implements NodeHost {
     private static final MacAddress STRANGER = MacAddress.parse("02:00:00:00:00:99");
 
     private final AdministeredCluster cluster;
     private final SimulatedDisk.Contents contents;
     private final SimulatedDisk disk;
     private final SwitchedConsensus consensus = new SwitchedConsensus();
-    private @Nullable LifecycleMachine<ClusterMember> lifecycle;
-    private @Nullable AgentParts parts;
+    private @Nullable Node node;
+private @Nullable ControlPlane plane;
     private @Nullable SimulatedPeer peer;
     private int peerRequests;
 
@@ -58,21 +59,22 @@ final class SimulatedNode extends SimulatedLife implements NodeHost<ClusterMembe
     }
 
     void begin(NodeSettings settings) {
-        AgentParts made = parts(consensus, disk);
-        parts = made;
-        LifecycleMachine<ClusterMember> begun = new LifecycleMachine<>(made, settings, world.chance.random(), this);
-        lifecycle = begun;
-        begun.resume();
-        begun.begin();
-    }
+        Node begun = new Node(assemble(consensus, disk), settings, cluster.setups.apply(machine), world.chance.random(), this, (clusterId, view) -> save(SavedDefinitionViews.of(clusterId, self, machine.labels(), view)));
+node = begun;
+plane = begun.newControlPlane(Path.of("/var/lib/quorumvip"), new VirtualWaiter());
+begun.lifecycle().resume();
+begun.begin();
+}
 
-    boolean hasBegun() {
-        return lifecycle != null;
-    }
+boolean hasBegun() { return node != null; }
 
-    LifecycleMachine<ClusterMember> lifecycle() {
-        return Objects.requireNonNull(lifecycle);
-    }
+LifecycleMachine<ClusterMember> lifecycle() { return Objects.requireNonNull(node).lifecycle(); }
+
+/** The real one behind REST. Virtual time passes while a call waits, so do not call it on an agent's loop. */
+ControlPlane controlPlane() { return Objects.requireNonNull(plane); }
+
+@Override
+boolean listens() { return peer != null; }
 
     void run(Runnable work) {
         machine.run(this, work);
@@ -105,13 +107,10 @@ final class SimulatedNode extends SimulatedLife implements NodeHost<ClusterMembe
     }
 
     Optional<byte[]> answerAsLeader(byte[] question) {
-        return lifecycle().cluster().map(member -> answer(question, consensus));
+        return lifecycle().cluster().map(member -> answer(question));
     }
 
-    @Override
-    void received(NodeId sender, ClusterAddress from, Message message) {
-        lifecycle().received(sender, from, message);
-    }
+
 
     @Override
     CompletableFuture<Void> stop() {
@@ -234,31 +233,20 @@ final class SimulatedNode extends SimulatedLife implements NodeHost<ClusterMembe
     @Override
     public void useVoters(VoterSet voters) {}
 
-    @Override
-    public ClusterMember newMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner) {
-        ClusterMember member = new ClusterMember(clusterId, voters, Objects.requireNonNull(parts), owner);
-        member.onLeaderView(view -> save(SavedDefinitionViews.of(clusterId, self, machine.labels(), view)));
-        return member;
-    }
 
-    @Override
-    public void admitted(ClusterMember member) {
-        inside = member;
-    }
+
+
 
     @Override
     public boolean raftPortsAreOpen() {
-        return cluster.sabotage != AdministratorSabotage.ANSWERS_COUNT_AS_QUORUM;
+        return cluster.sabotage != AdministratorSabotage.ANSWERS_COUNT_AS_QUORUM && Objects.requireNonNull(node).raftPortsAreOpen();
     }
 
-    @Override
-    public void stoppedOutside() {}
 
-    @Override
-    public void leadershipSeen(Leadership leadership) {}
 
-    @Override
-    public void otherClusterSeen() {}
+
+
+
 
     @Override
     public void levelSeen(FeatureLevel level) {}
@@ -277,4 +265,18 @@ final class SimulatedNode extends SimulatedLife implements NodeHost<ClusterMembe
             }
         });
     }
+
+private final class VirtualWaiter implements Waiter {
+@Override
+public <T> T get(CompletableFuture<T> answer, Duration limit) throws InterruptedException, ExecutionException, TimeoutException {
+run(() -> {});
+if (!cluster.await(answer::isDone, Duration.ofMillis(1), limit)) {
+throw new TimeoutException();
+}
+return answer.get();
+}
+
+@Override
+public void pause(Duration span) { world.time.pass(span); }
+}
 }

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.testkit;
 
-import dev.quorumvip.agent.app.member.Journal;
+import dev.quorumvip.agent.serving.local.Journal;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;

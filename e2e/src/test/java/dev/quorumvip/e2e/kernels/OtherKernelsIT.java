@@ -27,7 +27,7 @@ class OtherKernelsIT {
             "dev.quorumvip.agent.linux.nftables.NftFenceKernelTest",
             "dev.quorumvip.agent.linux.nftables.FenceWatchTest",
             "dev.quorumvip.agent.linux.nftables.TrackedConnectionsTest",
-            "dev.quorumvip.agent.app.member.FenceTest",
+            "dev.quorumvip.agent.app.node.FenceSetupTest",
             OneAgent.class.getName());
 
     @ParameterizedTest

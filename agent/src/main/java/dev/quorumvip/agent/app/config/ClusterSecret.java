@@ -1,4 +1,5 @@
 package dev.quorumvip.agent.app.config;
+import dev.quorumvip.agent.runtime.files.SavedText;
 
 import dev.quorumvip.agent.runtime.FileErrors;
 import java.io.IOException;

@@ -1,10 +1,6 @@
 package dev.quorumvip.agent.app.config;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
-import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorumvip.agent.model.definition.DefinitionReader;
 import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
 import dev.quorumvip.agent.model.definition.FieldProblem;
@@ -16,13 +12,7 @@ import java.util.Map;
 
 /** A YAML file for {@code --config} that is being written, as maps, lists and scalars. */
 public final class ConfigDraft {
-    private static final YAMLMapper YAML = new YAMLMapper(YAMLFactory.builder()
-            .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
-            .disable(YAMLGenerator.Feature.SPLIT_LINES)
-            .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
-            .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
-            .enable(YAMLGenerator.Feature.LITERAL_BLOCK_STYLE)
-            .build());
+
 
     private ConfigDraft() {}
 
@@ -43,12 +33,5 @@ public final class ConfigDraft {
                 .toList();
     }
 
-    /** The text of the file, in the order of the map. */
-    public static String text(Map<String, Object> config) {
-        try {
-            return YAML.writeValueAsString(config);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot write the configuration as YAML", e);
-        }
-    }
+
 }

@@ -1,4 +1,8 @@
 package dev.quorumvip.agent.app.config;
+import dev.quorumvip.agent.runtime.files.YamlValue;
+import dev.quorumvip.agent.runtime.files.YamlFile;
+import dev.quorumvip.agent.runtime.files.UnreadableTextException;
+import dev.quorumvip.agent.runtime.files.SavedText;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -73,9 +77,9 @@ public final class ConfigEdit {
             }
         }
         String kept = String.join("\n", lines).stripTrailing();
-        String edited = (kept.isEmpty() ? "" : kept + "\n") + (added.isEmpty() ? "" : "\n" + ConfigDraft.text(added));
+        String edited = (kept.isEmpty() ? "" : kept + "\n") + (added.isEmpty() ? "" : "\n" + YamlFile.text(added));
         // JSON and anchors cannot be edited line by line. Such a file loses its comments.
-        return means(edited, wanted) ? edited : ConfigDraft.text(wanted);
+        return means(edited, wanted) ? edited : YamlFile.text(wanted);
     }
 
     /** Removes the setting that starts in this line. */

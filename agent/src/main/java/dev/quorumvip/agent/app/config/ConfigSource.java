@@ -1,4 +1,5 @@
 package dev.quorumvip.agent.app.config;
+import dev.quorumvip.agent.runtime.files.YamlFile;
 
 import java.nio.file.Path;
 

@@ -1,4 +1,6 @@
 package dev.quorumvip.agent.app.config;
+import dev.quorumvip.agent.runtime.files.UnreadableTextException;
+import dev.quorumvip.agent.runtime.files.SavedText;
 
 import dev.quorumvip.agent.model.definition.ScalarText;
 import dev.quorumvip.agent.runtime.FileErrors;

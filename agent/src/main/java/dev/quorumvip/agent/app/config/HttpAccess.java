@@ -9,9 +9,7 @@ public enum HttpAccess {
 
     public static final String GROUP = "quorumvip";
 
-    /** What is open with {@link #ANYONE}. */
-    public static final String OPEN =
-            "anyone who can reach the REST port, including every local user, can change the cluster";
 
-    public static final String REMEDY = "set 'http-access: admins' (--http-access admins), or use TLS";
+
+
 }

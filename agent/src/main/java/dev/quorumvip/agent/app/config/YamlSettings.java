@@ -1,4 +1,8 @@
 package dev.quorumvip.agent.app.config;
+import dev.quorumvip.agent.runtime.files.YamlValue;
+import dev.quorumvip.agent.runtime.files.YamlFile;
+import dev.quorumvip.agent.runtime.files.UnreadableTextException;
+import dev.quorumvip.agent.runtime.files.SavedText;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;

@@ -1,4 +1,7 @@
 package dev.quorumvip.agent.app.member;
+import dev.quorumvip.agent.serving.local.HolderParts;
+import dev.quorumvip.agent.serving.local.Journal;
+import dev.quorumvip.agent.serving.local.Fence;
 
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
@@ -7,7 +10,6 @@ import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.lease.LeaseVoter;
-import dev.quorumvip.agent.quorum.lifecycle.NodeParts;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.FindingBoard;
@@ -28,22 +30,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.SortedMap;
 
-/**
- * What all parts of the agent share: the interfaces to network, kernel, disk and clock, and some settings.
- *
- * @param address this node's cluster port
- * @param nodeDefault the interface for VIPs whose definition names none
- * @param advertisers the ways to advertise VIPs that this machine has besides layer 2
- * @param ports limits the ports of VIPs
- * @param sourceNat source-NATs forwarded traffic to this node's VIPs
- * @param labels the labels in this node's configuration. A reload updates this map in place, on the agent's loop
- * @param voterRules how many members, and which, become voters while this node leads
- * @param downgradeWindow while this node leads, the feature level does not rise for this long after any member has
- *     restarted
- * @param checks runs this node's health checks
- * @param hooks runs the user's programs when this node gets or loses a VIP
- * @param findings where parts report what is wrong on this machine
- */
+/** What all parts of the agent share. {@link Assembly} makes it from a {@link Host} and {@link MemberSettings}. */
 public record AgentParts(
         NodeId self,
         ClusterAddress address,
@@ -71,9 +58,4 @@ public record AgentParts(
         HookWatch hooks,
         FindingBoard findings,
         AgentMetrics metrics)
-        implements NodeParts {
-    @Override
-    public Duration promise() {
-        return fence.plan().promise();
-    }
-}
+        implements HolderParts {}

@@ -1,11 +1,14 @@
 package dev.quorumvip.agent.app.member;
+import dev.quorumvip.agent.status.DefinitionsFeed;
+import dev.quorumvip.agent.runtime.metrics.TransitionMetrics;
+import dev.quorumvip.agent.placement.MemberMessenger;
+import dev.quorumvip.agent.serving.local.LocalHolder;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
-import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.RefusalReason;
 import dev.quorumvip.agent.model.state.ClusterState;
@@ -15,7 +18,6 @@ import dev.quorumvip.agent.model.state.VipChanges.Changed;
 import dev.quorumvip.agent.placement.FailureMemory;
 import dev.quorumvip.agent.placement.LeaderController;
 import dev.quorumvip.agent.placement.eligibility.PeerEligibility;
-import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
 import dev.quorumvip.agent.quorum.founding.JoinHandler;
 import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.membership.Departure;
@@ -28,14 +30,10 @@ import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.serving.HeldVip;
-import dev.quorumvip.agent.serving.address.Link;
-import dev.quorumvip.agent.serving.address.NetworkEvent;
-import dev.quorumvip.agent.serving.connection.ConnectionTable;
 import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
 import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.agent.status.FindingExchange;
 import dev.quorumvip.agent.status.MemberFacts;
-import dev.quorumvip.agent.storage.BoundRecord;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.Finding;
@@ -103,11 +101,11 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     private final PeerView peers = new PeerView();
     private final AnswerGaps answerGaps = new AnswerGaps();
     private Optional<PortWatch> ports = Optional.empty();
-    private Optional<KnownVips> defined = Optional.empty();
+
     private ClusterState lastSeen = ClusterState.unfounded();
     private FeatureLevel levelKnown = FeatureLevel.FIRST;
 
-    public ClusterMember(UUID clusterId, VoterSet voters, AgentParts parts, Owner owner) {
+    ClusterMember(UUID clusterId, VoterSet voters, AgentParts parts, Owner owner) {
         this.self = parts.self();
         this.clusterId = clusterId;
         this.parts = parts;
@@ -152,19 +150,16 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
                 parts.fence().plan().promise());
         this.messenger = new MemberMessenger(
                 clusterId, parts, session, leader, this::level, message -> received(self, parts.address(), message));
-        this.holder = new LocalHolder(parts, session, messenger, owner);
+        this.holder = new LocalHolder(parts, session, messenger, this::level, owner);
         this.findings = new FindingExchange(clusterId);
         this.definitions = new DefinitionsFeed(
                 self,
                 parts.loop(),
                 parts.consensus(),
                 session::newestIndexHeard,
-                (known, all, upTo) -> {
-                    defined = Optional.of(new KnownVips(all, known.keySet()));
-                    holder.defined(known, all, upTo);
-                },
+                holder::defined,
                 holder.segment()::membersAre);
-        definitions.onLeaderView(holder.bindings()::observe);
+        definitions.onLeaderView(view -> holder.bindings().observe(view.vips()));
         this.joins = new JoinHandler(
                 clusterId,
                 parts.loop(),
@@ -193,8 +188,10 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         paceHeartbeats();
     }
 
-    /** Begins to test the other members' ports; from the loop's thread. */
-    public void watchPorts(PortWatch.Connector connector, BooleanSupplier raftRuns) {
+    /** Begins to end connections when VIPs move, and to test the other members' ports; from the loop's thread. */
+void watch(Host.Tcp tcp, BooleanSupplier raftRuns) {
+holder.connections().start(clusterId, tcp.connections());
+PortWatch.Connector connector = tcp.connector();
         PortWatch watch = new PortWatch(
                 self,
                 parts.address(),
@@ -202,7 +199,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
                 parts.loop(),
                 parts.outbox(),
                 connector,
-                new Links(parts, this, leader.membership(), raftRuns));
+                new TestedLinks(parts, this, leader.membership(), raftRuns));
         ports = Optional.of(watch);
         leader.membership().use(watch);
         leader.timings()
@@ -215,21 +212,14 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         watch.start();
     }
 
-    /**
-     * Begins to end connections when VIPs move; from the loop's thread.
-     *
-     * @param before what the agent's former run had bound when it ended
-     */
-    public void watchConnections(ConnectionTable kernel, BoundRecord before) {
-        holder.connections().start(clusterId, this, kernel, before);
-    }
+
 
     @Override
     public Optional<PortWatch> ports() {
         return ports;
     }
 
-    /** Warnings, in sentences, about nodes that cannot join. */
+    @Override
     public List<String> joinWarnings() {
         return joins.warnings();
     }
@@ -373,15 +363,9 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         leader.tick();
     }
 
-    /** A VIP's health on this node has changed. */
-    public void healthChanged(VipChange change) {
-        holder.healthChanged(change);
-    }
 
-    /** An interface or an address has changed. */
-    public void observe(NetworkEvent event) {
-        holder.observe(event);
-    }
+
+
 
     /** Releases all VIPs of this node, waits while the cluster needs its vote, and then transfers leadership if it leads. */
     @Override
@@ -396,7 +380,10 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     }
 
     @Override
-    public SessionClient session() {
+public LocalHolder holder() { return holder; }
+
+@Override
+public SessionClient session() {
         return session;
     }
 
@@ -410,7 +397,7 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         return findings;
     }
 
-    /** Sends this node's findings to the voters, if that is due. */
+    @Override
     public void tellFindings(List<Finding> own) {
         if (level().covers(FeatureLevel.THIRD)) {
             messenger.tellFindings(
@@ -418,15 +405,9 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         }
     }
 
-    /** The definitions of all VIPs; empty until this node has learned them. */
-    public Optional<KnownVips> defined() {
-        return defined;
-    }
 
-    /** The interfaces on which this node could bind a VIP now, one for each address. */
-    public List<Link> interfacesFor(VipDefinition vip) {
-        return holder.keeper().interfacesFor(vip);
-    }
+
+
 
     @Override
     public FailureMemory failures() {
@@ -448,42 +429,22 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
         return peers;
     }
 
-    public boolean mayHold() {
-        return holder.mayHold();
-    }
 
-    public boolean interfaceUsable() {
-        return holder.interfaceUsable();
-    }
+
+
 
     @Override
     public Optional<HeldVip> held(GrantNumber grant) {
         return holder.advertised(grant);
     }
 
-    /** The VIP of this name, if this node holds it under a valid lease or keeps it without a quorum. */
-    public Optional<HeldVip> served(String name) {
-        return (mayHold() ? holder.keeper().held() : kept())
-                .stream()
-                        .filter(held -> held.vip().vip().equals(name))
-                        .findFirst()
-                        .flatMap(held -> held(held.vip().grant()));
-    }
 
-    /** How many VIPs this node has bound. */
-    public int holding() {
-        return holder.keeper().held().size();
-    }
 
-    /** The VIPs that are held without a lease, because their definition asks for it. */
-    public List<HeldVip> kept() {
-        return holder.keeper().kept();
-    }
 
-    /** Warnings, in sentences, about VIPs whose replies leave by another way than they should. */
-    public List<String> answersAstray() {
-        return holder.keeper().answersAstray();
-    }
+
+
+
+
 
     // What the session asks and tells.
 

@@ -1,7 +1,6 @@
 /**
- * This node as a member of its cluster. {@link ClusterMember} passes datagrams, log entries and the kernel's events to
- * the parts they concern, which reach the network, the disk and the clock only through the interfaces in {@link
- * AgentParts}. So the same code runs in the simulation, in the transcripts and in each agent's warm-up.
+ * Wires this node as a member of its cluster. {@link Assembly} connects the parts to a {@link Host}, through which alone they reach
+ * the network, the disk and the clock. {@link ClusterMember} passes datagrams and log entries to the parts they concern.
  */
 @NullMarked
 package dev.quorumvip.agent.app.member;

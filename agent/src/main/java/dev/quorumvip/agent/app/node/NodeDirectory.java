@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.app.node;
 
+import dev.quorumvip.agent.raft.NewestDefinitions;
 import dev.quorumvip.agent.app.config.AgentConfig;
-import dev.quorumvip.agent.app.recovery.FormerVips;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.quorum.founding.Instruction;
@@ -82,7 +82,7 @@ final class NodeDirectory implements NodeStart.Directory {
 
     @Override
     public void saveFormerVips() {
-        FormerVips.save(data.path())
+        NewestDefinitions.saveAsFormer(data.path())
                 .ifPresent(
                         saved -> LOG.atWarn()
                                 .addKeyValue("vips", String.join(",", saved.vips()))

@@ -1,29 +1,23 @@
 package dev.quorumvip.agent.app.node;
+import dev.quorumvip.agent.app.member.Assembly;
+import dev.quorumvip.agent.linux.netlink.SmallSegments;
+import dev.quorumvip.agent.raft.RatisConfig;
+import dev.quorumvip.agent.status.NodeSetup;
+import dev.quorumvip.agent.raft.peer.ClusterPort;
+import dev.quorumvip.agent.raft.peer.RaftPeerSupervisor;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
-import dev.quorumvip.agent.app.config.LiveConfig;
 import dev.quorumvip.agent.app.member.AgentParts;
-import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.app.recovery.NewestDefinitions;
-import dev.quorumvip.agent.linux.connection.LinuxConnectionTable;
-import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.raft.NewestDefinitions;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
-import dev.quorumvip.agent.model.events.EventLog;
-import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.ClusterState;
-import dev.quorumvip.agent.net.SocketConnector;
-import dev.quorumvip.agent.net.rest.ControlPlane;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
-import dev.quorumvip.agent.quorum.founding.InstructionHandler;
-import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.lifecycle.NodeHost;
 import dev.quorumvip.agent.quorum.lifecycle.NodeSettings;
-import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
-import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
@@ -33,19 +27,13 @@ import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.MemberNames;
 import dev.quorumvip.agent.runtime.MemberNames.Named;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
-import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
-import dev.quorumvip.agent.status.PortReport;
-import dev.quorumvip.agent.storage.BoundRecord;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.FoundingPromise;
 import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.agent.storage.VoterPromises;
 import dev.quorumvip.agent.storage.WaitingWrite;
-import dev.quorumvip.api.HealthReport;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -53,43 +41,33 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
-/** Runs this node's {@link LifecycleMachine} on the real data directory and Raft peer. Use it on the agent's loop. */
-final class NodeLifecycle implements NodeHost<ClusterMember> {
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
+/** Runs a {@link Node} on the real data directory and Raft peer. Use it on the agent's loop. */
+final class NodeLifecycle implements NodeHost {
+
 
     /** Lets the answer to the request that causes a restart reach its client. */
     private static final Duration BEFORE_RESTART = Duration.ofMillis(250);
 
     private final AgentParts parts;
-    private final LiveConfig live;
+
     private final AgentConfig config;
     private final DataDirectory data;
     private final ClusterPort port;
     private final FaultHandler faults;
     private final AgentLoop loop;
-    private final EventLog events = new EventLog(EventLog.CAPACITY);
+
     private final Executor writer = singleThread("recovery");
     private final NewestDefinitions newest;
-    private final LifecycleMachine<ClusterMember> machine;
-    private final NodeStatusReport status;
+
+    private final Node node;
     private final RaftPeerSupervisor raft;
     private final CompletableFuture<Void> restart = new CompletableFuture<>();
 
-    NodeLifecycle(
-            AgentParts parts,
-            SwitchedConsensus consensus,
-            LiveConfig live,
-            DataDirectory data,
-            RandomGenerator random,
-            ClusterPort port,
-            FaultHandler faults,
-            Instant startedAt) {
-        this.parts = parts;
-        this.live = live;
-        this.config = live.started();
+    NodeLifecycle(Assembly assembly, NodeSetup setup, AgentConfig config, SwitchedConsensus consensus, DataDirectory data, RandomGenerator random, ClusterPort port, FaultHandler faults) {
+this.parts = assembly.parts();
+this.config = config;
         this.data = data;
         this.port = port;
         this.faults = faults;
@@ -102,20 +80,11 @@ final class NodeLifecycle implements NodeHost<ClusterMember> {
                 singleThread("definitions"));
         NodeSettings settings = new NodeSettings(
                 config.nodeName(), config.awaitFounding(), config.initialPeers(), config.join(), config.foundingVips());
-        this.machine = new LifecycleMachine<>(parts, settings, random, this);
-        this.status = new NodeStatusReport(parts, config, startedAt, this);
-        this.raft = new RaftPeerSupervisor(
-                parts,
-                config,
-                data.raftDirectory(),
-                port,
-                consensus,
-                faults,
-                events,
-                status::view,
-                this::consensusMoved,
-                machine::leftRaftGroup);
-    }
+        this.node = new Node(assembly, settings, setup, random, this, this::leaderAnswered);
+this.raft = new RaftPeerSupervisor(parts, RatisConfig.Timing.forLease(config.timing().leaseDuration()), SmallSegments::socket, port, consensus, faults, node.events(), node.status()::view, this::consensusMoved, node.lifecycle()::leftRaftGroup);
+}
+
+Node node() { return node; }
 
     /** Its thread exists only while there is work. */
     private static Executor singleThread(String name) {
@@ -128,71 +97,38 @@ final class NodeLifecycle implements NodeHost<ClusterMember> {
                 Thread.ofPlatform().name(name).daemon().factory());
     }
 
-    LifecycleMachine<ClusterMember> machine() {
-        return machine;
-    }
 
-    /** See {@link LifecycleMachine#resume}. */
-    void resume() {
-        machine.resume();
-    }
 
-    void begin() {
-        machine.begin();
-    }
 
-    void received(NodeId sender, ClusterAddress from, Message message) {
-        machine.received(sender, from, message);
-    }
 
-    CompletableFuture<Void> stop() {
-        return machine.stop();
-    }
 
-    CompletableFuture<Optional<InstructionHandler.Refusal>> instruct(Instruction instruction) {
-        return machine.instruct(instruction);
-    }
 
-    /** Any thread may call it. */
-    Optional<ClusterMember> cluster() {
-        return machine.cluster();
-    }
 
-    /** Runs {@code work} once, when this node is ready or soon after. */
-    void whenReady(Runnable work) {
-        if (status.readiness().ready()) {
-            work.run();
-        } else {
-            loop.after(LOOK_AGAIN, () -> whenReady(work));
-        }
-    }
 
-    /** @param health the results of this node's health checks */
-    ControlPlane controlPlane(Supplier<HealthReport> health) {
-        return new LoopControlPlane(parts, status, health, events, this);
-    }
 
-    LoopRecoveryPlane recoveryPlane() {
-        return new LoopRecoveryPlane(
-                parts, machine.recovery(), data.path(), config.iface().isNone());
-    }
+
+
+
+
+
+
+
+
+
+
 
     /** Completes when the agent has to be closed and started again, as a new node. */
     CompletableFuture<Void> restartWanted() {
         return restart;
     }
 
-    LiveConfig live() {
-        return live;
-    }
 
-    List<String> portWarnings() {
-        return port.warnings();
-    }
+
+
 
     private void consensusMoved() {
         learnNames(parts.consensus().applied().state());
-        machine.consensusMoved();
+        node.lifecycle().consensusMoved();
     }
 
     /** Keeps the names in log lines current. */
@@ -205,7 +141,8 @@ final class NodeLifecycle implements NodeHost<ClusterMember> {
         }
     }
 
-    private static void learnNames(View view) {
+    private void leaderAnswered(UUID clusterId, View view) {
+newest.save(clusterId, view);
         MemberNames.update(view.members().stream()
                 .map(member -> new Named(new NodeId(member.id()), member.name(), member.address()))
                 .toList());
@@ -282,43 +219,23 @@ final class NodeLifecycle implements NodeHost<ClusterMember> {
         raft.useVoters(voters);
     }
 
-    @Override
-    public boolean raftPortsAreOpen() {
-        return cluster().map(member -> PortReport.of(member, List.of())).orElse(List.of()).stream()
-                .noneMatch(blocked -> blocked.protocol().equals(PortWatch.Protocol.TCP.name()));
-    }
+
+
+
+
+
+
+
+
+
+
+
 
     @Override
-    public ClusterMember newMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner) {
-        ClusterMember member = new ClusterMember(clusterId, voters, parts, owner);
-        member.onLeaderView(view -> newest.save(clusterId, view));
-        return member;
-    }
+public boolean raftPortsAreOpen() { return node.raftPortsAreOpen(); }
 
-    @Override
-    public void admitted(ClusterMember member) {
-        member.onLeaderView(NodeLifecycle::learnNames);
-        member.watchConnections(new LinuxConnectionTable(), data.bound().value().orElse(BoundRecord.NONE));
-        member.watchPorts(new SocketConnector(parts.address().ip()), machine::raftRuns);
-    }
-
-    @Override
-    public void stoppedOutside() {
-        parts.hooks().stop();
-    }
-
-    @Override
-    public void leadershipSeen(Leadership leadership) {
-        parts.metrics().leadership(leadership.leading(), leadership.term());
-    }
-
-    @Override
-    public void otherClusterSeen() {
-        parts.metrics().datagramDropped("other_cluster");
-    }
-
-    @Override
-    public void levelSeen(FeatureLevel level) {
+@Override
+public void levelSeen(FeatureLevel level) {
         port.levelSeen(level);
     }
 

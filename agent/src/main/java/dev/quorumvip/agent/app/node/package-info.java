@@ -1,8 +1,6 @@
 /**
- * The agent as a whole: how it starts and stops, how its parts are connected, and how it reports its status.
- *
- * <p>{@link Agent} creates the real clocks, sockets and files. {@link NodeLifecycle} brings the node into its cluster,
- * where {@link dev.quorumvip.agent.app.member.ClusterMember} does the work.
+ * Wires the agent as a whole. {@link Agent} creates the real clocks, sockets and files. {@link Node} adds the lifecycle, the status
+ * and the control plane to an {@link dev.quorumvip.agent.app.member.Assembly}, in the agent and in the simulation.
  */
 @NullMarked
 package dev.quorumvip.agent.app.node;

@@ -10,9 +10,7 @@ import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.address.NextHop;
 import dev.quorumvip.agent.serving.address.RouteTable;
 import dev.quorumvip.agent.serving.address.VipRoute;
-import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
-import dev.quorumvip.agent.serving.layer2.announcement.FramePortException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -86,12 +84,11 @@ final class NoNetwork {
         }
     }
 
-    static final class Frames implements FramePort, FrameListener {
+    static final class Frames implements FramePort {
         @Override
         public void send(byte[] frame) {}
 
-        @Override
-        public void onFailure(FramePortException failure) {}
+
 
         @Override
         public void close() {}

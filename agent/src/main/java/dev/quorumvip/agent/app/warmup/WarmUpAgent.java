@@ -1,9 +1,11 @@
 package dev.quorumvip.agent.app.warmup;
 
-import dev.quorumvip.agent.app.member.AgentParts;
+import dev.quorumvip.agent.app.member.Host;
+import dev.quorumvip.agent.app.member.MemberSettings;
+import dev.quorumvip.agent.app.member.Assembly;
 import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.app.member.Fence;
-import dev.quorumvip.agent.app.member.Journal;
+import dev.quorumvip.agent.serving.local.Fence;
+import dev.quorumvip.agent.serving.local.Journal;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -12,31 +14,20 @@ import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
-import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
-import dev.quorumvip.agent.quorum.membership.LevelWatch;
-import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
-import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.fence.NoKernelFence;
-import dev.quorumvip.agent.serving.fence.PortFilter;
-import dev.quorumvip.agent.serving.fence.SourceNat;
-import dev.quorumvip.agent.serving.hook.HookWatch;
-import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
-import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
 import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.api.Json;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -53,7 +44,7 @@ final class WarmUpAgent implements RunningMember.Owner {
     private @Nullable Life life;
 
     /** What exists from the start of the simulated process to its end. */
-    private record Life(AgentLoop loop, ClusterMember inside, Consensus replica) {}
+    private record Life(AgentLoop loop, Assembly assembly, Consensus replica) {}
 
     WarmUpAgent(WarmUpCluster cluster, NodeId self, ClusterAddress address) {
         this.cluster = cluster;
@@ -74,38 +65,12 @@ final class WarmUpAgent implements RunningMember.Owner {
         disk.loop = loop;
         AgentLoop.Signal moved = loop.signal(() -> inside().ifPresent(ClusterMember::consensusMoved));
         Consensus replica = cluster.log().openedBy(self, moved::raise);
-        NoNetwork.Frames frames = new NoNetwork.Frames();
-        AgentParts parts = new AgentParts(
-                self,
-                address,
-                loop,
-                cluster::now,
-                () -> Instant.ofEpochSecond(0, cluster.now()),
-                (to, message) -> cluster.send(this, to, message),
-                replica,
-                disk,
-                new LeaseVoter(new VoterTable(disk.promised, cluster.now()), disk, cluster::now, refusal -> {}),
-                new NoNetwork.Addresses(event -> loop.deliver(() -> inside().ifPresent(in -> in.observe(event)))),
-                new NoNetwork.Links(),
-                new NoNetwork.Routes(),
-                new Announcer((name, listener) -> frames, cluster::now, RouterRole.HOST, frames, kind -> {}),
-                Map.of(),
-                Fence.byKernelFence(new NoKernelFence(), TIMING),
-                PortFilter.NONE,
-                SourceNat.NONE,
-                TIMING,
-                DefaultInterface.named(NoNetwork.LINK.name()),
-                new TreeMap<>(),
-                VoterRules.DEFAULT,
-                LevelWatch.DEFAULT_DOWNGRADE_WINDOW,
-                vips -> {},
-                HookWatch.none(),
-                new FindingBoard(),
-                cluster.metrics());
-        VoterSet voters = cluster.log().state().voters().orElseThrow();
-        ClusterMember inside = new ClusterMember(WarmUpCluster.CLUSTER, voters, parts, this);
-        life = new Life(loop, inside, replica);
-        loop.turn(inside::start);
+        Host.Kernel kernel = new Host.Kernel(new NoNetwork.Addresses(event -> assembly().ifPresent(in -> in.observe(event))), new NoNetwork.Links(), new NoNetwork.Routes(), (name, listener) -> new NoNetwork.Frames(), Fence.byKernelFence(new NoKernelFence(), TIMING));
+Host host = new Host(self, address, loop, cluster::now, () -> Instant.ofEpochSecond(0, cluster.now()), (to, message) -> cluster.send(this, to, message), replica, disk, new VoterTable(disk.promised, cluster.now()), kernel, Host.Programs.none(), Optional.empty(), cluster.metrics());
+Assembly assembly = new Assembly(host, new MemberSettings(TIMING, DefaultInterface.named(NoNetwork.LINK.name())));
+VoterSet voters = cluster.log().state().voters().orElseThrow();
+life = new Life(loop, assembly, replica);
+loop.turn(() -> assembly.startMember(WarmUpCluster.CLUSTER, voters, this));
         moved.raise();
     }
 
@@ -125,21 +90,21 @@ final class WarmUpAgent implements RunningMember.Owner {
         }
     }
 
-    private Optional<ClusterMember> inside() {
-        return Optional.ofNullable(life).map(Life::inside);
-    }
+    private Optional<Assembly> assembly() { return Optional.ofNullable(life).map(Life::assembly); }
+
+private Optional<ClusterMember> inside() { return assembly().flatMap(Assembly::member); }
 
     boolean runs() {
         return life != null;
     }
 
     boolean hasLease() {
-        return inside().filter(ClusterMember::mayHold).isPresent();
+        return inside().filter(in -> in.holder().mayHold()).isPresent();
     }
 
     /** How many virtual IPs it has on its interface. */
     int held() {
-        return inside().map(ClusterMember::holding).orElse(0);
+        return inside().map(in -> in.holder().keeper().held().size()).orElse(0);
     }
 
     /** The cluster's status, as REST clients get it. */
@@ -147,21 +112,26 @@ final class WarmUpAgent implements RunningMember.Owner {
         return life == null
                 ? new byte[0]
                 : Json.bytes(new ClusterStatusReport(self, life.replica, TIMING.leaseDuration())
-                        .view(life.inside, cluster.now()));
+                        .view(inside().orElseThrow(), cluster.now()));
     }
 
     /** Runs the tasks of the agent's loop that are due, and then {@code work}. */
     void turn(Consumer<ClusterMember> work) {
         Life now = life;
         if (now != null) {
-            now.loop.turn(() -> work.accept(now.inside));
+            now.loop.turn(() -> inside().ifPresent(work));
             WarmUp.giveWay();
         }
     }
 
-    void received(WarmUpAgent from, Message.InCluster message) {
-        turn(inside -> inside.received(from.self, from.address, message));
-    }
+    void received(WarmUpAgent from, Message message) {
+Life now = life;
+if (now != null) {
+now.assembly.received(from.self, from.address, message);
+now.loop.turnQueued();
+WarmUp.giveWay();
+}
+}
 
     @Override
     public long raftIncarnation() {

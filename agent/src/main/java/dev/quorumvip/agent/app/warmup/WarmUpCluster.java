@@ -147,9 +147,9 @@ final class WarmUpCluster {
                 .forEach(agent -> agent.received(from, decoded(bytes))));
     }
 
-    private static Message.InCluster decoded(byte[] bytes) {
+    private static Message decoded(byte[] bytes) {
         try {
-            return (Message.InCluster) MessageCodec.decode(bytes);
+            return MessageCodec.decode(bytes);
         } catch (PacketFormatException e) {
             throw new IllegalStateException("what this agent sends it can read", e);
         }

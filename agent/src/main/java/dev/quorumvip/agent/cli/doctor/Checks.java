@@ -1,12 +1,12 @@
 package dev.quorumvip.agent.cli.doctor;
 
+import dev.quorumvip.agent.status.OwnFindings;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.app.config.ConfigProblem;
 import dev.quorumvip.agent.app.config.HostPort;
-import dev.quorumvip.agent.app.config.HttpAccess;
-import dev.quorumvip.agent.app.node.ClusterPort;
+import dev.quorumvip.agent.raft.peer.ClusterPort;
 import dev.quorumvip.agent.status.KernelSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -130,9 +130,9 @@ public final class Checks {
         }
         // A running agent reports this itself.
         if (!running && config.complete().filter(AgentConfig::restIsOpen).isPresent()) {
-            checks.add(() -> CheckOutcome.warn("REST access", HttpAccess.OPEN, HttpAccess.REMEDY));
+            checks.add(() -> CheckOutcome.warn("REST access", OwnFindings.REST_OPEN, OwnFindings.REST_REMEDY));
         }
-        if (config.complete().filter(ClusterPort::acceptsPlaintext).isPresent()) {
+        if (config.complete().filter(agent -> agent.clusterSecret().isPresent() && agent.tls().isEmpty() && ClusterPort.acceptsPlaintext(agent.dataDir())).isPresent()) {
             checks.add(() -> CheckOutcome.warn("cluster port", ClusterPort.OPEN, ClusterPort.REMEDY));
         }
         if (beforeInit) {

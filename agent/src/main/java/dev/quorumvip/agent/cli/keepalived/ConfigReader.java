@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.cli.keepalived;
 
-import dev.quorumvip.agent.app.config.SavedText;
-import dev.quorumvip.agent.app.config.UnreadableTextException;
+import dev.quorumvip.agent.runtime.files.SavedText;
+import dev.quorumvip.agent.runtime.files.UnreadableTextException;
 import dev.quorumvip.agent.cli.keepalived.Words.Word;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli.keepalived;
 
+import dev.quorumvip.agent.runtime.files.YamlFile;
 import dev.quorumvip.agent.app.config.ConfigDraft;
 import dev.quorumvip.agent.cli.manifest.ManifestFile;
 import java.io.IOException;
@@ -36,14 +37,14 @@ record Import(List<ManifestFile> files, List<String> warnings, List<String> prob
             machines.put(file.getKey(), MachineReader.read(root, notes));
         }
         Translation translation = new Translation(machines, notes);
-        String definitions = ConfigDraft.text(translation.definitions());
+        String definitions = YamlFile.text(translation.definitions());
         List<String> problems = new ArrayList<>(ConfigDraft.problemsOf(DEFINITIONS, definitions));
         List<ManifestFile> files = new ArrayList<>();
         for (String machine : machines.keySet()) {
             Map<String, Object> settings = translation.settings(machine);
             if (!settings.isEmpty()) {
                 String name = machine + (machine.equals("vips") ? "-agent.yaml" : ".yaml");
-                String text = ConfigDraft.text(settings);
+                String text = YamlFile.text(settings);
                 problems.addAll(ConfigDraft.problemsOf(name, text));
                 files.add(new ManifestFile(
                         name,

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.cli.manifest;
 
+import dev.quorumvip.agent.runtime.files.YamlFile;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
-import dev.quorumvip.agent.app.config.ConfigDraft;
 import dev.quorumvip.agent.app.config.ConfigFlags;
 import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.app.config.ConfigKey;
@@ -157,7 +157,7 @@ final class SetupReader {
         TemplateValues values = new TemplateValues(Map.of(
                 "data-dir", dataDir,
                 "config-dir", configDir,
-                "config", ConfigDraft.text(config),
+                "config", YamlFile.text(config),
                 "bind-cluster", bindCluster,
                 "bind-http", bindHttp,
                 // Asked where REST listens: with TLS at the node's address, which is the Pod's.

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.elect.config;
 
-import dev.quorumvip.agent.app.config.SavedText;
+import dev.quorumvip.agent.runtime.files.SavedText;
 import dev.quorumvip.agent.model.definition.ScalarText;
 import java.io.IOException;
 import java.nio.file.Path;

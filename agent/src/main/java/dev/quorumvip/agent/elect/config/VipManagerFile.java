@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.agent.app.config.ConfigSource;
-import dev.quorumvip.agent.app.config.UnreadableTextException;
-import dev.quorumvip.agent.app.config.YamlFile;
-import dev.quorumvip.agent.app.config.YamlValue;
+import dev.quorumvip.agent.runtime.files.UnreadableTextException;
+import dev.quorumvip.agent.runtime.files.YamlFile;
+import dev.quorumvip.agent.runtime.files.YamlValue;
 import dev.quorumvip.agent.runtime.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,10 +1,11 @@
 package dev.quorumvip.agent.linux.netlink;
 
+import dev.quorumvip.agent.serving.address.KernelRefusal;
 import dev.quorumvip.agent.linux.Errno;
 import java.io.IOException;
 
 /** The kernel refused a request, or did not answer it. */
-public final class NetlinkException extends IOException {
+public final class NetlinkException extends IOException implements KernelRefusal {
     private final int errno;
     private final String request;
     private final String detail;
@@ -43,6 +44,7 @@ public final class NetlinkException extends IOException {
      * The kernel's error number: for example EPERM (1) without CAP_NET_ADMIN, or ENODEV (19) for an interface that does
      * not exist. ETIMEDOUT (110) if the kernel did not answer, EBADMSG (74) if the answer could not be read.
      */
+    @Override
     public int errno() {
         return errno;
     }

@@ -57,7 +57,8 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
 
     private final NodeParts parts;
     private final NodeSettings config;
-    private final NodeHost<M> host;
+    private final NodeHost host;
+private final NodeWiring<M> wiring;
     private final RandomGenerator random;
     private final ClusterAddress address;
     private final AgentLoop loop;
@@ -74,10 +75,11 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     private boolean watchesOwnVote;
     private boolean warnedOfOtherCluster;
 
-    public LifecycleMachine(NodeParts parts, NodeSettings config, RandomGenerator random, NodeHost<M> host) {
+    public LifecycleMachine(NodeParts parts, NodeSettings config, RandomGenerator random, NodeHost host, NodeWiring<M> wiring) {
         this.parts = parts;
         this.config = config;
         this.host = host;
+this.wiring = wiring;
         this.random = random;
         this.address = parts.address();
         this.loop = parts.loop();
@@ -247,7 +249,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
         stopping = true;
         joining.stop();
         if (cluster == null) {
-            host.stoppedOutside();
+            wiring.stoppedOutside();
             return CompletableFuture.completedFuture(null);
         }
         CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -415,13 +417,13 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
             return;
         }
         joining.stop();
-        M inside = host.newMember(known.clusterId(), voters, this);
+        M inside = wiring.newMember(known.clusterId(), voters, this);
         cluster = inside;
         voterSetLearned(voters);
         recovery.joined();
 
         inside.start();
-        host.admitted(inside);
+        wiring.admitted();
         consensusMoved();
         watchOwnName();
     }
@@ -463,7 +465,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     }
 
     private void strangeCluster(NodeId sender, ClusterAddress from) {
-        host.otherClusterSeen();
+        wiring.otherClusterSeen();
         if (!warnedOfOtherCluster) {
             warnedOfOtherCluster = true;
             LOG.atWarn()
@@ -476,7 +478,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
 
     /** New log entries were applied, or the leader has changed. */
     public void consensusMoved() {
-        host.leadershipSeen(parts.consensus().leadership());
+        wiring.leadershipSeen(parts.consensus().leadership());
         if (cluster != null) {
             cluster.consensusMoved();
         }

@@ -8,13 +8,12 @@ import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
-import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /** The disk, the Raft peer and the process of a {@link LifecycleMachine}. Calls and callbacks run on the agent's loop. */
-public interface NodeHost<M extends RunningMember> {
+public interface NodeHost {
     /** As on disk when the agent started. */
     Optional<Membership> membership();
 
@@ -56,19 +55,15 @@ public interface NodeHost<M extends RunningMember> {
     /** False if a running member's Raft port is known to be blocked. */
     boolean raftPortsAreOpen();
 
-    /** Creates the member without starting it. While it has no replica, it saves the definitions that the leader sends. */
-    M newMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner);
 
-    /** This node has begun to act as a member. */
-    void admitted(M member);
 
-    /** The agent stops without having been a member. */
-    void stoppedOutside();
 
-    void leadershipSeen(Leadership leadership);
 
-    /** A datagram of another cluster was dropped. */
-    void otherClusterSeen();
+
+
+
+
+
 
     /** The cluster has at least this level. */
     void levelSeen(FeatureLevel level);

@@ -28,7 +28,7 @@ public final class NodeRecovery implements RecoveryProtocol.Host {
     private final NodeParts parts;
     private final AgentLoop loop;
     private final NodeSettings config;
-    private final NodeHost<?> host;
+    private final NodeHost host;
     private final LifecycleMachine<?> node;
     private final RecoveryProtocol protocol;
 
@@ -39,7 +39,7 @@ public final class NodeRecovery implements RecoveryProtocol.Host {
     private long readIndex;
     private Optional<SavedDefinitions> lastRead = Optional.empty();
 
-    NodeRecovery(NodeParts parts, NodeSettings config, NodeHost<?> host, LifecycleMachine<?> node) {
+    NodeRecovery(NodeParts parts, NodeSettings config, NodeHost host, LifecycleMachine<?> node) {
         this.parts = parts;
         this.loop = parts.loop();
         this.config = config;

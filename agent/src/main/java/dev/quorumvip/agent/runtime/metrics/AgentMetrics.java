@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.runtime.metrics;
 
+import dev.quorumvip.agent.runtime.HolderMetrics;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
  * <p>Names begin with {@code quorumvip_}, and those of counters end in {@code _total}. Times are in seconds. Gauges without
  * labels begin at 0. Most others appear with their first event.
  */
-public final class AgentMetrics {
+public final class AgentMetrics implements HolderMetrics {
     /** On loopback it takes tens of microseconds. After a lease length the renewal counts as lost. */
     private static final Duration[] ROUND_TRIP = millis(1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000);
 
@@ -160,12 +161,12 @@ public final class AgentMetrics {
         return meters.counter("quorumvip.datagrams.dropped", "Datagrams dropped", "reason", reason);
     }
 
-    /** A majority of voters has acknowledged a renewal. */
+    @Override
     public void renewalAcknowledged(Duration roundTrip) {
         renewalRoundTrip.record(roundTrip);
     }
 
-    /** {@code margin} is what was left of the lease. A negative one, of a lease that had run out, counts as 0. */
+    @Override
     public void leaseExtended(Duration margin) {
         leaseMargin.record(margin.isNegative() ? Duration.ZERO : margin);
     }
@@ -181,15 +182,17 @@ public final class AgentMetrics {
                 String.valueOf(id));
     }
 
+    @Override
     public void leaseValid(boolean valid) {
         leaseValid.set(valid ? 1 : 0);
     }
 
+    @Override
     public void leaseExpired() {
         leaseExpiries.increment();
     }
 
-    /** Sets whether a majority of the voters answers this node. */
+    @Override
     public void quorum(boolean confirmed) {
         quorum.set(confirmed ? 1 : 0);
     }
@@ -215,12 +218,12 @@ public final class AgentMetrics {
         term.set(currentTerm);
     }
 
-    /** Sets whether this node holds {@code vip}. */
+    @Override
     public void holds(String vip, boolean held) {
         holders.set(vip, held ? 1 : 0);
     }
 
-    /** Sets which VIPs this node keeps without a lease. */
+    @Override
     public void keeps(Collection<String> vips) {
         kept.show(each(vips));
     }
@@ -229,7 +232,7 @@ public final class AgentMetrics {
         return names.stream().distinct().collect(Collectors.toMap(name -> name, name -> 1.0));
     }
 
-    /** Removes the series of a VIP that was deleted. */
+    @Override
     public void forget(String vip) {
         holders.remove(vip);
         lastOutage.remove(vip);
@@ -260,7 +263,7 @@ public final class AgentMetrics {
                 .increment();
     }
 
-    /** Sets, for each VIP with health checks, whether they pass on this node. Empty if that is not known yet. */
+    @Override
     public void healths(Map<String, Optional<Boolean>> passingByName) {
         Map<String, Double> known = new HashMap<>();
         passingByName.forEach((vip, passing) -> passing.ifPresent(is -> known.put(vip, is ? 1.0 : 0.0)));
@@ -305,11 +308,7 @@ public final class AgentMetrics {
         meters.count("quorumvip.announcements.sent", "Announcements sent", "kind", kind);
     }
 
-    /**
-     * This node has noticed that a machine has an address that it should not have.
-     *
-     * @param kind {@code before_claim}, {@code while_held} or {@code seen_by_witness}
-     */
+    @Override
     public void conflict(String kind) {
         conflicts(kind).increment();
     }
@@ -331,7 +330,7 @@ public final class AgentMetrics {
                 .record(took);
     }
 
-    /** The kernel refused to add or to extend an address, with this error number. */
+    @Override
     public void netlinkError(int errno) {
         meters.count(
                 "quorumvip.netlink.errors",

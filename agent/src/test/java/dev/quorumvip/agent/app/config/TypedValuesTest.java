@@ -1,4 +1,5 @@
 package dev.quorumvip.agent.app.config;
+import dev.quorumvip.agent.storage.definition.DefinitionFiles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

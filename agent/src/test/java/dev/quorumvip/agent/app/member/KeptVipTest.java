@@ -1,4 +1,5 @@
 package dev.quorumvip.agent.app.member;
+import dev.quorumvip.agent.serving.local.LocalHolder;
 
 import static dev.quorumvip.agent.testkit.Sample.A;
 import static dev.quorumvip.agent.testkit.Sample.session;
@@ -92,7 +93,7 @@ class KeptVipTest {
     private void extended(VipDefinition vip, int interfaceIndex) {
         InetAddress ip = vip.addresses().getFirst().ip();
         BoundAddress address = new BoundAddress(ip, 32, interfaceIndex, false, Optional.of(Duration.ofSeconds(1)));
-        bench.loop.run(() -> bench.cluster().observe(new NetworkEvent.AddressAdded(address)));
+        bench.loop.run(() -> bench.cluster().holder().observe(new NetworkEvent.AddressAdded(address)));
         bench.loop.advance(Duration.ofMillis(50));
     }
 
@@ -105,7 +106,7 @@ class KeptVipTest {
         VipStatus db = vip("db");
         assertThat(db.state()).isEqualTo(VipState.UNKNOWN);
         assertThat(db.holder()).as("another may have it").isNull();
-        assertThat(bench.cluster().kept()).extracting(held -> held.vip().vip()).containsExactly("db");
+        assertThat(bench.cluster().holder().keeper().kept()).extracting(held -> held.vip().vip()).containsExactly("db");
     }
 
     @Test
@@ -114,7 +115,7 @@ class KeptVipTest {
         bench.confirm(); // a probe
         bench.confirm();
         assertThat(bench.addresses.ours()).containsExactlyInAnyOrder("192.0.2.100/32", "192.0.2.101/32");
-        assertThat(bench.cluster().kept()).isEmpty();
+        assertThat(bench.cluster().holder().keeper().kept()).isEmpty();
         assertThat(vip("db").state()).isEqualTo(VipState.HELD);
     }
 
@@ -125,7 +126,7 @@ class KeptVipTest {
                 session(A, 1), bench.log.state().voters().orElseThrow().version()));
         bench.moved();
         assertThat(bench.addresses.ours()).isEmpty();
-        assertThat(bench.cluster().kept()).isEmpty();
+        assertThat(bench.cluster().holder().keeper().kept()).isEmpty();
     }
 
     @Test

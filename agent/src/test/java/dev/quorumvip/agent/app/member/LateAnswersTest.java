@@ -60,7 +60,7 @@ class LateAnswersTest {
 
         answerLate(TOLERATED + 2);
 
-        assertThat(bench.cluster().holding()).isOne();
+        assertThat(bench.cluster().holder().keeper().held().size()).isOne();
         assertThat(web().holder()).contains(A);
     }
 

@@ -1,4 +1,5 @@
 package dev.quorumvip.agent.app.member;
+import dev.quorumvip.agent.serving.local.Fence;
 
 import static dev.quorumvip.agent.testkit.Sample.A;
 import static dev.quorumvip.agent.testkit.Sample.B;
@@ -15,24 +16,14 @@ import dev.quorumvip.agent.model.protocol.Message.Knowledge;
 import dev.quorumvip.agent.model.protocol.Message.MemberState;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
-import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
-import dev.quorumvip.agent.quorum.membership.LevelWatch;
-import dev.quorumvip.agent.quorum.membership.VoterRules;
-import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.address.SimulatedAddressTable;
 import dev.quorumvip.agent.serving.address.SimulatedLinkTable;
 import dev.quorumvip.agent.serving.address.SimulatedRouteTable;
-import dev.quorumvip.agent.serving.fence.PortFilter;
-import dev.quorumvip.agent.serving.fence.SourceNat;
-import dev.quorumvip.agent.serving.hook.HookWatch;
-import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
-import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
-import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
 import dev.quorumvip.agent.serving.layer2.announcement.SimulatedFramePorts;
 import dev.quorumvip.agent.testkit.LoopBench;
 import dev.quorumvip.agent.testkit.Outgoing;
@@ -45,9 +36,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Node A as a member of the cluster of A, B and C: its real inside, with a scripted log and disk and simulated
@@ -78,36 +67,9 @@ final class MemberBench implements AutoCloseable {
         log.commitAtOnce();
         journal.writeAtOnce();
         links.put(SimulatedLinkTable.up(ETH0, "eth0"));
-        LeaseVoter leaseVoter = new LeaseVoter(
-                new VoterTable(PromisedRecord.blank(), loop.clock.nanos()), journal, loop.clock::nanos, r -> {});
-        AgentParts parts = new AgentParts(
-                A,
-                address(A),
-                loop.loop,
-                loop.clock,
-                InstantSource.fixed(Instant.EPOCH),
-                outbox,
-                log,
-                journal,
-                leaseVoter,
-                addresses,
-                links,
-                new SimulatedRouteTable(ETH0),
-                new Announcer(ports, loop.clock, RouterRole.HOST, new FrameListener() {}, kind -> {}),
-                Map.of(),
-                Fence.byAddressLifetime(TIMING, "a test"),
-                PortFilter.NONE,
-                SourceNat.NONE,
-                TIMING,
-                DefaultInterface.named("eth0"),
-                new TreeMap<>(),
-                VoterRules.DEFAULT,
-                LevelWatch.DEFAULT_DOWNGRADE_WINDOW,
-                vips -> {},
-                HookWatch.none(),
-                new FindingBoard(),
-                new AgentMetrics(metrics, "test"));
-        cluster = new ClusterMember(CLUSTER, log.state().voters().orElseThrow(), parts, new Surroundings());
+        Host.Kernel kernel = new Host.Kernel(addresses, links, new SimulatedRouteTable(ETH0), ports, Fence.byAddressLifetime(TIMING, "a test"));
+Host host = new Host(A, address(A), loop.loop, loop.clock, InstantSource.fixed(Instant.EPOCH), outbox, log, journal, new VoterTable(PromisedRecord.blank(), loop.clock.nanos()), kernel, Host.Programs.none(), Optional.empty(), new AgentMetrics(metrics, "test"));
+cluster = new Assembly(host, new MemberSettings(TIMING, DefaultInterface.named("eth0"))).newMember(CLUSTER, log.state().voters().orElseThrow(), new Surroundings());
     }
 
     ClusterMember cluster() {

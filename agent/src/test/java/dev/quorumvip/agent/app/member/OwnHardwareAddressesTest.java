@@ -84,7 +84,7 @@ class OwnHardwareAddressesTest {
 
     private void change(Link link) {
         bench.links.put(link);
-        bench.loop.run(() -> bench.cluster().observe(new NetworkEvent.LinkChanged(link)));
+        bench.loop.run(() -> bench.cluster().holder().observe(new NetworkEvent.LinkChanged(link)));
     }
 
     private List<MacAddress> known() {

@@ -70,12 +70,12 @@ class RenewalsTest {
     @Test
     void renewsAtOnceWhenAProbeIsAnswered() {
         bench.acknowledge(after(6), B);
-        assertThat(bench.cluster().mayHold()).isFalse();
+        assertThat(bench.cluster().holder().mayHold()).isFalse();
         Message.Renew renew = bench.outbox.take(Message.Renew.class).getLast();
         assertThat(renew.promise()).isPositive();
         assertThat(renew.eligible()).isTrue();
         bench.acknowledge(renew, B);
-        assertThat(bench.cluster().mayHold()).isTrue();
+        assertThat(bench.cluster().holder().mayHold()).isTrue();
     }
 
     @Test

@@ -123,6 +123,6 @@ class StrayWatchTest {
     }
 
     private void observe(NetworkEvent event) {
-        bench.loop.run(() -> bench.cluster().observe(event));
+        bench.loop.run(() -> bench.cluster().holder().observe(event));
     }
 }

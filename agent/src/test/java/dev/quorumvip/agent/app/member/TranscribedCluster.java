@@ -1,4 +1,5 @@
 package dev.quorumvip.agent.app.member;
+import dev.quorumvip.agent.serving.local.Fence;
 
 import dev.quorumvip.agent.app.warmup.WarmUpLog;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
@@ -13,14 +14,10 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Outcome;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
-import dev.quorumvip.agent.quorum.lease.LeaseVoter;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
-import dev.quorumvip.agent.quorum.membership.LevelWatch;
-import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.runtime.AgentLoop;
-import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
@@ -30,12 +27,6 @@ import dev.quorumvip.agent.serving.address.SimulatedAddressTable;
 import dev.quorumvip.agent.serving.address.SimulatedLinkTable;
 import dev.quorumvip.agent.serving.address.SimulatedRouteTable;
 import dev.quorumvip.agent.serving.fence.KernelFence;
-import dev.quorumvip.agent.serving.fence.PortFilter;
-import dev.quorumvip.agent.serving.fence.SourceNat;
-import dev.quorumvip.agent.serving.hook.HookWatch;
-import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
-import dev.quorumvip.agent.serving.layer2.announcement.FrameListener;
-import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
 import dev.quorumvip.agent.serving.layer2.announcement.SimulatedFramePorts;
 import dev.quorumvip.agent.testkit.ScriptedJournal;
 import java.lang.reflect.Proxy;
@@ -172,7 +163,7 @@ final class TranscribedCluster {
         from.look();
         for (Machine machine : machines.values()) {
             if (machine.address.equals(to) && !machine.cut && !from.cut) {
-                onTheWire.add(() -> machine.received(from, (Message.InCluster) message));
+                onTheWire.add(() -> machine.received(from, message));
                 said(from.name + " -> " + machine.name, message);
             }
         }
@@ -278,8 +269,7 @@ final class TranscribedCluster {
         private final ClusterAddress address;
         private final SimulatedAddressTable addresses = new SimulatedAddressTable(() -> now, ETH0);
         private final Gates gates = new Gates();
-        private @Nullable AgentLoop loop;
-        private @Nullable ClusterMember member;
+        private @Nullable Assembly assembly;
         private List<String> seen = List.of();
         private boolean cut;
         private @Nullable Consensus replica;
@@ -294,45 +284,18 @@ final class TranscribedCluster {
         void start() {
             AgentLoop mine = new AgentLoop("never started", () -> now, e -> fault("the loop failed", e));
             AgentLoop.Signal moved =
-                    mine.signal(() -> Optional.ofNullable(member).ifPresent(ClusterMember::consensusMoved));
+                    mine.signal(() -> member().ifPresent(ClusterMember::consensusMoved));
             SimulatedLinkTable links = new SimulatedLinkTable();
             links.put(SimulatedLinkTable.up(ETH0, "eth0"));
             ScriptedJournal journal = new ScriptedJournal();
             journal.writeAtOnce();
             Consensus shared = log.openedBy(id, moved::raise);
             replica = shared;
-            AgentParts parts = new AgentParts(
-                    id,
-                    address,
-                    mine,
-                    () -> now,
-                    () -> Instant.ofEpochSecond(0, now),
-                    (to, message) -> send(this, to, message),
-                    transcribed(shared),
-                    journal,
-                    new LeaseVoter(new VoterTable(PromisedRecord.blank(), now), journal, () -> now, refusal -> {}),
-                    addresses,
-                    links,
-                    new SimulatedRouteTable(ETH0),
-                    new Announcer(
-                            new SimulatedFramePorts(), () -> now, RouterRole.HOST, new FrameListener() {}, kind -> {}),
-                    Map.of(),
-                    Fence.byKernelFence(gates, TIMING),
-                    PortFilter.NONE,
-                    SourceNat.NONE,
-                    TIMING,
-                    DefaultInterface.named("eth0"),
-                    new TreeMap<>(),
-                    VoterRules.DEFAULT,
-                    LevelWatch.DEFAULT_DOWNGRADE_WINDOW,
-                    vips -> {},
-                    HookWatch.none(),
-                    new FindingBoard(),
-                    metrics);
-            ClusterMember inside = new ClusterMember(CLUSTER, voters(), parts, this);
-            loop = mine;
-            member = inside;
-            mine.turn(inside::start);
+            Host.Kernel kernel = new Host.Kernel(addresses, links, new SimulatedRouteTable(ETH0), new SimulatedFramePorts(), Fence.byKernelFence(gates, TIMING));
+Host host = new Host(id, address, mine, () -> now, () -> Instant.ofEpochSecond(0, now), (to, message) -> send(this, to, message), transcribed(shared), journal, new VoterTable(PromisedRecord.blank(), now), kernel, Host.Programs.none(), Optional.empty(), metrics);
+Assembly made = new Assembly(host, new MemberSettings(TIMING, DefaultInterface.named("eth0")));
+assembly = made;
+mine.turn(() -> made.startMember(CLUSTER, voters(), this));
             moved.raise();
         }
 
@@ -375,28 +338,24 @@ final class TranscribedCluster {
             }
         }
 
-        boolean hasLease() {
-            return member != null && member.mayHold();
-        }
+        private Optional<ClusterMember> member() { return Optional.ofNullable(assembly).flatMap(Assembly::member); }
 
-        void turn() {
-            if (loop != null) {
-                loop.turn(null);
-            }
-        }
+boolean hasLease() { return member().filter(in -> in.holder().mayHold()).isPresent(); }
 
-        void received(Machine from, Message.InCluster message) {
-            if (loop != null && member != null) {
-                ClusterMember inside = member;
-                loop.turn(() -> inside.received(from.id, from.address, message));
-            }
-        }
+void turn() { if (assembly != null) { assembly.parts().loop().turn(null); } }
+
+void received(Machine from, Message message) {
+Assembly running = assembly;
+if (running != null) {
+running.received(from.id, from.address, message);
+running.parts().loop().turnQueued();
+}
+}
 
         /** As when the process is killed: nobody takes anything off. */
         void kill() {
             tell(name + " is killed");
-            loop = null;
-            member = null;
+            assembly = null;
             if (log.isLedBy(id)) {
                 throw new IllegalArgumentException("nobody elects a leader here");
             }
@@ -405,14 +364,11 @@ final class TranscribedCluster {
         /** As after SIGTERM. */
         void stop() {
             tell(name + " is told to stop");
-            AgentLoop mine = loop;
-            ClusterMember inside = member;
-            if (mine != null && inside != null) {
-                mine.turn(() -> {
-                    var unused = inside.stop().thenRun(() -> {
+            if (assembly != null) {
+assembly.parts().loop().turn(() -> {
+                    var unused = member().orElseThrow().stop().thenRun(() -> {
                         tell(name + " has stopped");
-                        loop = null;
-                        member = null;
+                        assembly = null;
                     });
                 });
             }

@@ -3,12 +3,12 @@ package dev.quorumvip.agent.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.quorumvip.agent.raft.NewestDefinitions;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.ConfigFlags;
 import dev.quorumvip.agent.app.config.ConfigKey;
-import dev.quorumvip.agent.app.config.DefinitionFiles;
-import dev.quorumvip.agent.app.recovery.FormerVips;
+import dev.quorumvip.agent.storage.definition.DefinitionFiles;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -156,7 +156,7 @@ class NodeDirectoryTest {
         });
         NodeId moved = live(awaiting(A), data -> define(data, "db"));
         live(awaiting(B), data -> define(data, "mail"));
-        SavedVips reset = DataDirectory.reset(directory, FormerVips::save).orElseThrow();
+        SavedVips reset = DataDirectory.reset(directory, NewestDefinitions::saveAsFormer).orElseThrow();
         live(awaiting(B), data -> {});
 
         assertThat(DefinitionFiles.read(DataDirectory.formerVips(directory, replaced)))
@@ -167,7 +167,7 @@ class NodeDirectoryTest {
         assertThat(DefinitionFiles.complete(DefinitionFiles.readOne(Path.of(reset.file())))
                         .addresses())
                 .containsExactly("192.0.2.50/24");
-        assertThat(DataDirectory.reset(directory, FormerVips::save)).isEmpty();
+        assertThat(DataDirectory.reset(directory, NewestDefinitions::saveAsFormer)).isEmpty();
     }
 
     @Test

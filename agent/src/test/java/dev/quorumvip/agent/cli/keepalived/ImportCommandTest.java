@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.ConfigFlags;
-import dev.quorumvip.agent.app.config.DefinitionFiles;
+import dev.quorumvip.agent.storage.definition.DefinitionFiles;
 import dev.quorumvip.api.Json;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -3,7 +3,7 @@ package dev.quorumvip.agent.cli.keepalived;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.quorumvip.agent.app.config.DefinitionFiles;
+import dev.quorumvip.agent.storage.definition.DefinitionFiles;
 import dev.quorumvip.agent.cli.manifest.ManifestFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Set;
 
 /** A kernel that records what it was asked to do. */
-final class SimulatedConnectionTable implements ConnectionTable {
-    final Set<Entry> entries = new LinkedHashSet<>();
-    final List<NeighborEntry> neighbors = new ArrayList<>();
-    final Set<InetAddress> local = new HashSet<>();
-    final Set<Connection> tickled = new HashSet<>();
-    final Set<Connection> reset = new HashSet<>();
+public final class SimulatedConnectionTable implements ConnectionTable {
+    public final Set<Entry> entries = new LinkedHashSet<>();
+    public final List<NeighborEntry> neighbors = new ArrayList<>();
+    public final Set<InetAddress> local = new HashSet<>();
+    public final Set<Connection> tickled = new HashSet<>();
+    public final Set<Connection> reset = new HashSet<>();
 
     /** Whether the remote ends answer an attempt to reset them. */
     boolean reachable = true;

@@ -1,0 +1,180 @@
+package dev.quorumvip.agent.placement;
+
+import dev.quorumvip.agent.quorum.lifecycle.NodeParts;
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.model.protocol.Message.Claimant;
+import dev.quorumvip.agent.model.protocol.Message.GivenBack;
+import dev.quorumvip.agent.model.protocol.Message.Inability;
+import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
+import dev.quorumvip.agent.model.protocol.Message.Stray;
+import dev.quorumvip.agent.model.protocol.Message.Timing;
+import dev.quorumvip.agent.model.protocol.MessagePages;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.model.state.VipChanges.Changed;
+import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.quorum.session.SessionClient;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Addresses this member's messages to the leader, the voters and new holders. One for this node is delivered directly. */
+public final class MemberMessenger {
+    private final NodeId self;
+    private final UUID clusterId;
+    private final NodeParts parts;
+    private final SessionClient session;
+    private final LeaderController leader;
+    private final Supplier<FeatureLevel> level;
+    private final Consumer<Message.InCluster> toSelf;
+    /**
+     * Voters that have asked for the feature level. Agents of 0.1.0 never ask, and cannot read all newer
+     * messages.
+     */
+    private final Set<NodeId> laterVoters = new HashSet<>();
+
+    public MemberMessenger(
+            UUID clusterId,
+            NodeParts parts,
+            SessionClient session,
+            LeaderController leader,
+            Supplier<FeatureLevel> level,
+            Consumer<Message.InCluster> toSelf) {
+        this.clusterId = clusterId;
+        this.parts = parts;
+        this.session = session;
+        this.leader = leader;
+        this.level = level;
+        this.toSelf = toSelf;
+        this.self = parts.self();
+    }
+
+    public void askedForLevel(NodeId voter) {
+        laterVoters.add(voter);
+    }
+
+    public boolean tellOfReleases(List<Command.Release> releases) {
+        List<GivenBack> grants = releases.stream()
+                .map(release -> new GivenBack(release.vip(), release.grant(), release.reason()))
+                .toList();
+        MessagePages.released(clusterId, releases.getFirst().session(), grants).forEach(this::toLeader);
+        return leader.leading() || leaderAddress().isPresent();
+    }
+
+    public void tellAbilities(long sequence, long upTo, List<Inability> inabilities) {
+        inSession(open -> MessagePages.abilities(clusterId, open, sequence, upTo, inabilities)
+                .forEach(said -> toVoters(said, voter -> true)));
+    }
+
+    /** Says something about this node's session, if it has one. */
+    private void inSession(Consumer<SessionId> say) {
+        SessionLease lease = session.lease();
+        if (lease != null) {
+            say.accept(lease.session());
+        }
+    }
+
+    private void toVoters(Message.InCluster message, Predicate<NodeId> which) {
+        session.voters().members().forEach((voter, address) -> {
+            if (voter.equals(self)) {
+                toSelf.accept(message);
+            } else if (which.test(voter)) {
+                send(address, message);
+            }
+        });
+    }
+
+    /** To all voters, because only the one that led during the move can complete its timing. */
+    public void tellTimings(List<Timing> page) {
+        inSession(open -> toVoters(new Message.Timings(clusterId, open, page), voter -> true));
+    }
+
+    public void tellDowntimes(List<Message.Downtime> downtimes) {
+        if (level.get().covers(FeatureLevel.THIRD)) {
+            inSession(open -> MessagePages.downtimes(clusterId, open, downtimes).forEach(this::toLeader));
+        }
+    }
+
+    /** Sends a message to the leader, which may be this node. Without a known leader it is dropped. */
+    private void toLeader(Message.InCluster message) {
+        if (leader.leading()) {
+            toSelf.accept(message);
+        } else {
+            leaderAddress().ifPresent(address -> send(address, message));
+        }
+    }
+
+    private Optional<ClusterAddress> leaderAddress() {
+        return knownLeader()
+                .flatMap(
+                        leader -> Optional.ofNullable(session.voters().members().get(leader)));
+    }
+
+    /** Tells new holders at once, so that they need not wait until their own replica has the committed entry. */
+    public void notice(ClusterState state, List<Changed> changes) {
+        Map<SessionId, Set<GrantNumber>> news = new TreeMap<>(Comparator.comparing(SessionId::node));
+        for (Changed vip : changes) {
+            vip.newAssignment()
+                    .ifPresent(assignment -> news.computeIfAbsent(assignment.session(), open -> new HashSet<>())
+                            .add(assignment.grant()));
+        }
+        news.forEach((open, grants) -> state.member(open.node())
+                .filter(member -> !member.id().equals(self))
+                .ifPresent(member -> {
+                    knowledgeAbout(member.id())
+                            .ifPresent(known -> MessagePages.all(
+                                            known,
+                                            known.assignments().stream()
+                                                    .filter(vip -> grants.contains(vip.grant()))
+                                                    .toList())
+                                    .forEach(page -> send(member.address(), new Message.Notice(clusterId, page))));
+                    leader.timings().told(open);
+                }));
+    }
+
+    public Optional<Message.Knowledge> knowledgeAbout(NodeId node) {
+        return session.views().about(node, parts.consensus().applied(), knownLeader(), Optional.of(session.voters()));
+    }
+
+    /** Who leads, as this node knows it. If it leads no more, it does not say that it does. */
+    public Optional<NodeId> knownLeader() {
+        NodeId seen = parts.consensus().leadership().leader();
+        return seen != null ? Optional.of(seen) : session.leader().filter(leader -> !leader.equals(self));
+    }
+
+    public void send(ClusterAddress to, Message message) {
+        parts.outbox().send(to, message);
+    }
+
+    public void tellLeader(String vip, Optional<Claimant> claimant) {
+        inSession(open -> toLeader(new Message.Conflict(clusterId, open, vip, claimant)));
+    }
+
+    public void tellSegments(List<SegmentReach> segments) {
+        inSession(open ->
+                MessagePages.segments(clusterId, open, segments).forEach(said -> toVoters(said, voter -> true)));
+    }
+
+    public void tellFindings(Function<SessionId, List<Message.Findings>> due) {
+        inSession(open -> due.apply(open).forEach(said -> toVoters(said, voter -> true)));
+    }
+
+    public void tellVoters(List<Stray> strays) {
+        inSession(open -> MessagePages.strays(clusterId, open, strays)
+                .forEach(said -> toVoters(said, voter -> voter.equals(self) || laterVoters.contains(voter))));
+    }
+}

@@ -1,0 +1,45 @@
+package dev.quorumvip.agent.runtime;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+
+/** The metrics of this node's lease and of the VIPs that it holds. */
+public interface HolderMetrics {
+    /** A majority of voters has acknowledged a renewal. */
+    void renewalAcknowledged(Duration roundTrip);
+
+    /** {@code margin} is what was left of the lease. A negative one, of a lease that had run out, counts as 0. */
+    void leaseExtended(Duration margin);
+
+    void leaseValid(boolean valid);
+
+    void leaseExpired();
+
+    /** Sets whether a majority of the voters answers this node. */
+    void quorum(boolean confirmed);
+
+    /** Sets whether this node holds {@code vip}. */
+    void holds(String vip, boolean held);
+
+    /** Sets which VIPs this node keeps without a lease. */
+    void keeps(Collection<String> vips);
+
+    /** Removes the series of a VIP that was deleted. */
+    void forget(String vip);
+
+    /** Sets, for each VIP with health checks, whether they pass on this node. Empty if that is not known yet. */
+    void healths(Map<String, Optional<Boolean>> passingByName);
+
+    /**
+     * This node has noticed that a machine has an address that it should not have.
+     *
+     * @param kind {@code before_claim}, {@code while_held} or {@code seen_by_witness}
+     */
+    void conflict(String kind);
+
+    /** The kernel refused to add or to extend an address, with this error number. */
+    void netlinkError(int errno);
+
+}

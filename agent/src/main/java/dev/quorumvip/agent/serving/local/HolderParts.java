@@ -1,0 +1,72 @@
+package dev.quorumvip.agent.serving.local;
+
+import dev.quorumvip.agent.runtime.HolderMetrics;
+import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
+import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
+import dev.quorumvip.agent.quorum.lease.LeaseTiming;
+import dev.quorumvip.agent.quorum.lifecycle.NodeParts;
+import dev.quorumvip.agent.runtime.FindingBoard;
+import dev.quorumvip.agent.serving.Advertiser;
+import dev.quorumvip.agent.serving.address.AddressTable;
+import dev.quorumvip.agent.serving.address.DefaultInterface;
+import dev.quorumvip.agent.serving.address.LinkTable;
+import dev.quorumvip.agent.serving.address.RouteTable;
+import dev.quorumvip.agent.serving.fence.PortFilter;
+import dev.quorumvip.agent.serving.fence.SourceNat;
+import dev.quorumvip.agent.serving.hook.HookWatch;
+import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+
+/** The parts of an agent that it needs to hold VIPs, and to report on them. */
+public interface HolderParts extends NodeParts {
+    MonotonicClock clock();
+
+    /** For display only. */
+    InstantSource wallClock();
+
+    @Override
+    Journal journal();
+
+    AddressTable addresses();
+
+    LinkTable links();
+
+    RouteTable routes();
+
+    Announcer announcer();
+
+    /** The ways to advertise VIPs that this machine has besides layer 2. */
+    Map<Advertise, Advertiser.Factory> advertisers();
+
+    Fence fence();
+
+    /** Limits the ports of VIPs. */
+    PortFilter ports();
+
+    /** Source-NATs forwarded traffic to this node's VIPs. */
+    SourceNat sourceNat();
+
+    LeaseTiming timing();
+
+    /** The interface for VIPs whose definition names none. */
+    DefaultInterface nodeDefault();
+
+    /** Runs this node's health checks. */
+    EligibilityReporter.Checks checks();
+
+    /** Runs the user's programs when this node gets or loses a VIP. */
+    HookWatch hooks();
+
+    /** Where parts report what is wrong on this machine. */
+    FindingBoard findings();
+
+    HolderMetrics metrics();
+
+    @Override
+    default Duration promise() {
+        return fence().plan().promise();
+    }
+}

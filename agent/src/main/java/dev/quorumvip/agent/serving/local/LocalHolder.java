@@ -1,0 +1,615 @@
+package dev.quorumvip.agent.serving.local;
+import dev.quorumvip.agent.serving.address.KernelRefusal;
+import java.util.function.Supplier;
+import dev.quorumvip.agent.placement.MemberMessenger;
+
+import dev.quorumvip.agent.model.ClockSlew;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
+import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
+import dev.quorumvip.agent.model.protocol.Message.Claimant;
+import dev.quorumvip.agent.model.protocol.Message.Holding;
+import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
+import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
+import dev.quorumvip.agent.model.protocol.Message.Stray;
+import dev.quorumvip.agent.model.state.ClusterState;
+import dev.quorumvip.agent.model.state.ConflictKind;
+import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.agent.model.state.VipChanges.Changed;
+import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
+import dev.quorumvip.agent.placement.eligibility.EligibilityReporter.Defined;
+import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
+import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
+import dev.quorumvip.agent.quorum.session.DowntimeReport;
+import dev.quorumvip.agent.quorum.session.HoldingPages;
+import dev.quorumvip.agent.quorum.session.LateRounds;
+import dev.quorumvip.agent.quorum.session.ReleaseProposer;
+import dev.quorumvip.agent.quorum.session.SessionClient;
+import dev.quorumvip.agent.quorum.session.TakeoverReport;
+import dev.quorumvip.agent.runtime.Alarm;
+import dev.quorumvip.agent.serving.Advertiser;
+import dev.quorumvip.agent.serving.Advertisers;
+import dev.quorumvip.agent.serving.HeldVip;
+import dev.quorumvip.agent.serving.address.BoundAddress;
+import dev.quorumvip.agent.serving.address.NetworkEvent;
+import dev.quorumvip.agent.serving.fence.KernelFence;
+import dev.quorumvip.agent.serving.holder.AddressKeeper;
+import dev.quorumvip.agent.serving.holder.HolderListener;
+import dev.quorumvip.agent.serving.layer2.Layer2Advertiser;
+import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This member as a holder of VIPs: binds what its session is assigned while the lease is valid, advertises it, and releases
+ * what it cannot or may not hold.
+ */
+public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, Advertiser.Listener {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalHolder.class);
+
+    private static final Duration SHORTEST_WAIT = Duration.ofMillis(1);
+
+    /** Binding many VIPs causes many events. Those within this time are handled together. */
+    private static final Duration LOOK_WITHIN = Duration.ofMillis(50);
+
+    /** How long a node that stops goes on serving after it has said so. */
+    private static final Duration ANNOUNCES_STOP = Duration.ofMillis(25);
+
+
+
+    private final HolderParts parts;
+    private final SessionClient session;
+    private final MemberMessenger messenger;
+    private final RunningMember.Owner owner;
+    private final AddressKeeper keeper;
+    private final ReleaseProposer releases;
+    private final EligibilityReporter abilities;
+    private final Advertiser advertiser;
+    private final SegmentMonitor segment;
+    private final DefinitionRules rules = new DefinitionRules();
+    private final TakeoverReport takeovers;
+    private final DowntimeReport downtimes;
+    private final AmendmentConfirmer amendments;
+    private final HeldGauges heldGauges;
+    private final ClientConnections connections;
+    private final BindingLog bindings;
+    private final LateRounds lateRounds;
+    private final LeaseLog leaseLog;
+private final FenceOutage fenceOutage;
+    private final Alarm deadline;
+    private final Alarm announcements;
+    private final Alarm interfaces;
+    private final Alarm retry;
+    private final HoldingPages holdings = new HoldingPages();
+    private Map<String, Defined> definitions = Map.of();
+private Optional<KnownVips> knownVips = Optional.empty();
+
+    /** Completes when all releases that wait for a withdrawal have been proposed. */
+    private CompletableFuture<Void> withdrawals = CompletableFuture.completedFuture(null);
+
+    private boolean stopping;
+    private boolean givesBackAll;
+    private boolean usable;
+
+
+
+
+    /** @param level the feature level that all members support */
+public LocalHolder(HolderParts parts, SessionClient session, MemberMessenger messenger, Supplier<FeatureLevel> level, RunningMember.Owner owner) {
+        this.parts = parts;
+        this.session = session;
+        this.messenger = messenger;
+        this.owner = owner;
+        this.advertiser =
+                new Advertisers(new Layer2Advertiser(parts.announcer(), this::segment), parts.advertisers(), this);
+        this.keeper = new AddressKeeper(
+                parts.addresses(),
+                parts.links(),
+                parts.routes(),
+                advertiser,
+                parts.clock(),
+                parts.wallClock(),
+                parts.fence().gates(),
+                parts.fence().plan(),
+                parts.nodeDefault(),
+                rules,
+                this);
+        this.segment = new SegmentMonitor(
+                parts.self(), parts.loop(), parts.addresses(), parts.links(), parts.announcer(), keeper, this);
+        this.bindings = new BindingLog(parts);
+        this.heldGauges = new HeldGauges(parts.metrics());
+        this.connections = new ClientConnections(parts, session, level, grant -> advertised(grant).filter(any -> mayHold()));
+        this.releases = new ReleaseProposer(parts.loop(), parts.consensus(), messenger::tellOfReleases);
+        this.takeovers = new TakeoverReport(parts.loop(), parts.consensus(), messenger::tellTimings);
+        this.amendments = new AmendmentConfirmer(parts.loop(), parts.consensus(), keeper::held);
+        this.lateRounds = new LateRounds(parts.fence().plan().bindWindow());
+        this.leaseLog = new LeaseLog(parts, session);
+this.fenceOutage = new FenceOutage(parts);
+        this.deadline = new Alarm(parts.loop(), this::watchDeadline);
+        // As a signal: a timer that is always due again would keep renewals waiting.
+        this.announcements = new Alarm(parts.loop(), parts.loop().signal(this::announce)::raise);
+        this.interfaces = new Alarm(parts.loop(), this::interfacesChanged);
+        this.retry = new Alarm(parts.loop(), this::bringInLine);
+        this.abilities = new EligibilityReporter(
+                parts.loop(), parts.timing(), parts.checks(), keeper::withoutInterface, messenger::tellAbilities);
+        this.downtimes = new DowntimeReport(parts.loop(), abilities::failingSince, messenger::tellDowntimes);
+    }
+
+    public void start() {
+        usable = keeper.interfaceUsable();
+    }
+
+    public AddressKeeper keeper() {
+        return keeper;
+    }
+
+    public BindingLog bindings() {
+        return bindings;
+    }
+
+    public SegmentMonitor segment() {
+        return segment;
+    }
+
+    /** The VIP that is bound under this grant, once its advertisement has taken effect. */
+    public Optional<HeldVip> advertised(GrantNumber grant) {
+        return keeper.held(grant).filter(advertiser::confirmed);
+    }
+
+    /** The VIP of this name, if this node holds it under a valid lease or keeps it without a quorum. */
+public Optional<HeldVip> served(String name) {
+return (mayHold() ? keeper.held() : keeper.kept()).stream().filter(held -> held.vip().vip().equals(name)).findFirst().flatMap(held -> advertised(held.vip().grant()));
+}
+
+/** The definitions of all VIPs; empty until this node has learned them. */
+public Optional<KnownVips> knownVips() { return knownVips; }
+
+public ClientConnections connections() {
+        return connections;
+    }
+
+    public boolean interfaceUsable() {
+        return usable;
+    }
+
+    /** What this node says about itself in a renewal. */
+    public SessionClient.NodeReport report(long round, FeatureLevel level) {
+        if (level.covers(FeatureLevel.THIRD) && parts.loop().waited().isEmpty()) {
+            segment.watchReach(parts.address().ip());
+        }
+        return new SessionClient.NodeReport(
+                usable
+                        && !stopping
+                        && !lateRounds.lasting()
+                        && !stalled()
+                        && parts.fence().gates().isArmed(),
+                owner.raftIncarnation(),
+                holdings.next(round, level, parts.loop().now()));
+    }
+
+    /** Whether a call to the kernel has been waiting for so long that other nodes should get new VIPs. */
+    private boolean stalled() {
+        return parts.loop()
+                .waited()
+                .filter(waited -> waited.compareTo(parts.fence().plan().bindWindow()) >= 0)
+                .isPresent();
+    }
+
+    /** The next renewals list all held VIPs again, because a voter may have missed some. */
+    public void listAgain() {
+        holdings.listAgain();
+    }
+
+    public void observe(List<Changed> changes) {
+        heldGauges.observe(changes);
+    }
+
+    public void observe(ClusterState state) {
+        bindings.tick();
+        advertiser.observe(state);
+    }
+
+    public void updateHooks() {
+        parts.hooks().look(abilities::isHeld, vip -> !usable || abilities.isUnable(vip));
+    }
+
+    /** A VIP's health on this node has changed. */
+    public void healthChanged(VipChange change) {
+        LOG.atInfo()
+                .addKeyValue("vip", change.vip())
+                .addKeyValue("from", change.before())
+                .addKeyValue("to", change.after())
+                .addKeyValue("reason", change.reason())
+                .log("this node's health for the VIP changed");
+        abilities.healthChanged(change);
+        parts.metrics().healths(abilities.passing());
+    }
+
+    /** An interface or an address has changed. */
+    public void observe(NetworkEvent event) {
+        if (event instanceof NetworkEvent.AddressAdded(BoundAddress address) && keeper.holds(address.place())) {
+            return; // an extended lifetime, on a kernel that does not say whose the address is
+        }
+        advertiser.observe(event);
+        keeper.observe(event, session.lease());
+        abilities.interfacesChanged();
+        announce();
+        switch (event) {
+            case NetworkEvent.AddressAdded added -> interfaces.within(LOOK_WITHIN);
+            case NetworkEvent.AddressRemoved removed -> interfaces.within(LOOK_WITHIN);
+            default -> interfacesChanged();
+        }
+    }
+
+    private void interfacesChanged() {
+        segment.interfacesChanged();
+        boolean now = keeper.interfaceUsable();
+        if (now != usable) {
+            usable = now;
+            LOG.atWarn()
+                    .addKeyValue("interface", parts.nodeDefault())
+                    .log(
+                            now
+                                    ? "the interface can be used again"
+                                    : "the interface cannot be used: this node cannot hold VIPs");
+            session.renew();
+        }
+    }
+
+    /** Removes all VIPs from this node and gives them back to the cluster. Completes when that is in the log. */
+    public CompletableFuture<Void> stop() {
+        stopping = true;
+        session.stop();
+        SessionLease lease = session.lease();
+        // This renewal says that the node is stopping: it gets no new VIPs. The node serves clients meanwhile.
+        session.renew();
+        CompletableFuture<Void> announced = new CompletableFuture<>();
+        parts.loop().after(keeper.held().isEmpty() ? Duration.ZERO : ANNOUNCES_STOP, () -> announced.complete(null));
+        return announced.thenCompose(done -> giveBackAll(lease));
+    }
+
+    private CompletableFuture<Void> giveBackAll(@Nullable SessionLease lease) {
+        givesBackAll = true;
+        keeper.letGoAll("this agent is stopping");
+        if (lease != null) {
+            session.book().all().forEach(vip -> giveBack(vip, TransitionReason.NODE_STOPPING));
+        }
+        parts.hooks().stop();
+        return withdrawals.thenCompose(proposed -> releases.allDone());
+    }
+
+    public void sessionChanged() {
+        keeper.letGoAll("the session has ended");
+        segment.clear();
+        releases.forgetAll();
+        abilities.sessionOpened();
+        segment.sessionOpened();
+        takeovers.clear();
+    }
+
+    @Override
+    public void bringInLine() {
+        if (parts.loop().waited().isPresent()) {
+            keepServing();
+            return;
+        }
+        List<AssignedVip> revoked = session.book().revoked();
+        if (!revoked.isEmpty()) {
+            downtimes.revoked(revoked);
+            keeper.letGo(revoked.stream().map(AssignedVip::grant).toList(), "revoked");
+            revoked.forEach(vip -> giveBack(vip, TransitionReason.VIP_CHANGED));
+        }
+        if (givesBackAll) {
+            session.book().all().forEach(vip -> giveBack(vip, TransitionReason.NODE_STOPPING));
+        }
+        List<AssignedVip> wanted = session.wanted();
+        takeovers.learned(wanted);
+        boolean roundTooOld = keeper.keep(advertiser.advertisable(wanted), session.lease());
+        amendments.confirm(session.wanted());
+        if (fenceOutage.staysUnarmed() || lateRounds.lasting()) {
+            giveBackUnbound(wanted);
+        } else if (roundTooOld && fenceOutage.wasUnarmed()) {
+            retry.within(KernelFence.REARM_POLL);
+        } else if (roundTooOld) {
+            session.renewUnlessJustDone();
+        }
+        observeLease();
+        announce();
+    }
+
+    /**
+     * Other work of this class waits for the kernel. The VIPs that are served stay so, even revoked ones. Those that have yet to be
+     * bound are released, if the kernel fence can block their addresses whenever they appear.
+     */
+    private void keepServing() {
+        retry.within(Duration.ZERO);
+        SessionLease lease = session.lease();
+        if (lease == null) {
+            return;
+        }
+        keeper.extendGates(lease);
+        if (stalled() && parts.fence().gap().isEmpty()) {
+            for (AssignedVip vip : session.wanted()) {
+                if (!isPaused(vip) && keeper.abandon(vip.grant())) {
+                    cannotHold(vip, TransitionReason.BIND_FAILED);
+                    parts.loop().unlessWaiting(keeper::forgetAbandoned);
+                }
+            }
+        }
+    }
+
+    private boolean isPaused(AssignedVip vip) {
+        return rules.of(vip.vip()).filter(VipDefinition::paused).isPresent();
+    }
+
+
+
+    /** A paused VIP stays, because no node would get it again. */
+    private void giveBackUnbound(List<AssignedVip> wanted) {
+        for (AssignedVip vip : wanted) {
+            if (keeper.held(vip.grant()).isEmpty() && !isPaused(vip)) {
+                giveBack(vip, TransitionReason.BIND_FAILED);
+            }
+        }
+    }
+
+    public void confirmed(Duration roundTrip, Duration marginLeft) {
+        lateRounds.confirmed(roundTrip, parts.loop().now());
+        
+        if (followsLog()) {
+            parts.fence().gates().coverageIsCurrent();
+        }
+        leaseLog.confirmed(roundTrip, marginLeft, stopping);
+        if (parts.loop().waited().isEmpty()) {
+            watchDeadline();
+        }
+    }
+
+    @Override
+    public void boundChanged(Collection<HeldVip> held) {
+        holdings.hold(confirmed(held));
+        parts.journal().bound(held);
+        connections.holds(held);
+        advertiser.holds(held);
+        if (abilities.holds(held.stream().map(each -> each.vip().vip()).collect(Collectors.toUnmodifiableSet()))) {
+            parts.metrics().healths(abilities.passing());
+        }
+        parts.sourceNat().translate(rules.egress(held));
+        countHeld();
+    }
+
+    private List<Holding> confirmed(Collection<HeldVip> held) {
+        return held.stream()
+                .filter(advertiser::confirmed)
+                .map(HeldVip::holding)
+                .toList();
+    }
+
+    @Override
+    public void changed() {
+        holdings.hold(confirmed(keeper.held()));
+        reportAdvertising();
+    }
+
+    private void reportAdvertising() {
+        Map<String, InabilityReason> unable = new HashMap<>();
+        definitions.forEach(
+                (name, vip) -> advertiser.inability(vip.definition()).ifPresent(why -> unable.put(name, why)));
+        abilities.cannotAdvertise(unable);
+    }
+
+    /** Acts in a task of its own, because the advertiser may call this while the VIP is being bound. */
+    @Override
+    public void failed(AssignedVip vip) {
+        parts.loop().after(Duration.ZERO, () -> {
+            if (keeper.held(vip.grant()).isPresent() && !isPaused(vip)) {
+                keeper.letGo(List.of(vip.grant()), "the VIP could not be advertised");
+                cannotHold(vip, TransitionReason.ADVERTISE_FAILED);
+            }
+        });
+    }
+
+    @Override
+    public void logBound(List<HeldVip> vips) {
+        bindings.bound(vips, session.wanted());
+    }
+
+    @Override
+    public void beforeRemovalIsLogged() {
+        bindings.flush();
+    }
+
+    @Override
+    public void keptChanged(Collection<HeldVip> kept) {
+        countHeld();
+    }
+
+    @Override
+    public void bound(AssignedVip vip) {
+        parts.hooks().bound(vip);
+        // The recorded outage must include the time that a provider takes.
+        if (rules.of(vip.vip()).filter(d -> d.advertise() == Advertise.PROVIDER).isEmpty()) {
+            takeovers.bound(vip);
+        }
+    }
+
+    @Override
+    public void announced(AssignedVip vip) {
+        takeovers.bound(vip);
+        takeovers.announced(vip);
+        connections.advertised(vip.grant());
+        parts.hooks().isHere(vip.vip());
+    }
+
+    @Override
+    public void refusedByKernel(IOException why) {
+        if (why instanceof KernelRefusal refusal) {
+            parts.metrics().netlinkError(refusal.errno());
+        }
+    }
+
+    @Override
+    public void cannotHold(AssignedVip vip, TransitionReason reason) {
+        LOG.atWarn()
+                .addKeyValue("vip", vip.vip())
+                .addKeyValue("grant", vip.grant())
+                .addKeyValue("reason", reason)
+                .log("this node cannot hold the VIP: releasing it");
+        giveBack(vip, reason);
+    }
+
+    @Override
+    public void cannotAdd(AssignedVip vip, List<InetAddress> ips) {
+        segment.notBound(vip.grant(), ips);
+    }
+
+    @Override
+    public void renamed(String from, String to) {
+        rules.renamed(from, to);
+    }
+
+    @Override
+    public void unbindFailed(HeldVip held, Exception cause) {
+        owner.fault("cannot remove " + held.addresses() + " from " + held.link().name(), cause);
+    }
+
+    @Override
+    public void fenceFailed(Exception cause) {
+        owner.fault("the kernel fence cannot be extended", cause);
+    }
+
+    public void defined(SortedMap<String, Defined> known, SortedMap<String, VipDefinition> all, long upTo) {
+        knownVips = Optional.of(new KnownVips(all, known.keySet()));
+rules.learn(known);
+        parts.hooks().defined(all);
+        advertiser.defined(known.values().stream().map(Defined::definition).toList(), all);
+        definitions = known;
+        reportAdvertising();
+        abilities.learn(known, upTo);
+        parts.metrics().healths(abilities.passing());
+        keeper.rulesChanged();
+        parts.fence().gates().cover(FenceCoverage.of(all));
+        connections.defined(all);
+        parts.ports().limit(DefinitionRules.openPorts(all.values()));
+        parts.sourceNat().translate(rules.egress(keeper.held()));
+        announce();
+    }
+
+    private void giveBack(AssignedVip vip, TransitionReason reason) {
+        SessionLease lease = session.lease();
+        if (lease != null && session.release(vip.grant())) {
+            CompletableFuture<Void> proposed = new CompletableFuture<>();
+            withdrawals = CompletableFuture.allOf(withdrawals, proposed);
+            advertiser.afterWithdrawal(vip.grant(), () -> {
+                SessionLease now = session.lease();
+                if (now != null && now.session().equals(lease.session())) {
+                    releases.release(vip, lease.session(), reason);
+                }
+                proposed.complete(null);
+            });
+        }
+    }
+
+    @Override
+    public void describe() {
+        session.describe();
+    }
+
+    @Override
+    public void refuse(AssignedVip vip) {
+        giveBack(vip, TransitionReason.ADDRESS_CONFLICT);
+    }
+
+    @Override
+    public void noticed(ConflictKind kind) {
+        parts.metrics().conflict(kind.name().toLowerCase(Locale.ROOT));
+    }
+
+    /**
+     * Sends the announcements that are due, but only with a valid lease: a process that was suspended may have lost its
+     * VIPs.
+     */
+    @Override
+    public void announce() {
+        if (mayHold() || keeper.keeps()) {
+            OptionalLong due = advertiser.tick();
+            due.ifPresent(at ->
+                    announcements.within(Duration.ofNanos(at - parts.loop().now())));
+        }
+    }
+
+    @Override
+    public boolean mayHold() {
+        SessionLease lease = session.lease();
+        return lease != null && lease.validAt(parts.loop().now());
+    }
+
+    @Override
+    public boolean followsLog() {
+        return !session.catchesUp() && !session.lagsAt(parts.loop().now());
+    }
+
+    /** Removes the VIPs when the lease expires. This timer is the fastest layer of the fence. */
+    public void watchDeadline() {
+        SessionLease lease = session.lease();
+        long now = parts.loop().now();
+        long remaining = lease == null ? 0 : lease.remainingAt(now);
+        if (remaining == 0) {
+            keeper.keep(advertiser.advertisable(session.wanted()), lease);
+            observeLease();
+            announce();
+        }
+        // A wait may end late. So the thread wakes up once before the deadline, and then waits for the rest.
+        Duration next = remaining == 0
+                ? parts.timing().renewInterval()
+                : Duration.ofNanos(Math.max(SHORTEST_WAIT.toNanos(), ClockSlew.within(remaining)));
+        deadline.after(next);
+    }
+
+    public void observeLease() {
+        leaseLog.observe(mayHold(), stopping);
+    }
+
+
+
+    private void countHeld() {
+        List<HeldVip> kept = keeper.kept();
+        parts.metrics().keeps(kept.stream().map(h -> h.vip().vip()).toList());
+        heldGauges.holding(
+                kept.isEmpty()
+                        ? keeper.held()
+                        : keeper.held().stream().filter(h -> !kept.contains(h)).toList());
+    }
+
+    @Override
+    public void tellLeader(String vip, Optional<Claimant> claimant) {
+        messenger.tellLeader(vip, claimant);
+    }
+
+    @Override
+    public void tellSegments(List<SegmentReach> segments) {
+        messenger.tellSegments(segments);
+    }
+
+    @Override
+    public void tellVoters(List<Stray> strays) {
+        messenger.tellVoters(strays);
+    }
+}

@@ -1,0 +1,167 @@
+package dev.quorumvip.agent.storage;
+
+import dev.quorumvip.agent.serving.local.Journal;
+import dev.quorumvip.agent.quorum.founding.FoundingRecord;
+import dev.quorumvip.agent.quorum.founding.Instruction;
+import dev.quorumvip.agent.quorum.lease.PromisedRecord;
+import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.LeaseWork;
+import dev.quorumvip.agent.serving.HeldVip;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The journal in the data directory. A single thread writes, so that records reach the disk in the order of the calls.
+ * It waits while the disk is full or read-only.
+ */
+public final class FileJournal implements Journal, AutoCloseable {
+    private final DataDirectory directory;
+    private final AgentLoop loop;
+    private final Consumer<Duration> written;
+    private final Consumer<Throwable> faults;
+    private final Waiting waiting = new Waiting();
+    private final AtomicReference<@Nullable Collection<HeldVip>> newestBound = new AtomicReference<>();
+    private final ExecutorService writer = Executors.newSingleThreadExecutor(
+            Thread.ofPlatform().name("journal").daemon().factory());
+
+    /**
+     * @param written is given the duration of each write, including fsync
+     * @param faults is told when a write has failed for good; the agent must not act on that record, and has to end
+     */
+    public FileJournal(DataDirectory directory, AgentLoop loop, Consumer<Duration> written, Consumer<Throwable> faults) {
+        this.directory = directory;
+        this.loop = loop;
+        this.written = written;
+        this.faults = faults;
+    }
+
+    /**
+     * Each record contains everything in the records before it. So only the newest of those that wait for the disk is
+     * written; on a slow disk they would otherwise queue up for minutes.
+     */
+    @Override
+    public void promised(PromisedRecord record, Runnable then) {
+        synchronized (waiting) {
+            waiting.record = record;
+            waiting.then.add(then);
+            if (waiting.then.size() > 1) {
+                return;
+            }
+        }
+        submit(() -> {
+            VoterPromises newest;
+            List<Runnable> all;
+            synchronized (waiting) {
+                newest = VoterPromises.of(Objects.requireNonNull(waiting.record));
+                all = List.copyOf(waiting.then);
+                waiting.then.clear();
+            }
+            patiently(() -> directory.voterPromises().write(newest));
+            loop.deliver((LeaseWork) () -> all.forEach(Runnable::run));
+        });
+    }
+
+    /** Promises that are not on the disk yet, and what to run once they are. */
+    private static final class Waiting {
+        private @Nullable PromisedRecord record;
+        private final List<Runnable> then = new ArrayList<>();
+    }
+
+    @Override
+    public void founding(FoundingRecord record, Runnable then) {
+        write(() -> directory.foundingPromise().write(new FoundingPromise(record.toText())), then);
+    }
+
+    @Override
+    public void instruction(Instruction instruction, Runnable then) {
+        write(() -> directory.instruction().write(StoredInstruction.of(instruction)), then);
+    }
+
+    @Override
+    public void membership(Membership membership, Runnable then) {
+        write(() -> directory.membership().write(membership), then);
+    }
+
+    /** Only the newest of the records that wait for the disk is written, because nothing depends on the others. */
+    @Override
+    public void bound(Collection<HeldVip> held) {
+        if (newestBound.getAndSet(held) == null) {
+            submit(() -> {
+                BoundRecord newest = record(Objects.requireNonNull(newestBound.getAndSet(null)));
+                patiently(() -> directory.bound().write(newest));
+            });
+        }
+    }
+
+    private static BoundRecord record(Collection<HeldVip> held) {
+        return new BoundRecord(held.stream()
+                .flatMap(h -> h.addresses().stream()
+                        .map(a -> new BoundRecord.Entry(h.linkOf(a.ip()).name(), a.ip(), a.prefixLength())))
+                .collect(Collectors.toUnmodifiableSet()));
+    }
+
+    @Override
+    public void nextSessionEpoch(LongConsumer then) {
+        submit(() -> patiently(() -> {
+            long epoch = directory.sessionSequence().next();
+            loop.deliver(() -> then.accept(epoch));
+        }));
+    }
+
+    /** Waits until all records are written, at most two seconds. */
+    @Override
+    public void close() {
+        writer.shutdown();
+        try {
+            if (!writer.awaitTermination(2, TimeUnit.SECONDS)) {
+                writer.shutdownNow();
+            }
+        } catch (InterruptedException e) {
+            writer.shutdownNow();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private void write(WaitingWrite.Write<RuntimeException> write, Runnable then) {
+        submit(() -> {
+            patiently(write);
+            loop.deliver(then);
+        });
+    }
+
+    private void patiently(WaitingWrite.Write<RuntimeException> write) {
+        WaitingWrite.run(directory.path(), () -> !writer.isShutdown(), write);
+    }
+
+    private void submit(Runnable work) {
+        try {
+            writer.execute(() -> {
+                long begun = loop.now();
+                try {
+                    work.run();
+                    written.accept(Duration.ofNanos(loop.now() - begun));
+                } catch (RuntimeException e) {
+                    // A stopping agent does not wait for the disk, and sends nothing that depends on the write.
+                    if (!writer.isShutdown()) {
+                        faults.accept(e);
+                    }
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            // The agent is stopping and sends nothing any more that depends on this write.
+        }
+    }
+}

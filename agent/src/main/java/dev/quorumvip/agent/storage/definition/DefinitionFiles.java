@@ -1,0 +1,305 @@
+package dev.quorumvip.agent.storage.definition;
+import dev.quorumvip.agent.runtime.files.YamlValue;
+import dev.quorumvip.agent.runtime.files.YamlFile;
+import dev.quorumvip.agent.runtime.files.UnreadableTextException;
+import dev.quorumvip.agent.runtime.files.SavedText;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.DefinitionReader;
+import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
+import dev.quorumvip.agent.model.definition.DefinitionWriter;
+import dev.quorumvip.agent.model.definition.ObjectFields;
+import dev.quorumvip.agent.model.definition.Subnets;
+import dev.quorumvip.agent.model.definition.VipAddressText;
+import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.definition.VipName;
+import dev.quorumvip.api.IpText;
+import dev.quorumvip.api.Json;
+import dev.quorumvip.api.VipSpec;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Definitions of virtual IPs as the commands read and write them. A file has one or more documents. Each has definitions under
+ * {@code vips:}, by name; or is an agent's status of one or all; or a {@code VirtualIP} manifest, or a list of them; or one
+ * definition alone, which then has the file's name. The path {@code -} is standard input.
+ */
+public final class DefinitionFiles {
+    /** Room for thousands of definitions; SnakeYAML reads no more. */
+    private static final int LARGEST = 3 * 1024 * 1024;
+
+    private static final Path STANDARD_INPUT = Path.of("-");
+    private static final String ALL = "vips";
+    private static final String NAME = "name";
+    private static final String SPEC = "spec";
+
+    /** Whose it is cannot be said in a file. */
+    private static final List<String> OWNER = List.of("owner", "ownerGeneration");
+
+    /** Is replaced as a whole: what a mode needs beside it is no use to another. */
+    private static final Set<String> WHOLE = Set.of("preemption");
+
+    private DefinitionFiles() {}
+
+    /**
+     * All definitions in a file, or in the YAML and JSON files of a directory, by name.
+     *
+     * @throws IOException with what is wrong, the file's name included
+     */
+    public static SortedMap<String, Object> read(Path path) throws IOException {
+        SortedMap<String, Object> all = new TreeMap<>();
+        List<String> problems = new ArrayList<>();
+        for (Path file : files(path)) {
+            for (Entry entry : entries(file)) {
+                String where = shown(file) + " line " + entry.line() + ": ";
+                if (entry.name().isEmpty()) {
+                    problems.add(
+                            where
+                                    + "the definition has no name: put it under 'vips:', as in 'vips: {web: {addresses: [192.0.2.5/24]}}'");
+                } else if (all.putIfAbsent(entry.name(), entry.definition()) != null) {
+                    problems.add(where + "'" + entry.name() + "' is defined twice");
+                } else {
+                    VipName.problemOf(NAME, entry.name())
+                            .ifPresent(problem -> problems.add(
+                                    where + "'" + ObjectFields.shown(entry.name()) + "': " + problem.message()));
+                }
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw new IOException(String.join("\n  ", problems));
+        }
+        return all;
+    }
+
+    /**
+     * The one definition in a file, whatever its name there.
+     *
+     * @throws IOException with what is wrong, the file's name included, or if there are several
+     */
+    public static Object readOne(Path file) throws IOException {
+        List<Entry> all = entries(file);
+        if (all.size() != 1) {
+            throw new IOException(shown(file) + " has " + all.size()
+                    + " definitions, but only one is expected; 'quorumvip apply -f' accepts several");
+        }
+        return all.getFirst().definition();
+    }
+
+    /** A path as messages name it. */
+    public static String shown(Path file) {
+        return file.equals(STANDARD_INPUT) ? "standard input" : file.toString();
+    }
+
+    /**
+     * A definition in a file.
+     *
+     * @param name empty if it has none
+     * @param line where its document begins
+     */
+    private record Entry(String name, int line, JsonNode definition) {
+        Entry {
+            definition = withoutOwner(definition);
+        }
+    }
+
+    private static List<Path> files(Path path) throws IOException {
+        if (path.equals(STANDARD_INPUT) || !Files.isDirectory(path)) {
+            return List.of(path);
+        }
+        try (Stream<Path> files = Files.list(path)) {
+            return files.filter(each -> each.toString().matches("(?i).*\\.(ya?ml|json)"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static List<Entry> entries(Path file) throws IOException {
+        List<YamlValue> documents = documents(file);
+        boolean named = documents.size() == 1 && !file.equals(STANDARD_INPUT) && Files.isRegularFile(file);
+        String fileName = named ? String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", "") : "";
+        List<Entry> entries = new ArrayList<>();
+        for (YamlValue document : documents) {
+            try {
+                add(document.json(), document.line(), fileName, entries);
+            } catch (IllegalArgumentException e) {
+                throw new IOException(shown(file) + " line " + document.line() + ": " + e.getMessage(), e);
+            }
+        }
+        return entries;
+    }
+
+    private static void add(JsonNode body, int line, String fileName, List<Entry> entries) {
+        if (VirtualIpManifest.isManifest(body)) {
+            for (JsonNode item : body.path("items").isArray() ? body.path("items") : List.of(body)) {
+                entries.add(new Entry(item.at("/metadata/name").asText(), line, VirtualIpManifest.definition(item)));
+            }
+        } else if (body.path(ALL).isObject()) {
+            body.path(ALL).forEachEntry((name, definition) -> entries.add(new Entry(name, line, definition)));
+        } else if (body.path(ALL).isArray()) {
+            body.path(ALL).forEach(vip -> entries.add(new Entry(vip.path(NAME).asText(), line, vip.path(SPEC))));
+        } else if (body.path(SPEC).isObject()) {
+            entries.add(new Entry(body.path(NAME).asText(), line, body.path(SPEC)));
+        } else {
+            entries.add(new Entry(fileName, line, body));
+        }
+    }
+
+    private static List<YamlValue> documents(Path file) throws IOException {
+        try {
+            List<YamlValue> documents = YamlFile.documents(SavedText.decode(content(file)));
+            if (documents.isEmpty()) {
+                throw new IOException(shown(file) + " is empty");
+            }
+            return documents;
+        } catch (UnreadableTextException e) {
+            throw new IOException(shown(file) + " line " + e.line() + ": " + e.reason(), e);
+        }
+    }
+
+    private static byte[] content(Path file) throws IOException {
+        byte[] content;
+        if (file.equals(STANDARD_INPUT)) {
+            content = System.in.readNBytes(LARGEST + 1);
+        } else if (!Files.exists(file) || Files.isDirectory(file)) {
+            throw new IOException(file + " is not a file");
+        } else {
+            try (InputStream in = Files.newInputStream(file)) {
+                content = in.readNBytes(LARGEST + 1);
+            } catch (AccessDeniedException e) {
+                throw new IOException(file + " cannot be read: permission denied", e);
+            }
+        }
+        if (content.length > LARGEST) {
+            throw new IOException(shown(file) + " is larger than " + LARGEST + " bytes");
+        }
+        return content;
+    }
+
+    /**
+     * A definition with all its defaults, in canonical form. An address without a prefix stays without one: the agent
+     * knows its subnet.
+     *
+     * @throws IllegalArgumentException with everything that is wrong, a line for each
+     */
+    public static VipSpec complete(Object definition) {
+        return switch (DefinitionReader.read(Json.tree(definition))) {
+            case Reading.Read(var read) -> DefinitionWriter.write(read, addresses(Json.tree(definition), read));
+            case Reading.Wrong(var problems) ->
+                throw new IllegalArgumentException(String.join(
+                        "\n",
+                        problems.stream()
+                                .map(problem -> problem.field() + ": " + problem.message())
+                                .toList()));
+        };
+    }
+
+    /**
+     * Names of the fields in which a definition differs from a former one, apart from whose they are.
+     *
+     * @param after whole or with defaults left out; all it says, if an agent will refuse it
+     */
+    public static List<String> differences(VipSpec before, Object after) {
+        Map<String, String> former = Json.fields(withoutOwner(Json.tree(before)));
+        Map<String, String> later = Json.fields(withoutOwner(Json.tree(completeIfRight(after, before))));
+        return Stream.concat(former.keySet().stream(), later.keySet().stream())
+                .distinct()
+                .filter(field -> !Objects.equals(former.get(field), later.get(field)))
+                .toList();
+    }
+
+    /** The canonical texts of the addresses, with a prefix only where one was written. */
+    private static List<String> addresses(JsonNode written, VipDefinition read) {
+        List<String> texts = new ArrayList<>();
+        for (VipAddress address : read.addresses()) {
+            JsonNode text = written.hasNonNull("address")
+                    ? written.path("address")
+                    : written.path("addresses").path(texts.size());
+            texts.add(VipAddressText.hasPrefix(text.asText()) ? address.toString() : IpText.of(address.ip()));
+        }
+        return texts;
+    }
+
+    /** An address without a prefix is the same as a former one with any prefix. */
+    private static Object completeIfRight(Object definition, VipSpec before) {
+        Subnets former = (ip, where) -> Objects.requireNonNullElse(before.addresses(), List.<String>of()).stream()
+                .map(VipAddress::parse)
+                .filter(address -> address.ip().equals(ip))
+                .mapToInt(VipAddress::prefixLength)
+                .findFirst();
+        return DefinitionReader.read(Json.tree(definition), former) instanceof Reading.Read(var read)
+                ? DefinitionWriter.write(read)
+                : definition;
+    }
+
+    /** What {@code patch} says in place of what {@code now} has, and the rest as it is; null removes (RFC 7396). */
+    public static Object patched(VipSpec now, Object patch) {
+        ObjectNode merged = (ObjectNode) withoutOwner(Json.tree(now));
+        JsonNode changes = Json.tree(patch);
+        // Of these one excludes the other.
+        Map.of("address", "addresses", "interface", "interfaceBySubnet", "interfaceBySubnet", "interface")
+                .forEach((one, other) -> {
+                    if (changes.has(one)) {
+                        merged.remove(other);
+                    }
+                });
+        merge(merged, changes);
+        return merged;
+    }
+
+    private static void merge(ObjectNode into, JsonNode changes) {
+        changes.properties().forEach(change -> {
+            JsonNode value = change.getValue();
+            if (value.isNull()) {
+                into.remove(change.getKey());
+            } else if (value.isObject()
+                    && into.get(change.getKey()) instanceof ObjectNode inner
+                    && !WHOLE.contains(change.getKey())) {
+                merge(inner, value);
+            } else {
+                into.set(change.getKey(), value);
+            }
+        });
+    }
+
+    /** One definition in YAML. */
+    public static String text(VipSpec spec) {
+        return YamlFile.text(fields(spec));
+    }
+
+    /** Several by name, as {@link #read} takes them. */
+    public static String text(SortedMap<String, VipSpec> specs) {
+        Map<String, Object> all = new LinkedHashMap<>();
+        specs.forEach((name, spec) -> all.put(name, fields(spec)));
+        return YamlFile.text(Map.of(ALL, all));
+    }
+
+    private static Map<String, Object> fields(VipSpec spec) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        withoutOwner(Json.tree(spec)).properties().forEach(field -> {
+            // What is empty says nothing.
+            if (!field.getValue().isNull()
+                    && !(field.getValue().isContainerNode() && field.getValue().isEmpty())) {
+                fields.put(field.getKey(), field.getValue());
+            }
+        });
+        return fields;
+    }
+
+    private static JsonNode withoutOwner(JsonNode definition) {
+        return definition instanceof ObjectNode object ? object.deepCopy().remove(OWNER) : definition;
+    }
+}

@@ -1,0 +1,108 @@
+package dev.quorumvip.agent.app.node;
+import dev.quorumvip.agent.serving.local.Fence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.config.AgentConfigLoader;
+import dev.quorumvip.agent.app.config.ConfigFlags;
+import dev.quorumvip.agent.app.config.ConfigKey;
+import dev.quorumvip.agent.linux.nftables.AgentTables;
+import dev.quorumvip.agent.runtime.AgentStartException;
+import dev.quorumvip.agent.serving.fence.FencePlan;
+import dev.quorumvip.agent.testkit.VethPair;
+import dev.quorumvip.api.FenceLayer;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which fence an agent gets on a machine whose kernel accepts the rules, but does not carry all commands out. */
+class FenceSetupTest {
+    @AutoClose
+    private final VethPair net = VethPair.create();
+
+    @TempDir
+    @SuppressWarnings("NullAway.Init")
+    private Path data;
+
+    @Test
+    void fallsBackWhileLoIsDown() throws Exception {
+        net.ipNear("link set lo down");
+        assertFallsBack("the interface lo is up");
+        net.ipNear("link set lo up");
+        assertFencesIpv4();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"arp, input", "ip, prerouting", "ip6, prerouting"})
+    void fallsBackWhereCommandsHaveNoEffect(String family, String hook) throws Exception {
+        net.ipNear("address add 2001:db8::1/64 dev eth0 nodad");
+        String filter = "table %s other { chain first { type filter hook %s priority -999; policy drop; }; }";
+        net.ipNear("netns exec " + net.near() + " nft -- " + filter.formatted(family, hook));
+        assertFallsBack("no filter drops");
+    }
+
+    @Test
+    void fallsBackWithoutIpv6OnLoOnlyIfTheMachineUsesIpv6() throws Exception {
+        net.inNear(() -> Files.writeString(Path.of("/proc/sys/net/ipv6/conf/lo/disable_ipv6"), "1"));
+        net.ipNear("address add fe80::1/64 dev eth0 nodad");
+        assertFencesIpv4();
+        net.ipNear("address add 2001:db8::1/64 dev eth0 nodad");
+        assertFallsBack("net.ipv6.conf.lo.disable_ipv6");
+    }
+
+    private void assertFallsBack(String advice) throws Exception {
+        try (Fence fence = arm("auto");
+                AgentTables tables = net.inNear(AgentTables::open)) {
+            assertThat(fence.plan())
+                    .isEqualTo(FencePlan.byAddressLifetime(config("auto").timing()));
+            assertThat(fence.layers())
+                    .filteredOn(layer -> !layer.armed())
+                    .singleElement()
+                    .returns("nftables", FenceLayer::layer)
+                    .satisfies(layer -> assertThat(layer.detail()).contains(advice));
+            assertThat(tables.names()).isEmpty();
+        }
+        assertThatThrownBy(() -> arm("required"))
+                .isInstanceOf(AgentStartException.class)
+                .hasMessageContaining(advice);
+    }
+
+    private void assertFencesIpv4() throws Exception {
+        try (Fence fence = arm("auto")) {
+            assertThat(fence.layers()).allMatch(FenceLayer::armed);
+            List<InetAddress> vip = List.of(InetAddress.ofLiteral("192.0.2.10"));
+            assertThat(fence.gates().guard(vip)).isTrue();
+            fence.gates().remove(vip);
+        }
+    }
+
+    private Fence arm(String mode) throws Exception {
+        AgentConfig config = config(mode);
+        return net.inNear(() -> FenceSetup.arm(config, System::nanoTime));
+    }
+
+    private AgentConfig config(String mode) throws Exception {
+        Map<ConfigKey, String> flags = Map.of(
+                ConfigKey.DATA_DIR,
+                data.toString(),
+                ConfigKey.BIND_CLUSTER,
+                "127.0.0.1:8800",
+                ConfigKey.IFACE,
+                VethPair.INTERFACE,
+                ConfigKey.KERNEL_FENCE,
+                mode);
+        return new AgentConfigLoader(Map.of(), () -> "n1")
+                .load(new ConfigFlags(flags, Optional.empty()))
+                .config();
+    }
+}
