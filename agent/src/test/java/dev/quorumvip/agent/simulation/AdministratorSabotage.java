@@ -8,17 +8,17 @@ import dev.quorumvip.agent.simulation.RecoveryGrants.GrantWentBackError;
 enum AdministratorSabotage {
     NONE(0, AssertionError.class),
     /** The voters shrink for every agent that stops. */
-    STOP_COUNTS_AS_DRAIN(5, NotInPlaceError.class),
+    STOP_COUNTS_AS_DRAIN(7, NotInPlaceError.class),
     /** A cluster that was wholly down binds addresses that another machine has. */
-    NO_PROBE_AFTER_RESTART(11, TwoHoldersError.class),
+    NO_PROBE_AFTER_RESTART(12, TwoHoldersError.class),
     /** A cluster counts as working whenever a majority of its voters answers. */
-    ANSWERS_COUNT_AS_QUORUM(24, NotInPlaceError.class),
+    ANSWERS_COUNT_AS_QUORUM(52, NotInPlaceError.class),
     /** The table of members does not show whether a quorum confirms it. */
     OLD_ROLES_ARE_NOT_MARKED(2, OldFactError.class),
     /** A patch is written back without a condition. */
-    PATCH_HAS_NO_CONDITION(5, LostChangeError.class),
+    PATCH_HAS_NO_CONDITION(9, LostChangeError.class),
     /** A node that rejoins discards its definitions without naming them. */
-    REJOIN_NAMES_NOTHING(58, LostChangeError.class),
+    REJOIN_NAMES_NOTHING(64, LostChangeError.class),
     /** A recovered cluster numbers its grants from 1. */
     GRANTS_RESTART(12, GrantWentBackError.class);
 

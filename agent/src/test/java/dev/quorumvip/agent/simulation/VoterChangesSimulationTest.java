@@ -183,10 +183,14 @@ class VoterChangesSimulationTest {
     @CsvSource({"3, 0", "3, 700", "3, 3000", "3, 15000", "5, 3000", "5, 15000"})
     void afterAShutdownTheMachinesThatStoppedFirstServeIfTheyAreAMajority(int machines, int apart) {
         assertThat(servesAfterShutdown(formed(machines, INTACT), apart)).isTrue();
-        assertThat(servesAfterShutdown(drainingOnStop(machines, INTACT), apart))
-                .as("with drain-on-stop")
-                .isEqualTo(apart == 0);
-    }
+        }
+
+/** If the stops overlap in part, chance decides which machine keeps the last vote. */
+@ParameterizedTest(name = "{0} machines, {1} ms apart")
+@CsvSource({"3, 0", "3, 3000", "3, 15000", "5, 3000", "5, 15000"})
+void withDrainOnStopTheyServeOnlyIfAllStoppedAtOnce(int machines, int apart) {
+assertThat(servesAfterShutdown(drainingOnStop(machines, INTACT), apart)).isEqualTo(apart == 0);
+}
 
     private static boolean servesAfterShutdown(CalmCluster cluster, int apart) {
         List<SimulatedMachine> machines = cluster.world.machines();
@@ -279,7 +283,8 @@ class VoterChangesSimulationTest {
                 stopped.getLast().terminate();
                 cluster.world.time.pass(Duration.ofMillis(20));
             }
-            cluster.world.time.pass(stopping == 1 ? Duration.ofMillis(100) : Duration.ofMillis(2_100));
+            // A holder serves for another 25 ms, and lists its connections 50 ms after the release.
+            cluster.world.time.pass(stopping == 1 ? Duration.ofMillis(200) : Duration.ofMillis(2_100));
             assertThat(stopped).noneMatch(SimulatedMachine::runs);
 
             cluster.world.time.pass(Duration.ofSeconds(15));

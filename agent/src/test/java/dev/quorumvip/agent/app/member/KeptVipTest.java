@@ -66,7 +66,7 @@ class KeptVipTest {
 
     @Test
     void anExpiryIsLoggedAndCountedAlsoWhenAnAckOvertakesItsTimer() {
-        Logger logger = (Logger) LoggerFactory.getLogger(LocalHolder.class);
+        Logger logger = (Logger) LoggerFactory.getLogger(LocalHolder.class.getPackageName());
         ListAppender<ILoggingEvent> lines = new ListAppender<>();
         lines.start();
         logger.addAppender(lines);
