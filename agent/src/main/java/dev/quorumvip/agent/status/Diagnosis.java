@@ -1,4 +1,10 @@
 package dev.quorumvip.agent.status;
+import dev.quorumvip.agent.status.catalogue.FindingCode;
+import java.util.stream.Stream;
+import java.util.Optional;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.status.catalogue.Catalogue;
+import dev.quorumvip.agent.status.catalogue.Names;
 
 import static dev.quorumvip.api.Severity.CRITICAL;
 import static dev.quorumvip.api.Severity.INFO;
@@ -32,12 +38,6 @@ import java.util.stream.Collectors;
 
 /** Derives the findings and the verdict from a status, and from what the members have reported about their own machines. */
 public final class Diagnosis {
-    /** The code of a finding about ports that members cannot reach. */
-    public static final String PORT_BLOCKED = "PORT_BLOCKED";
-
-    private static final String MEMBER_SILENT = "MEMBER_SILENT";
-    private static final String CLUSTER = "cluster";
-
     private Diagnosis() {}
 
     /**
@@ -49,7 +49,7 @@ public final class Diagnosis {
         List<Finding> ofMachines = merged(
                 reported.stream().map(finding -> onHolder(finding, status)).toList());
         Set<String> explained = reported.stream()
-                .filter(finding -> finding.code().equals(MachineFindings.CHECK_FAILS))
+                .filter(FindingCode.HEALTH_CHECK_FAILS::matches)
                 .map(Finding::subject)
                 .collect(Collectors.toSet());
         List<Finding> findings = new ArrayList<>();
@@ -65,7 +65,7 @@ public final class Diagnosis {
         // Without a quorum, whatever else is known may be outdated.
         findings.sort(Comparator.comparing(Finding::severity)
                 .reversed()
-                .thenComparing(finding -> !finding.code().equals(MachineFindings.NO_QUORUM)));
+                .thenComparing(finding -> !FindingCode.NO_QUORUM.matches(finding)));
         return status.withVerdict(verdict(status, findings, ofMachines), findings);
     }
 
@@ -74,38 +74,27 @@ public final class Diagnosis {
         if (status.verdict() != null && status.findings() != null) {
             return status;
         }
-        Set<String> derived =
-                ofSilent(status.members()).stream().map(Finding::sentence).collect(Collectors.toSet());
         return of(
                 status,
-                status.warnings().stream()
-                        .filter(warning -> !derived.contains(warning))
-                        .map(warning -> Finding.of(WARNING, "AGENT_WARNING", warning, "")
-                                .about(status.node().name()))
+                AgentText.otherWarnings(status).stream()
+                        .map(warning -> Catalogue.describe(new Diagnostic.AgentWarning(warning)).about(status.node().name()))
                         .toList());
     }
 
     /** One finding for each port that members cannot reach. */
     public static List<Finding> ofPorts(List<BlockedPort> blocked) {
         return blocked.stream()
-                .map(port -> {
-                    String from = blocked.stream()
-                            .filter(other -> other.address().equals(port.address())
-                                    && other.protocol().equals(port.protocol()))
-                            .map(BlockedPort::from)
-                            .sorted()
-                            .collect(Collectors.joining(", "));
-                    return Finding.of(
-                                    WARNING,
-                                    PORT_BLOCKED,
-                                    from + " cannot reach " + port.to() + " at " + port.address() + " over "
-                                            + port.protocol(),
-                                    "open " + port.protocol() + " port "
-                                            + ClusterAddress.parse(port.address())
-                                                    .port() + " in the firewalls between these machines")
-                            .about(port.to());
-                })
+                .map(port -> new Diagnostic.PortBlocked(
+                        blocked.stream()
+                                .filter(other -> other.address().equals(port.address()) && other.protocol().equals(port.protocol()))
+                                .map(BlockedPort::from)
+                                .sorted()
+                                .toList(),
+                        port.to(),
+                        ClusterAddress.parse(port.address()),
+                        port.protocol()))
                 .distinct()
+                .map(Catalogue::describe)
                 .toList();
     }
 
@@ -113,12 +102,7 @@ public final class Diagnosis {
     public static List<Finding> ofSilent(List<MemberStatus> members) {
         return members.stream()
                 .filter(member -> Boolean.FALSE.equals(member.live()))
-                .map(member -> Finding.of(
-                                WARNING,
-                                MEMBER_SILENT,
-                                "member " + member.name() + " at " + member.address() + " does not answer",
-                                "start it again, or remove it with 'quorumvip members remove " + member.name() + "'")
-                        .about(member.name()))
+                .map(member -> Catalogue.describe(new Diagnostic.MemberSilent(member.name(), member.address())))
                 .toList();
     }
 
@@ -129,74 +113,42 @@ public final class Diagnosis {
     /** For an agent that does not say itself why it confirms nothing. */
     private static Finding unconfirmed(NodeStatus status) {
         String node = status.node().name();
-        return status.state() == MembershipState.MEMBER
-                ? MachineFindings.noQuorum(node).about(node)
-                : Finding.of(
-                                CRITICAL,
-                                MachineFindings.NO_CLUSTER,
-                                node + " is in no cluster: its state is '"
-                                        + status.state().name().toLowerCase(Locale.ROOT) + "'",
-                                "read the agent's log")
-                        .about(node);
+        return Catalogue.describe(
+                status.state() == MembershipState.MEMBER
+                        ? new Diagnostic.NoQuorum(node, Optional.empty())
+                        : new Diagnostic.OutsideCluster(node, status.state()));
     }
 
     private static List<Finding> ofCluster(NodeStatus status) {
-        List<Finding> findings = new ArrayList<>();
+        List<Diagnostic> found = new ArrayList<>();
         FailureTolerance tolerance = status.failureTolerance();
         if (tolerance != null && tolerance.failures() == 0) {
-            findings.add(Finding.of(
-                            WARNING,
-                            "NO_FAILURE_TOLERANCE",
-                            "the cluster " + tolerance.summary(),
-                            Objects.requireNonNullElse(tolerance.advice(), ""))
-                    .about(CLUSTER));
+            found.add(new Diagnostic.NoFailureTolerance(tolerance));
         }
         for (MemberStatus member : status.members()) {
             if (member.drained()) {
-                findings.add(Finding.of(
-                                INFO,
-                                "MEMBER_DRAINED",
-                                member.name() + " is drained: no virtual IPs are assigned to it",
-                                "after the maintenance, run 'quorumvip node undrain " + member.name() + "'")
-                        .about(member.name()));
+                found.add(new Diagnostic.MemberDrained(member.name()));
             }
         }
         FeatureLevelStatus level = status.featureLevel();
         for (LaggingMember member : level == null ? List.<LaggingMember>of() : level.keptDownBy()) {
             if (!member.reason().equals("SILENT")) {
-                findings.add(Finding.of(
-                                INFO,
-                                "OLDER_RELEASE",
-                                member.name() + " runs an older release: newer features are not available",
-                                "upgrade " + member.name())
-                        .about(member.name()));
+                found.add(new Diagnostic.OlderRelease(member.name()));
             }
         }
-        return findings;
+        return found.stream().map(Catalogue::describe).toList();
     }
 
-    /** An agent that gets no CPU time looks as if it were stopped or cut off. Advice about the network would mislead. */
     private static Finding blamingCpu(Finding finding, List<Finding> reported) {
-        if (!Set.of(MachineFindings.NO_QUORUM, MEMBER_SILENT, PORT_BLOCKED).contains(finding.code())) {
-            return finding;
-        }
-        return reported.stream()
-                .filter(cpu -> cpu.code().equals(CpuStarvation.CODE)
-                        && cpu.subject().equals(finding.subject()))
-                .findFirst()
-                .map(cpu -> new Finding(
-                        finding.severity(),
-                        finding.code(),
-                        finding.subject(),
-                        finding.vips(),
-                        finding.cause() + ". The agent on " + cpu.subject() + " gets too little CPU time",
-                        cpu.nextStep()))
-                .orElse(finding);
+        boolean starved = Stream.of(FindingCode.NO_QUORUM, FindingCode.MEMBER_SILENT, FindingCode.PORT_BLOCKED)
+                        .anyMatch(code -> code.matches(finding))
+                && reported.stream().anyMatch(cpu -> FindingCode.CPU_STARVED.matches(cpu) && cpu.subject().equals(finding.subject()));
+        return starved ? Catalogue.causedByCpu(finding) : finding;
     }
 
     /** A kernel setting that would silence a VIP is a risk on a standby, and an outage on the holder. */
     private static Finding onHolder(Finding finding, NodeStatus status) {
-        boolean outage = finding.code().equals(KernelSettings.BLOCKS_VIP)
+        boolean outage = FindingCode.SYSCTL_BLOCKS_VIP.matches(finding)
                 && status.vips().stream()
                         .filter(vip ->
                                 vip.holder() != null && vip.holder().name().equals(finding.subject()))
@@ -215,19 +167,12 @@ public final class Diagnosis {
 
     /** Machines with the same finding share one. */
     private static List<Finding> merged(List<Finding> reported) {
-        Map<Finding, SortedSet<String>> machines = new LinkedHashMap<>();
-        reported.forEach(
-                finding -> machines.computeIfAbsent(finding.about("").forVips(List.of()), any -> new TreeSet<>())
-                        .add(finding.subject()));
-        return machines.entrySet().stream()
+        Map<Finding, List<Finding>> alike = reported.stream()
+                .collect(Collectors.groupingBy(finding -> finding.about("").forVips(List.of()), LinkedHashMap::new, Collectors.toList()));
+        return alike.entrySet().stream()
                 .map(entry -> entry.getKey()
-                        .about(Names.listed(entry.getValue()))
-                        .forVips(reported.stream()
-                                .filter(finding ->
-                                        finding.cause().equals(entry.getKey().cause()))
-                                .flatMap(finding -> finding.vips().stream())
-                                .distinct()
-                                .toList()))
+                        .about(Names.listed(entry.getValue().stream().map(Finding::subject).distinct().sorted().toList()))
+                        .forVips(entry.getValue().stream().flatMap(finding -> finding.vips().stream()).distinct().toList()))
                 .toList();
     }
 
@@ -238,21 +183,12 @@ public final class Diagnosis {
             return new Verdict(Severity.OK, "all is well", summary(status));
         }
         Finding worst = problems.getFirst();
-        String title = worst.cause().split(": ", 2)[0];
-        boolean needsSubject = ofMachines.contains(worst) && !title.startsWith(worst.subject() + " ");
+        
         return new Verdict(
                 worst.severity(),
-                (needsSubject ? located(title, worst.subject()) : title)
+                (ofMachines.contains(worst) ? AgentText.locatedTitle(worst) : AgentText.title(worst))
                         + (problems.size() > 1 ? " (and " + (problems.size() - 1) + " more)" : ""),
                 summary(status));
-    }
-
-    /** Names the nodes in the title of a finding that they made about themselves. */
-    private static String located(String title, String nodes) {
-        boolean several = nodes.contains(", ");
-        return !several && title.contains("this node")
-                ? title.replace("this node", "node " + nodes)
-                : (several ? "on nodes " : "on node ") + nodes + ", " + title.replace("this node", "the node");
     }
 
     private static String summary(NodeStatus status) {

@@ -1,4 +1,5 @@
 package dev.quorumvip.agent.status;
+import dev.quorumvip.agent.status.catalogue.Names;
 
 import static dev.quorumvip.api.Severity.INFO;
 import static dev.quorumvip.api.Severity.WARNING;

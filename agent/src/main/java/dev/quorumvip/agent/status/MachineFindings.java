@@ -1,11 +1,16 @@
 package dev.quorumvip.agent.status;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import java.util.Optional;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
+import dev.quorumvip.agent.status.catalogue.Catalogue;
+import dev.quorumvip.agent.status.catalogue.Names;
 
 import static dev.quorumvip.api.Severity.CRITICAL;
 import static dev.quorumvip.api.Severity.WARNING;
 
 import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.check.CheckPolicy;
-import dev.quorumvip.agent.quorum.recovery.Outage;
+import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.api.CheckStatus;
 import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.HealthReport;
@@ -22,10 +27,6 @@ public final class MachineFindings {
     /** The code of a finding about a node that is in no cluster. */
     public static final String NO_CLUSTER = "NO_CLUSTER";
 
-    static final String NO_QUORUM = "NO_QUORUM";
-
-    static final String CHECK_FAILS = "HEALTH_CHECK_FAILS";
-
     private static final String FAILING = "FAILING";
 
     private MachineFindings() {}
@@ -36,47 +37,17 @@ public final class MachineFindings {
                 check.lastResult(), check.state().equals(FAILING) ? CheckPolicy.NOT_ALLOWED : "");
     }
 
-    /** A node's lease is not confirmed, and no more is known. */
     public static Finding noQuorum(String node) {
-        return Finding.of(
-                CRITICAL,
-                NO_QUORUM,
-                node + " has no quorum: its lease is not confirmed by a majority of the voters",
-                "if this persists, check that the voters' agents are running and their cluster ports are open. Then read the agent's log");
+        return Catalogue.describe(new Diagnostic.NoQuorum(node, Optional.empty()));
     }
 
-    /** @param outage one that {@linkplain Outage#isExplained is explained} */
     public static Finding noQuorum(String node, Outage outage) {
-        List<String> silent = outage.silent();
-        if (!outage.allowsRecovery()) {
-            return Finding.of(
-                    CRITICAL,
-                    NO_QUORUM,
-                    node + " has no quorum: a majority of the voters answers, but has no leader; "
-                            + Names.with(silent, "does", "do") + " not answer",
-                    "if this persists, start the agents on those machines, and check that the voters' cluster ports are open. Then run 'quorumvip status' on a voter");
-        }
-        int voters = outage.answering().size() + silent.size();
-        String cause;
-        if (outage.kind() == Outage.Kind.STALLED) {
-            cause = "a majority of the voters answers, but elects no leader and accepts no change"
-                    + (silent.isEmpty() ? "" : "; " + Names.with(silent, "does", "do") + " not answer");
-        } else if (voters == 1) {
-            cause = "the cluster depends on its only voter, " + silent.getFirst() + ", which does not answer";
-        } else {
-            cause = "it reaches " + outage.answering().size() + " of " + voters + " voters and needs "
-                    + (voters / 2 + 1) + "; " + Names.with(silent, "does", "do") + " not answer";
-        }
-        return Finding.of(
-                CRITICAL,
-                NO_QUORUM,
-                node + " has no quorum: " + cause,
-                silent.isEmpty()
-                        ? "check the disks and the logs of the voters. If that shows no cause, run 'quorumvip recover'"
-                        : "start the agents on those machines, or repair the network. If the machines are permanently lost, run 'quorumvip recover'");
+        return Catalogue.describe(new Diagnostic.NoQuorum(node, Optional.of(outage)));
     }
 
-
+    public static Finding cpuStarved() {
+        return Catalogue.describe(MachineDiagnostic.Plain.CPU_STARVED);
+    }
 
     /** One finding for each way in which a health check fails. */
     public static List<Finding> ofChecks(HealthReport report) {
@@ -94,7 +65,7 @@ public final class MachineFindings {
         List<Finding> findings = new ArrayList<>();
         failures.forEach((failure, vips) -> findings.add(Finding.of(
                         WARNING,
-                        CHECK_FAILS,
+                        "HEALTH_CHECK_FAILS",
                         "health check '" + failure.check + "' of " + Names.vips(vips) + " fails: " + failure.result,
                         remedy(failure.result) + ". Until then, this node "
                                 + (failure.decisive ? "is unhealthy and cannot take over" : "has a lower priority"))

@@ -8,7 +8,7 @@ import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.quorum.lease.ClockRate;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
-import dev.quorumvip.agent.quorum.recovery.Outage;
+import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.api.BlockedPort;

@@ -6,10 +6,10 @@ import dev.quorumvip.agent.serving.local.CpuStarvation;
 import dev.quorumvip.agent.net.rest.FakeControlPlane;
 import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
 import dev.quorumvip.agent.net.rest.RunningServer;
-import dev.quorumvip.agent.quorum.recovery.Outage;
+import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.agent.status.Diagnosis;
 import dev.quorumvip.agent.status.MachineFindings;
-import dev.quorumvip.agent.status.Obstacle;
+import dev.quorumvip.agent.status.Obstacles;
 import dev.quorumvip.api.CheckStatus;
 import dev.quorumvip.api.FenceLayer;
 import dev.quorumvip.api.Finding;
@@ -234,22 +234,22 @@ class StatusVerdictTest {
     void aMoveNeedsATargetThatCanHaveTheVip() {
         VipStatus web = held(PLAIN, null);
         MemberStatus b = members.get(1);
-        assertThat(Obstacle.ofMove(web, b)).isEmpty();
-        assertThat(Obstacle.ofMove(held(PLAIN, null, new InabilityStatus("b", "UNCHECKED")), b))
+        assertThat(Obstacles.ofMove(web, b)).isEmpty();
+        assertThat(Obstacles.ofMove(held(PLAIN, null, new InabilityStatus("b", "UNCHECKED")), b))
                 .isEmpty();
-        assertThat(Obstacle.ofMove(held(PLAIN, null, A_UNHEALTHY), members.getFirst()))
+        assertThat(Obstacles.ofMove(held(PLAIN, null, A_UNHEALTHY), members.getFirst()))
                 .as("to the holder")
                 .isEmpty();
-        assertThat(Obstacle.ofMove(web, member(2, false, false, null)))
+        assertThat(Obstacles.ofMove(web, member(2, false, false, null)))
                 .as("unheard, but with a session")
                 .isEmpty();
         MemberStatus dead =
                 new MemberStatus(2, "b", "", Role.VOTER, Map.of(), List.of(), false, SessionState.NONE, false, false);
-        assertThat(Obstacle.ofMove(web, dead))
+        assertThat(Obstacles.ofMove(web, dead))
                 .contains("node b cannot hold virtual IP web now: the node does not answer. Start the agent on node b");
-        assertThat(Obstacle.ofMove(web, member(2, true, false, false)).orElseThrow())
+        assertThat(Obstacles.ofMove(web, member(2, true, false, false)).orElseThrow())
                 .contains("witness role");
-        assertThat(Obstacle.ofMove(held(spec().paused(true).build(), null), b).orElseThrow())
+        assertThat(Obstacles.ofMove(held(spec().paused(true).build(), null), b).orElseThrow())
                 .contains("vip resume web");
     }
 

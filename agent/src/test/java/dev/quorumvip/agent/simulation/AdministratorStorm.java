@@ -2,7 +2,7 @@ package dev.quorumvip.agent.simulation;
 
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Member;
-import dev.quorumvip.agent.quorum.recovery.Outage;
+import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.api.MembershipState;
 import java.time.Duration;
 import java.util.EnumSet;

@@ -2,7 +2,7 @@ package dev.quorumvip.agent.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.quorum.recovery.Outage;
+import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.api.Finding;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,7 @@ package dev.quorumvip.e2e.documentation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.cli.QuorumVip;
 import dev.quorumvip.agent.model.state.TransitionReason;
@@ -68,15 +69,10 @@ class ReferenceTest {
                         Arrays.stream(TransitionReason.values()).map(Enum::name).toList());
     }
 
-    /** In the code, a finding's code follows its severity, or is a constant of the package {@code findings}. */
+    
     @Test
     void theCodesOfFindingsAreListed() throws IOException {
-        String sources = JavaSources.under(AGENT);
-        List<String> codes = new ArrayList<>();
-        for (String argument : find("(?:INFO|WARNING|CRITICAL|severity),([^,;]*),", sources)) {
-            codes.addAll(find("\"([A-Z_]+)\"", argument));
-        }
-        codes.addAll(find("String \\w+ = \"([A-Z]+_[A-Z_]+)\"", JavaSources.under(AGENT.resolve("app/findings"))));
+        List<String> codes = Arrays.stream(FindingCode.values()).map(Enum::name).toList();
         assertThat(find("`([A-Z_]+)`", section("machines/MONITORING.md", "codes")))
                 .hasSameElementsAs(codes);
     }

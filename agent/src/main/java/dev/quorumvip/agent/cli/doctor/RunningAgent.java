@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli.doctor;
 
+import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.app.config.HostPort;
 import dev.quorumvip.agent.status.Diagnosis;
@@ -59,7 +60,7 @@ record RunningAgent(Optional<NodeStatus> status, String whyNot) {
         }
         List<CheckOutcome> lines = new ArrayList<>(List.of(clusterPorts(status.get())));
         Objects.requireNonNull(status.get().findings()).stream()
-                .filter(finding -> !finding.code().equals(Diagnosis.PORT_BLOCKED))
+                .filter(finding -> !FindingCode.PORT_BLOCKED.matches(finding))
                 .forEach(finding -> lines.add(CheckOutcome.of(finding.subject(), finding)));
         Verdict verdict = Objects.requireNonNull(status.get().verdict());
         lines.add(new CheckOutcome(

@@ -162,7 +162,7 @@ public final class ClusterEvents {
                                     holder,
                                     null,
                                     stay.reason().name(),
-                                    stay.text()),
+                                    "the virtual IP stays on its node although " + StayText.reasons(stay)),
                             () -> add(EventType.VIP_STAY_OVER, vip, holder, null, null, null));
         }
     }

@@ -27,7 +27,7 @@ import dev.quorumvip.agent.raft.GatheredProposals;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.agent.status.FeatureLevelText;
-import dev.quorumvip.agent.status.Obstacle;
+import dev.quorumvip.agent.status.Obstacles;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.MemberStatus;
@@ -283,7 +283,7 @@ this.waiter = waiter;
                     .filter(member -> member.id() == asked.id())
                     .findFirst()
                     .orElse(asked);
-            Optional<String> obstacle = vip(name).filter(VipStatus::confirmed).flatMap(vip -> Obstacle.ofMove(vip, to));
+            Optional<String> obstacle = vip(name).filter(VipStatus::confirmed).flatMap(vip -> Obstacles.ofMove(vip, to));
             if (obstacle.isEmpty()) {
                 return;
             } else if (look == MOVE_LOOKS) {

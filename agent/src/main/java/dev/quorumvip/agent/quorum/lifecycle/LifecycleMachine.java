@@ -12,7 +12,7 @@ import dev.quorumvip.agent.quorum.founding.FoundingMachine;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler.Standing;
-import dev.quorumvip.agent.quorum.recovery.Outage;
+import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
 import dev.quorumvip.agent.quorum.recovery.RetirementNotices;

@@ -1,4 +1,5 @@
 package dev.quorumvip.agent.quorum.recovery;
+import dev.quorumvip.agent.model.finding.Outage;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;

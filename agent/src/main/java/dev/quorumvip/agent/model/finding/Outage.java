@@ -1,4 +1,4 @@
-package dev.quorumvip.agent.quorum.recovery;
+package dev.quorumvip.agent.model.finding;
 
 import java.util.List;
 

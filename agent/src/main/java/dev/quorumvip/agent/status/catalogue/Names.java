@@ -1,16 +1,16 @@
-package dev.quorumvip.agent.status;
+package dev.quorumvip.agent.status.catalogue;
 
 import java.util.Collection;
 import java.util.stream.Collectors;
 
 /** Names in the text of a finding, which stays short with a thousand VIPs. */
-final class Names {
+public final class Names {
     private static final int SHOWN = 3;
 
     private Names() {}
 
     /** Such as {@code a, b, c and 7 more}. */
-    static String listed(Collection<String> names) {
+    public static String listed(Collection<String> names) {
         return names.size() <= SHOWN + 1
                 ? String.join(", ", names)
                 : names.stream().limit(SHOWN).collect(Collectors.joining(", ")) + " and " + (names.size() - SHOWN)
@@ -27,21 +27,13 @@ final class Names {
         return (names.size() == 1 ? "node " : "nodes ") + listed(names);
     }
 
-    /** Such as {@code virtual IP web} or {@code virtual IPs db, web}. */
-    static String vips(Collection<String> names) {
-        return (names.size() == 1 ? "virtual IP " : "virtual IPs ") + listed(names);
+    /** Such as {@code virtual IP web} or {@code virtual IPs db, web}. Without names it stands for any. */
+    public static String vips(Collection<String> names) {
+        return names.isEmpty() ? "a virtual IP" : (names.size() == 1 ? "virtual IP " : "virtual IPs ") + listed(names);
     }
 
-    /** A predicate that begins with a verb in the singular, in the form that fits these names. */
-    static String agreeing(Collection<String> names, String predicate) {
-        String verb = predicate.split(" ", 2)[0];
-        String plural = switch (verb) {
-            case "is" -> "are";
-            case "has" -> "have";
-            case "does" -> "do";
-            default -> verb.replaceFirst("s$", "");
-        };
-        return names.size() == 1 ? predicate : plural + predicate.substring(verb.length());
+    static String capitalized(String sentence) {
+        return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
     }
 
     /** The argument of a command for these names: the only one, or a placeholder. */

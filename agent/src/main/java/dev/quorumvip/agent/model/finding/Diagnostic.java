@@ -1,0 +1,61 @@
+package dev.quorumvip.agent.model.finding;
+
+import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.api.FailureTolerance;
+import dev.quorumvip.api.MembershipState;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Something that is wrong, as typed fields. A field holds text only if another program or agent wrote it. No field is a counter
+ * or an age, because each change is sent to the voters.
+ */
+public sealed interface Diagnostic permits Diagnostic.OfCluster, Diagnostic.OfVips, MachineDiagnostic {
+    /** About the cluster, or a node's place in it. */
+    sealed interface OfCluster extends Diagnostic {}
+
+    /** VIPs with the same trouble share one finding. */
+    record OfVips(List<String> vips, VipTrouble trouble) implements Diagnostic {}
+
+    /** @param outage empty until a survey has {@linkplain Outage#isExplained explained} it */
+    record NoQuorum(String node, Optional<Outage> outage) implements OfCluster {}
+
+    record NoFailureTolerance(FailureTolerance tolerance) implements OfCluster {}
+
+    /** The node is in no cluster yet. */
+    enum Awaits implements OfCluster {
+        INSTRUCTION,
+        INITIAL_PEERS,
+        /** A cluster may still know this address. */
+        CONTACT,
+        /** The founder of a recovered cluster waits until the old cluster's leases have expired. */
+        OLD_LEASES
+    }
+
+    /** @param lastAnswer as a member worded it */
+    record NotAdmitted(List<ClusterAddress> contacts, boolean refused, Optional<String> lastAnswer) implements OfCluster {}
+
+    /** An agent before 0.3.0 is in no cluster, and reports only its state. */
+    record OutsideCluster(String node, MembershipState state) implements OfCluster {}
+
+    /** Any warning of an agent before 0.3.0. */
+    record AgentWarning(String text) implements OfCluster {}
+
+    record ClusterReplaced(ClusterAddress founder) implements OfCluster {}
+
+    record Removed() implements OfCluster {}
+
+    record NameNotChanged(String name, String wanted) implements OfCluster {}
+
+    record MemberSilent(String member, String address) implements OfCluster {}
+
+    record MemberDrained(String member) implements OfCluster {}
+
+    record OlderRelease(String member) implements OfCluster {}
+
+    /** @param protocol {@code TCP} or {@code UDP} */
+    record PortBlocked(List<String> from, String to, ClusterAddress address, String protocol) implements OfCluster {}
+
+    /** A node keeps asking to join, and does not react to the answers. */
+    record JoinBlocked(String node, ClusterAddress address) implements OfCluster {}
+}

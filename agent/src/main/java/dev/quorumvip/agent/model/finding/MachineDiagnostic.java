@@ -1,0 +1,93 @@
+package dev.quorumvip.agent.model.finding;
+
+import dev.quorumvip.agent.model.cluster.MacAddress;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+
+/** What only an agent can find out about its own machine. An {@code error} is in the words of the kernel or of a library. */
+public sealed interface MachineDiagnostic extends Diagnostic {
+    /** Findings without fields. */
+    enum Plain implements MachineDiagnostic {
+        CPU_STARVED,
+        FENCE_NOT_ARMED,
+        NO_CLUSTER_SECRET,
+        PLAINTEXT_ACCEPTED,
+        REST_OPEN,
+        FOUNDING_VIPS_CHANGED
+    }
+
+    /** @param intended whether the configuration switches the fence off */
+    record NoKernelFence(boolean intended, String error) implements MachineDiagnostic {}
+
+    record PortsNotLimited(String error) implements MachineDiagnostic {}
+
+    record NoEgress(String error) implements MachineDiagnostic {}
+
+    record InterfaceDown(String iface) implements MachineDiagnostic {}
+
+    record NoIpv6(String iface, List<String> vips) implements MachineDiagnostic {}
+
+    record HarmfulSysctl(String name, int value, Harm harm, String iface, List<String> vips) implements MachineDiagnostic {}
+
+    /** What the value of a sysctl does to a VIP. */
+    enum Harm {
+        PROXY_ARP,
+        PROXY_ARP_PVLAN,
+        PROXY_NDP,
+        NO_ARP,
+        NO_ARP_OUTSIDE_SUBNET,
+        IPV6_DISABLED,
+        ARP_FILTER,
+        STRICT_REVERSE_PATH,
+        ANNOUNCEMENTS_IGNORED,
+        PING_IGNORED
+    }
+
+    /** @param user the host that has the address; empty if the address cannot be bound */
+    record AddressNotAdded(String vip, InetAddress ip, Optional<MacAddress> user) implements MachineDiagnostic {}
+
+    /** @param actual the interface and gateway of the route that takes precedence */
+    record WrongReturnPath(String vip, String iface, Optional<InetAddress> gateway, String actual, Optional<String> error)
+            implements MachineDiagnostic {}
+
+    /** No node is known to have an address in the subnet. */
+    record ForeignSubnet(String subnet, List<String> vips) implements MachineDiagnostic {}
+
+    record OtherSecret(InetAddress peer) implements MachineDiagnostic {}
+
+    /** @param certificates whether this agent uses certificate files, and not keys from the secret */
+    record HandshakeFailed(InetAddress peer, boolean certificates, String error) implements MachineDiagnostic {}
+
+    /** Only one side speaks TLS. */
+    record TlsMismatch(InetAddress peer, boolean tlsHere) implements MachineDiagnostic {}
+
+    /**
+     * @param result the latest one; empty if this node does not allow the command
+     * @param decisive whether the node is unhealthy, and does not just have a lower priority
+     */
+    record CheckFails(String check, List<String> vips, Optional<String> result, boolean decisive) implements MachineDiagnostic {}
+
+    record HookFailed(String vip, String program, String state, String error) implements MachineDiagnostic {}
+
+    record HooksOfUnknownVips(List<String> names) implements MachineDiagnostic {}
+
+    /** @param served whether the address is attached to this node, or was last seen here */
+    record ProviderFails(String vip, boolean served) implements MachineDiagnostic {}
+
+    record ProviderContested(String vip, boolean served) implements MachineDiagnostic {}
+
+    /** @param inUse the commands that health checks run on this node */
+    record AnyProgramAllowed(List<List<String>> inUse) implements MachineDiagnostic {}
+
+    record RestartNeeded(List<String> settings) implements MachineDiagnostic {}
+
+    /** @param problems as the configuration's reader worded them */
+    record ReloadInvalid(List<String> problems) implements MachineDiagnostic {}
+
+    /** The agent could not check whether the reload would cost it a VIP. */
+    record ReloadUnchecked(String error) implements MachineDiagnostic {}
+
+    /** @param check the health check that would be forbidden; empty if the new labels do not match */
+    record ReloadLosesVip(String vip, Optional<String> check) implements MachineDiagnostic {}
+}

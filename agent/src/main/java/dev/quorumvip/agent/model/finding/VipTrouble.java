@@ -1,0 +1,36 @@
+package dev.quorumvip.agent.model.finding;
+
+import dev.quorumvip.agent.model.state.Stay;
+import dev.quorumvip.api.AddressConflictStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What is wrong with a VIP. Maps of obstacles list the nodes that have each. */
+public sealed interface VipTrouble {
+    record Conflict(AddressConflictStatus conflict) implements VipTrouble {}
+
+    record Unassigned(Map<Obstacle, List<String>> obstacles) implements VipTrouble {}
+
+    record Paused(boolean held) implements VipTrouble {}
+
+    record Moving(String node, boolean away) implements VipTrouble {}
+
+    /** @param own why the holder itself cannot serve the VIP */
+    record Stays(String holder, Stay stay, Optional<Obstacle> own, Map<Obstacle, List<String>> others) implements VipTrouble {}
+
+    record NoStandby(String holder) implements VipTrouble {}
+
+    record StandbyUnable(String node, Obstacle obstacle) implements VipTrouble {}
+
+    record UnknownMembers(NodeList list, List<String> names) implements VipTrouble {}
+
+    /** The parts of a definition that name nodes. */
+    enum NodeList {
+        PRIORITIES,
+        NODES,
+        HEALTH_CHECK
+    }
+
+    record KeptWithoutQuorum() implements VipTrouble {}
+}

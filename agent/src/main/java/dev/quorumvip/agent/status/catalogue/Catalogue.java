@@ -1,0 +1,31 @@
+package dev.quorumvip.agent.status.catalogue;
+
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
+import dev.quorumvip.api.Finding;
+
+/** Turns a diagnostic into the finding that users and other agents get. */
+public final class Catalogue {
+    private Catalogue() {}
+
+    /** A finding about the agent's own node has no subject yet. */
+    public static Finding describe(Diagnostic diagnostic) {
+        return switch (diagnostic) {
+            case Diagnostic.OfCluster cluster -> ClusterSection.describe(cluster);
+            case Diagnostic.OfVips(var vips, var trouble) ->
+                VipSection.describe(vips, trouble).about(Names.listed(vips)).forVips(vips);
+            case MachineDiagnostic machine -> MachineSection.describe(machine);
+        };
+    }
+
+    /** An agent without CPU time looks stopped or cut off. Advice about the network would mislead. */
+    public static Finding causedByCpu(Finding symptom) {
+        return new Finding(
+                symptom.severity(),
+                symptom.code(),
+                symptom.subject(),
+                symptom.vips(),
+                symptom.cause() + ". The agent on " + symptom.subject() + " gets too little CPU time",
+                describe(MachineDiagnostic.Plain.CPU_STARVED).nextStep());
+    }
+}

@@ -1,0 +1,123 @@
+package dev.quorumvip.agent.status.catalogue;
+
+import dev.quorumvip.agent.model.cluster.CommaList;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.finding.Outage;
+import dev.quorumvip.api.Finding;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/** Findings about the cluster and its members. */
+final class ClusterSection {
+    private static final String CHECK_OTHERS =
+            "if this persists, check that the other agents are running with the same secret. Then run 'quorumvip doctor'";
+
+    private ClusterSection() {}
+
+    static Finding describe(Diagnostic.OfCluster diagnostic) {
+        return switch (diagnostic) {
+            case Diagnostic.NoQuorum(var node, var outage) ->
+                outage.map(known -> noQuorum(node, known))
+                        .orElseGet(() -> FindingCode.NO_QUORUM.of(
+                                node + " has no quorum: its lease is not confirmed by a majority of the voters",
+                                "if this persists, check that the voters' agents are running and their cluster ports are open. Then read the agent's log"))
+                        .about(node);
+            case Diagnostic.NoFailureTolerance(var tolerance) ->
+                FindingCode.NO_FAILURE_TOLERANCE
+                        .of("the cluster " + tolerance.summary(), Objects.requireNonNullElse(tolerance.advice(), ""))
+                        .about("cluster");
+            case Diagnostic.Awaits.INSTRUCTION ->
+                noCluster(
+                        "waits for an instruction to create or join a cluster (POST /v1/cluster)",
+                        "send the instruction. In Kubernetes, the operator sends it, so read the operator's log");
+            case Diagnostic.Awaits.INITIAL_PEERS -> noCluster("waits for a majority of the initial peers", CHECK_OTHERS);
+            case Diagnostic.Awaits.CONTACT ->
+                noCluster("is waiting briefly in case an existing cluster contacts it", CHECK_OTHERS);
+            case Diagnostic.Awaits.OLD_LEASES ->
+                noCluster(
+                        "is completing 'quorumvip recover', and creates the new cluster when all leases of the old cluster have expired",
+                        "wait. The agent continues by itself");
+            case Diagnostic.NotAdmitted(var contacts, var refused, var answer) ->
+                noCluster(
+                        (refused
+                                        ? "was refused by the cluster at " + CommaList.of(contacts)
+                                        : "is asking " + CommaList.of(contacts) + " for admission")
+                                + answer.map(text -> ". The last answer: " + text).orElse(""),
+                        answer.isPresent()
+                                ? "if this persists, fix what the last answer reports. The agent keeps asking"
+                                : CHECK_OTHERS);
+            case Diagnostic.OutsideCluster(var node, var state) ->
+                FindingCode.NO_CLUSTER
+                        .of(node + " is in no cluster: its state is '" + state.name().toLowerCase(Locale.ROOT) + "'",
+                                "read the agent's log")
+                        .about(node);
+            case Diagnostic.AgentWarning(var text) -> FindingCode.AGENT_WARNING.of(text, "");
+            case Diagnostic.ClusterReplaced(var founder) ->
+                FindingCode.CLUSTER_REPLACED.of(
+                        "this node's cluster was replaced by 'quorumvip recover' on " + founder + ", so this node holds no VIPs",
+                        "run 'quorumvip recover --rejoin' here to join the new cluster");
+            case Diagnostic.Removed() ->
+                FindingCode.REMOVED.of(
+                        "this node was removed from its cluster", "to join again, stop the agent and run 'quorumvip reset'");
+            case Diagnostic.NameNotChanged(var name, var wanted) ->
+                FindingCode.NAME_NOT_CHANGED.of(
+                        "this node cannot be renamed from '" + name + "' to '" + wanted
+                                + "': either another member already has the new name, or a member runs an older release",
+                        "choose another node-name, or remove or upgrade that member");
+            case Diagnostic.MemberSilent(var member, var address) ->
+                FindingCode.MEMBER_SILENT
+                        .of("member " + member + " at " + address + " does not answer",
+                                "start it again, or remove it with 'quorumvip members remove " + member + "'")
+                        .about(member);
+            case Diagnostic.MemberDrained(var member) ->
+                FindingCode.MEMBER_DRAINED
+                        .of(member + " is drained: no virtual IPs are assigned to it",
+                                "after the maintenance, run 'quorumvip node undrain " + member + "'")
+                        .about(member);
+            case Diagnostic.OlderRelease(var member) ->
+                FindingCode.OLDER_RELEASE
+                        .of(member + " runs an older release: newer features are not available", "upgrade " + member)
+                        .about(member);
+            case Diagnostic.PortBlocked(var from, var to, var address, var protocol) ->
+                FindingCode.PORT_BLOCKED
+                        .of(String.join(", ", from) + " cannot reach " + to + " at " + address + " over " + protocol,
+                                "open " + protocol + " port " + address.port() + " in the firewalls between these machines")
+                        .about(to);
+            case Diagnostic.JoinBlocked(var node, var address) ->
+                FindingCode.JOIN_BLOCKED.of(
+                        "node " + node + " at " + address + " asks to join but does not seem to receive the replies",
+                        "open UDP port " + address.port() + " in that node's firewall. If that node runs 0.1.0, upgrade it");
+        };
+    }
+
+    /** The {@code join} command of 0.3.0 reads the last answer from the end of this cause. */
+    private static Finding noCluster(String doing, String advice) {
+        return FindingCode.NO_CLUSTER.of("this node is in no cluster yet: it " + doing, advice);
+    }
+
+    private static Finding noQuorum(String node, Outage outage) {
+        List<String> silent = outage.silent();
+        String missing = silent.isEmpty() ? "" : "; " + Names.with(silent, "does", "do") + " not answer";
+        int voters = outage.answering().size() + silent.size();
+        String cause = switch (outage.kind()) {
+            case ELECTING, QUORUM_ELSEWHERE -> "a majority of the voters answers, but has no leader" + missing;
+            case STALLED -> "a majority of the voters answers, but elects no leader and accepts no change" + missing;
+            case NO_MAJORITY ->
+                voters == 1
+                        ? "the cluster depends on its only voter, " + silent.getFirst() + ", which does not answer"
+                        : "it reaches " + outage.answering().size() + " of " + voters + " voters and needs "
+                                + (voters / 2 + 1) + missing;
+        };
+        return FindingCode.NO_QUORUM.of(node + " has no quorum: " + cause, advice(outage));
+    }
+
+    private static String advice(Outage outage) {
+        if (!outage.allowsRecovery()) {
+            return "if this persists, start the agents on those machines, and check that the voters' cluster ports are open. Then run 'quorumvip status' on a voter";
+        }
+        return outage.silent().isEmpty()
+                ? "check the disks and the logs of the voters. If that shows no cause, run 'quorumvip recover'"
+                : "start the agents on those machines, or repair the network. If the machines are permanently lost, run 'quorumvip recover'";
+    }
+}

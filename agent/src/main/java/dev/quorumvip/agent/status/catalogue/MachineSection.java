@@ -1,0 +1,208 @@
+package dev.quorumvip.agent.status.catalogue;
+
+import dev.quorumvip.agent.model.check.AllowedCommands;
+import dev.quorumvip.agent.model.check.CheckPolicy;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic.Plain;
+import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.IpText;
+import dev.quorumvip.api.Severity;
+import java.net.InetAddress;
+import java.util.List;
+
+/** Findings about the agent's own machine. */
+final class MachineSection {
+    private static final String READ_LOG = "read the agent's log";
+
+    private MachineSection() {}
+
+    static Finding describe(MachineDiagnostic diagnostic) {
+        return switch (diagnostic) {
+            case Plain.CPU_STARVED ->
+                FindingCode.CPU_STARVED.of(
+                        "this node's agent gets too little CPU time: its lease expired while it waited for a CPU",
+                        "raise the agent's CPU request or weight, and remove any CPU limit. Or set 'rt-priority', or use a slower failover profile");
+            case Plain.FENCE_NOT_ARMED ->
+                FindingCode.FENCE_NOT_ARMED.of(
+                        "this node cannot take virtual IPs: its kernel fence is not restored yet",
+                        "wait until other programs have loaded their nftables rules. Check that the interface lo is up, and read the agent's log");
+            case MachineDiagnostic.NoKernelFence(var intended, var error) ->
+                FindingCode.NO_KERNEL_FENCE.of(
+                        intended ? Severity.INFO : Severity.WARNING,
+                        "the kernel fence is not armed, so failover takes longer: " + error,
+                        intended ? "remove kernel-fence from the configuration" : "run 'quorumvip doctor' on this node");
+            case MachineDiagnostic.PortsNotLimited(var error) ->
+                FindingCode.PORTS_NOT_LIMITED.of(
+                        "the port filter could not be set up, so all ports of this node's virtual IPs are exposed: " + error, READ_LOG);
+            case MachineDiagnostic.NoEgress(var error) ->
+                FindingCode.NO_EGRESS.of(
+                        "source NAT could not be set up, so outgoing connections do not use virtual IPs as their source address: " + error,
+                        READ_LOG);
+            case MachineDiagnostic.InterfaceDown(var iface) ->
+                FindingCode.INTERFACE_DOWN.of(
+                        "interface " + iface + " is missing, down or without carrier: this node cannot hold VIPs",
+                        "check the interface with 'ip link', then check its cable and switch port");
+            case MachineDiagnostic.NoIpv6(var iface, var vips) ->
+                FindingCode.SYSCTL_BLOCKS_VIP
+                        .of(iface + " has no IPv6: this node cannot bind the IPv6 addresses of " + Names.vips(vips),
+                                "boot without ipv6.disable=1. Also check the interface's MTU, because IPv6 needs 1280 or more")
+                        .forVips(vips);
+            case MachineDiagnostic.HarmfulSysctl sysctl -> harm(sysctl).forVips(sysctl.vips());
+            case MachineDiagnostic.AddressNotAdded(var vip, var ip, var user) ->
+                FindingCode.ADDRESS_NOT_ADDED.of(
+                        "the new address " + IpText.of(ip) + " of virtual IP " + vip + " is not served yet: "
+                                + user.map(mac -> "the address is in use by " + mac)
+                                        .orElse("this node has no usable interface for the address, or cannot bind it (see the agent's log)"),
+                        "if another host uses the address, remove it there. Otherwise, repair the interface. The agent retries automatically");
+            case MachineDiagnostic.WrongReturnPath(var vip, var iface, var gateway, var actual, var error) ->
+                FindingCode.WRONG_RETURN_PATH.of(
+                        "the replies from virtual IP " + vip + (gateway.isPresent() ? "" : " to its subnet") + " should leave through " + iface
+                                + gateway.map(ip -> " (via gateway " + IpText.of(ip) + ")").orElse("")
+                                + ", but leave through " + actual + error.map(text -> ": " + text).orElse(""),
+                        "find the conflicting route with 'ip rule' and 'ip route', and remove it");
+            case MachineDiagnostic.ForeignSubnet(var subnet, var vips) ->
+                FindingCode.FOREIGN_SUBNET.of(
+                        "no node is known to have an address in " + subnet + ", the subnet of " + Names.vips(vips),
+                        "if the subnet is correct, make sure that clients in other subnets have a route to it");
+            case Plain.PLAINTEXT_ACCEPTED ->
+                FindingCode.CLUSTER_PORT.of(
+                        "anyone who can connect to the cluster's TCP port can write to the Raft log in plaintext, because the cluster is below feature level 3",
+                        "upgrade all members to 0.3.0 or later, and remove members that no longer exist. The cluster then reaches level 3 after the delay set in 'downgrade-window'");
+            case MachineDiagnostic.OtherSecret(var peer) ->
+                FindingCode.CLUSTER_PORT.of(
+                        "the agent at " + peer.getHostAddress() + " has another cluster secret, so its messages are ignored",
+                        "configure the same secret on all agents with cluster-secret-file");
+            case MachineDiagnostic.HandshakeFailed(var peer, var certificates, var error) ->
+                noRaft(
+                        peer,
+                        "the TLS handshake failed (" + error + ")",
+                        certificates
+                                ? "every agent needs a valid agent certificate, and a tls-ca-file that contains the CAs of all other agents"
+                                : "the peer has another cluster secret, or uses certificate files while this agent does not. Configure all agents with the same credentials");
+            case MachineDiagnostic.TlsMismatch(var peer, var tlsHere) ->
+                noRaft(
+                        peer,
+                        tlsHere ? "the peer does not speak TLS" : "the peer speaks TLS, and this agent does not",
+                        "give all agents the same release, cluster secret and TLS settings");
+            case MachineDiagnostic.CheckFails(var check, var vips, var result, var decisive) ->
+                FindingCode.HEALTH_CHECK_FAILS
+                        .of("health check '" + check + "' of " + Names.vips(vips) + " fails: " + result.orElse(CheckPolicy.NOT_ALLOWED),
+                                (result.isPresent()
+                                                ? "repair the service, or correct the check"
+                                                : "add the command to '" + AllowedCommands.KEY + "' in the configuration file, and reload the agent")
+                                        + ". Until then, this node "
+                                        + (decisive ? "is unhealthy and cannot take over" : "has a lower priority"))
+                        .forVips(vips);
+            case MachineDiagnostic.HookFailed(var vip, var program, var state, var error) ->
+                FindingCode.HOOK_FAILED
+                        .of("a hook of " + vip + " has failed: " + program + " for state " + state + ": " + error,
+                                "fix the hook program. The program's output is in the agent's log")
+                        .forVips(List.of(vip));
+            case MachineDiagnostic.HooksOfUnknownVips(var names) ->
+                FindingCode.UNKNOWN_VIP.of(
+                        "a hook refers to a virtual IP that does not exist: " + Names.listed(names),
+                        "check the names with 'quorumvip vip list', and correct 'hooks' in the configuration file");
+            case MachineDiagnostic.ProviderFails(var vip, var served) -> providerFails(vip, served).forVips(List.of(vip));
+            case MachineDiagnostic.ProviderContested(var vip, var served) ->
+                FindingCode.PROVIDER_CONTESTED
+                        .of(served ? Severity.WARNING : Severity.CRITICAL,
+                                "something keeps attaching virtual IP " + vip
+                                        + " to another machine in the provider's network. The agent waits longer each time before it attaches it again",
+                                "stop other programs that move the address. Put addresses that the provider moves together into one virtual IP")
+                        .forVips(List.of(vip));
+            case Plain.NO_CLUSTER_SECRET ->
+                FindingCode.NO_CLUSTER_SECRET.of(
+                        "there is no cluster secret, so anyone who can reach the cluster port can change the cluster",
+                        "configure the same secret on every node with --cluster-secret-file");
+            case Plain.REST_OPEN ->
+                FindingCode.REST_OPEN.of(
+                        "anyone who can reach the REST port, including every local user, can change the cluster",
+                        "set 'http-access: admins' (--http-access admins), or use TLS");
+            case MachineDiagnostic.AnyProgramAllowed(var inUse) ->
+                FindingCode.ANY_PROGRAM_ALLOWED.of(
+                        "allow-exec-checks lets anyone who can change a virtual IP run any program on this node",
+                        "replace this setting in the configuration file with " + AllowedCommands.line(inUse));
+            case MachineDiagnostic.RestartNeeded(var settings) ->
+                FindingCode.RESTART_NEEDED.of(
+                        "changed settings need a restart: " + String.join(", ", settings),
+                        "run 'systemctl restart quorumvip', which first hands over this node's virtual IPs");
+            case Plain.FOUNDING_VIPS_CHANGED ->
+                FindingCode.FOUNDING_VIPS_CHANGED.of(
+                        "'vips:' has changed in the configuration file, but is read only when a cluster is created",
+                        "use 'quorumvip apply -f FILE' to apply the change. This warning clears when the agent restarts");
+            case MachineDiagnostic.ReloadInvalid(var problems) ->
+                notReloaded(String.join("; ", problems), "correct the file and reload again. The agent cannot start with this file");
+            case MachineDiagnostic.ReloadUnchecked(var error) -> notReloaded(error, "reload again");
+            case MachineDiagnostic.ReloadLosesVip(var vip, var check) ->
+                notReloaded(
+                        "this node holds virtual IP " + vip + ", "
+                                + check.map(name -> "and '" + AllowedCommands.KEY + "' no longer allows its health check '" + name + "'")
+                                        .orElse("whose nodeSelector does not match the new labels"),
+                        "move the virtual IP or drain this node first, and reload again");
+        };
+    }
+
+    private static Finding noRaft(InetAddress peer, String reason, String advice) {
+        return FindingCode.CLUSTER_PORT.of("no Raft connection with " + peer.getHostAddress() + ": " + reason, advice);
+    }
+
+    private static Finding notReloaded(String reason, String advice) {
+        return FindingCode.RELOAD_FAILED.of("the configuration was not reloaded: " + reason, advice);
+    }
+
+    /** Without the program's output, which clients that may only read must not see. */
+    private static Finding providerFails(String vip, boolean served) {
+        String advice = "look for 'the provider program failed' in the agent's log on the machine that holds the VIP";
+        return served
+                ? FindingCode.PROVIDER_CHECK_FAILING.of(
+                        "the provider program cannot check whether virtual IP " + vip + " is still attached to this node", advice)
+                : FindingCode.PROVIDER_NOT_ATTACHED.of(
+                        "the provider program has not yet attached virtual IP " + vip
+                                + " to this node in the provider's network. The agent is retrying",
+                        advice);
+    }
+
+    private static Finding harm(MachineDiagnostic.HarmfulSysctl sysctl) {
+        String vips = Names.vips(sysctl.vips());
+        String iface = sysctl.iface();
+        String is = sysctl.name() + " is " + sysctl.value() + ": ";
+        String answers = is + "this node may answer ARP requests for " + vips
+                + " even when it is not the holder. This happens if the node forwards traffic for that address";
+        String silent = is + "this node does not answer ARP requests while it holds " + vips;
+        return switch (sysctl.harm()) {
+            case PROXY_ARP -> FindingCode.SYSCTL_ANSWERS_FOR_VIP.of(answers + " through another interface", set(sysctl, 0));
+            case PROXY_ARP_PVLAN -> FindingCode.SYSCTL_ANSWERS_FOR_VIP.of(answers, set(sysctl, 0));
+            case PROXY_NDP ->
+                FindingCode.SYSCTL_ANSWERS_FOR_VIP.of(
+                        is + "this node may answer for " + vips
+                                + " even when it is not the holder. This happens if forwarding is on and 'ip -6 neigh show proxy' lists the address",
+                        set(sysctl, 0));
+            case NO_ARP -> FindingCode.SYSCTL_BLOCKS_VIP.of(silent, set(sysctl, 1));
+            case NO_ARP_OUTSIDE_SUBNET ->
+                FindingCode.SYSCTL_BLOCKS_VIP.of(silent + ", because " + iface + " has no other address in the VIP's subnet", set(sysctl, 1));
+            case IPV6_DISABLED ->
+                FindingCode.SYSCTL_BLOCKS_VIP.of(is + "this node cannot bind the IPv6 addresses of " + vips, set(sysctl, 0));
+            case ARP_FILTER ->
+                FindingCode.SYSCTL_LIMITS_VIP.of(
+                        is + "this node has a second interface in the subnet of " + vips
+                                + ". If the route to a client uses the second interface, " + iface + " does not answer that client's ARP requests",
+                        set(sysctl, 0));
+            case STRICT_REVERSE_PATH ->
+                FindingCode.SYSCTL_LIMITS_VIP.of(
+                        is + "the default route does not use " + iface + ", so packets to " + vips + " from other subnets are dropped",
+                        set(sysctl, 2));
+            case ANNOUNCEMENTS_IGNORED ->
+                FindingCode.SYSCTL_LIMITS_VIP.of(
+                        Severity.INFO,
+                        is + "this node ignores announcements (gratuitous ARP or unsolicited neighbor advertisements), so it is slow to reach "
+                                + vips + " after a move",
+                        set(sysctl, 0));
+            case PING_IGNORED ->
+                FindingCode.SYSCTL_LIMITS_VIP.of(Severity.INFO, is + "this node does not answer ping while it holds " + vips, set(sysctl, 0));
+        };
+    }
+
+    private static String set(MachineDiagnostic.HarmfulSysctl sysctl, int better) {
+        return "run 'sysctl -w " + sysctl.name() + "=" + better + "', and update the setting in /etc/sysctl.d";
+    }
+}

@@ -1,0 +1,97 @@
+package dev.quorumvip.agent.status.catalogue;
+
+import dev.quorumvip.agent.model.events.StayText;
+import dev.quorumvip.agent.model.finding.Obstacle;
+import dev.quorumvip.agent.model.finding.VipTrouble;
+import dev.quorumvip.agent.model.state.Stay;
+import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.Severity;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Findings about VIPs. */
+final class VipSection {
+    private VipSection() {}
+
+    static Finding describe(List<String> vips, VipTrouble trouble) {
+        String are = subject(vips, "is", "are");
+        String name = Names.argument(vips);
+        String resume = "run 'quorumvip vip resume " + name + "'";
+        return switch (trouble) {
+            case VipTrouble.Conflict(var conflict) ->
+                FindingCode.ADDRESS_CONFLICT.of(
+                        subject(vips, "has", "have") + " an address conflict: node " + conflict.node() + " noticed that "
+                                + conflict.address() + " is also in use by " + conflict.claimant(),
+                        conflict.remedy() == null
+                                ? "remove the address from that machine, or choose another address"
+                                : "on node " + conflict.member() + ", run '" + conflict.remedy() + "'");
+            case VipTrouble.Unassigned(var obstacles) ->
+                obstacles.isEmpty()
+                        ? FindingCode.VIP_UNASSIGNED.of(
+                                are + " on no machine: no live member has been assigned yet",
+                                "if this persists, run 'quorumvip doctor' on the members")
+                        : FindingCode.VIP_UNASSIGNED.of(
+                                are + " on no machine: " + ObstacleText.causes(obstacles),
+                                ObstacleText.remedies(obstacles, name));
+            case VipTrouble.Paused(var held) ->
+                held
+                        ? FindingCode.VIP_PAUSED.of(are + " paused: there is no failover", resume)
+                        : FindingCode.VIP_UNASSIGNED.of(are + " on no machine: the virtual IP is paused", resume);
+            case VipTrouble.Moving(var node, var away) ->
+                FindingCode.VIP_MOVING.of(
+                        are + (away ? " moving away from node " : " moving to node ") + node,
+                        "if this persists, read the agent's log on node " + node);
+            case VipTrouble.Stays stays ->
+                FindingCode.VIP_STAYS.of(
+                        stays.own().isPresent() ? Severity.CRITICAL : Severity.WARNING,
+                        subject(vips, "stays", "stay") + " on node " + stays.holder() + " although " + StayText.reasons(stays.stay())
+                                + (stays.others().isEmpty() ? "" : ". " + Names.capitalized(ObstacleText.causes(stays.others()))),
+                        advice(stays, name));
+            case VipTrouble.NoStandby(var holder) ->
+                FindingCode.NO_STANDBY.of(
+                        subject(vips, "has", "have") + " no standby: the definition excludes every member except node " + holder,
+                        "to allow failover, change 'nodes' or 'nodeSelector' with 'quorumvip vip edit " + name + "'");
+            case VipTrouble.StandbyUnable(var node, var obstacle) ->
+                FindingCode.STANDBY_UNABLE.of(
+                        Names.vips(vips) + " cannot fail over to node " + node + ": the node " + ObstacleText.predicate(obstacle, 1),
+                        ObstacleText.remedy(obstacle, List.of(node), name));
+            case VipTrouble.UnknownMembers(var list, var names) ->
+                FindingCode.UNKNOWN_MEMBER.of(
+                        subject(vips, "refers", "refer") + " to a node that is not a member: " + Names.with(names, "is", "are")
+                                + " listed in " + field(list),
+                        "check the names with 'quorumvip members list', and correct the definition with 'quorumvip vip edit " + name + "'");
+            case VipTrouble.KeptWithoutQuorum() ->
+                FindingCode.KEPT_WITHOUT_QUORUM.of(
+                        are + " kept without a quorum (onQuorumLoss: keep): another node may also hold it", "restore the quorum");
+        };
+    }
+
+    private static String subject(List<String> vips, String singular, String plural) {
+        return Names.vips(vips) + " " + (vips.size() == 1 ? singular : plural);
+    }
+
+    private static String field(VipTrouble.NodeList list) {
+        return switch (list) {
+            case PRIORITIES -> "'priorities'";
+            case NODES -> "'nodes'";
+            case HEALTH_CHECK -> "the 'nodes' of a health check";
+        };
+    }
+
+    private static String advice(VipTrouble.Stays stays, String name) {
+        Stay stay = stays.stay();
+        List<String> steps = new ArrayList<>();
+        if (stays.own().isPresent() || stay.despite() == TransitionReason.UNHEALTHY) {
+            steps.add(ObstacleText.remedy(stays.own().orElse(Obstacle.Plain.UNHEALTHY), List.of(stays.holder()), name));
+        }
+        if (stay.reason() == Stay.Reason.PAUSED) {
+            steps.add("run 'quorumvip vip resume " + name + "' to allow the move");
+        } else if (stay.despite() == TransitionReason.MOVED) {
+            steps.add("wait, or keep the virtual IP where it is with 'quorumvip vip move " + name + " --to " + stays.holder() + "'");
+        } else if (steps.isEmpty()) {
+            steps.add(stays.others().isEmpty() ? "add a member that can hold the virtual IP" : ObstacleText.remedies(stays.others(), name));
+        }
+        return String.join(ObstacleText.OR, steps);
+    }
+}
