@@ -288,19 +288,9 @@ public final class AgentClient implements AutoCloseable {
         }
         String where = said.field() == null ? "" : said.field() + ": ";
         return switch (said.reason()) {
-            // Agents give this reason also where a majority lives: a spare that is asked for events, a node that
-            // starts.
-            case NO_QUORUM ->
-                where + said.detail() + (said.detail().contains("majority") ? withoutMajority(said.detail()) : "");
             case BUSY -> where + said.detail() + " in a second";
             default -> where + said.detail();
         };
-    }
-
-    private static String withoutMajority(String detail) {
-        return detail.contains("may still take effect")
-                ? ". Check the result when a majority is back"
-                : ". Changes are possible again when a majority is back";
     }
 
     private AgentCallException unreachable(String why) {

@@ -79,7 +79,9 @@ record Credentials(
             throw new TlsFilesException(part, file + " does not exist");
         } catch (AccessDeniedException e) {
             throw new TlsFilesException(
-                    part, file + " cannot be read by user " + System.getProperty("user.name") + ": permission denied");
+                    part,
+                    file + " cannot be read by user " + System.getProperty("user.name") + ": permission denied",
+                    e);
         } catch (IOException e) {
             throw new TlsFilesException(part, file + " cannot be read: " + e.getMessage());
         }

@@ -21,6 +21,11 @@ public final class TlsFilesException extends Exception {
         this.part = part;
     }
 
+    TlsFilesException(Part part, String message, Throwable cause) {
+        super(message, cause);
+        this.part = part;
+    }
+
     /** Which file is to blame. */
     public Part part() {
         return part;

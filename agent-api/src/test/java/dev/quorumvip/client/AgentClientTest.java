@@ -68,8 +68,7 @@ class AgentClientTest {
                 "application/problem+json",
                 STALE.replace("CONFLICT", "NO_QUORUM").replace("there is a newer one", detail));
 
-        assertThat(failure(() -> client.post("/v1/rebalance")))
-                .hasMessageEndingWith(detail + ". Check the result when a majority is back");
+        assertThat(failure(() -> client.post("/v1/rebalance"))).hasMessageEndingWith(detail);
     }
 
     @Test

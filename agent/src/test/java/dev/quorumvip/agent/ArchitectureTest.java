@@ -61,8 +61,8 @@ class ArchitectureTest {
         "..agent.quorum..",
         "..agent.placement..",
         "..agent.serving.layer2..",
-"..agent.serving.connection..",
-"..agent.serving.local..",
+        "..agent.serving.connection..",
+        "..agent.serving.local..",
     };
 
     /**
@@ -102,7 +102,22 @@ class ArchitectureTest {
             "RecoveryProtocol",
             "RetirementNotices",
             "DefinitionRestorer",
-            "ObserverMonitor", "NodeWiring", "MemberMessenger", "ConnectionKeeper", "Leftovers", "Mailer", "Takeovers", "AmendmentConfirmer", "BindingLog", "ClientConnections", "CpuStarvation", "FenceOutage", "HeldGauges", "HolderParts", "LeaseLog", "LocalHolder");
+            "ObserverMonitor",
+            "NodeWiring",
+            "MemberMessenger",
+            "ConnectionKeeper",
+            "Leftovers",
+            "Mailer",
+            "Takeovers",
+            "AmendmentConfirmer",
+            "BindingLog",
+            "ClientConnections",
+            "CpuStarvation",
+            "FenceOutage",
+            "HeldGauges",
+            "HolderParts",
+            "LeaseLog",
+            "LocalHolder");
 
     /** Acts through ports and asks a clock that it was given. */
     private static final String[] PORTS_AND_THEIR_USERS = {
@@ -136,7 +151,9 @@ class ArchitectureTest {
     static final ArchRule onlyLayer2AndItsWiringKnowArp = onlyIn(
             "..agent.serving.layer2..",
             "..agent.serving.layer2..",
-            "..agent.serving.local..", "..agent.status..", "..agent.linux..",
+            "..agent.serving.local..",
+            "..agent.status..",
+            "..agent.linux..",
             "..agent.app..",
             "..agent.elect..",
             "..agent.cli..");
@@ -184,7 +201,10 @@ class ArchitectureTest {
             "com.fasterxml.jackson..",
             "..agent.model.definition..",
             "..agent.model.state..",
-            "..agent.model.json..", "..agent.runtime.files..", "..agent.storage.definition..", "..agent.app.config..",
+            "..agent.model.json..",
+            "..agent.runtime.files..",
+            "..agent.storage.definition..",
+            "..agent.app.config..",
             "..agent.net.rest..",
             "..agent.model.check..",
             "..agent.elect.config..",

@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.quorum.founding.ClusterBootstrap;
 import dev.quorumvip.agent.status.PortReport;
 import dev.quorumvip.api.BlockedPort;
 import dev.quorumvip.api.FailureTolerance;
@@ -44,10 +43,9 @@ record Admission(AgentClient agent, ClusterAddress own, ClusterAddress member) {
                             + " has another cluster secret. To get the correct command, run 'quorumvip members add' on that machine");
         }
         return status.warnings().stream()
-                .filter(warning -> warning.contains(ClusterBootstrap.LAST_ANSWER))
+                .filter(warning -> warning.contains("last answer: "))
                 .map(warning -> member + " did not admit this machine: "
-                        + warning.substring(
-                                warning.indexOf(ClusterBootstrap.LAST_ANSWER) + ClusterBootstrap.LAST_ANSWER.length()))
+                        + warning.substring(warning.indexOf("last answer: ") + "last answer: ".length()))
                 .findFirst()
                 .or(
                         () -> Optional.of(

@@ -1,11 +1,11 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.raft.NewestDefinitions;
 import dev.quorumvip.agent.app.config.ConfigEdit;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.app.config.HostPort;
-import dev.quorumvip.agent.runtime.files.UnreadableTextException;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.raft.NewestDefinitions;
+import dev.quorumvip.agent.runtime.files.UnreadableTextException;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.api.SavedVips;
 import dev.quorumvip.client.Endpoint;

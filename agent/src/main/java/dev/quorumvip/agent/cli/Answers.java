@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.api.MemberList;
+import dev.quorumvip.api.Problem;
 import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipStatus;
@@ -20,6 +21,17 @@ final class Answers {
 
     /** Parts of REST requests that a command fills in. Their names mean nothing to its user. */
     private static final Set<String> FILLED_IN = Set.of("to", "id", "set", "clusterId", "initialPeers", "revision");
+
+    /** Refusals whose detail names the field. */
+    private static final Set<ProblemReason> NAME_THE_FIELD = Set.of(
+            ProblemReason.OWNED,
+            ProblemReason.FEATURE_LEVEL,
+            ProblemReason.MISSING_FIELD,
+            ProblemReason.UNKNOWN_FIELD,
+            ProblemReason.DUPLICATE_FIELD,
+            ProblemReason.NOT_A_STRING,
+            ProblemReason.WRONG_TYPE,
+            ProblemReason.OUT_OF_RANGE);
 
     private Answers() {}
 
@@ -72,20 +84,25 @@ final class Answers {
     static String failure(AgentCallException failure) {
         String hint = switch (failure.kind()) {
             case UNREACHABLE, NOT_AN_AGENT -> " (--http, QUORUMVIP_HTTP)";
-            case REFUSED, SILENT, INTERRUPTED -> "";
+            case REFUSED -> failure.hasReason(ProblemReason.OWNED) ? " (--take-over)" : "";
+            case SILENT, INTERRUPTED -> "";
         };
         return inWordsOfCommands(failure) + hint;
     }
 
     /** The client puts the REST field first. It stays only where it tells which part of a definition is meant. */
     private static String inWordsOfCommands(AgentCallException failure) {
-        String message = String.valueOf(failure.getMessage());
-        String field = failure.field().orElse("");
-        boolean owned = failure.reason().filter(ProblemReason.OWNED::equals).isPresent();
-        boolean needless = owned || FILLED_IN.contains(field) || message.contains("'" + field + "'");
-        if (needless && message.startsWith(field + ": ")) {
-            message = message.substring(field.length() + 2);
-        }
-        return owned ? message.replace("takeOver=true", "--take-over") : message;
+        return failure.problem()
+                .filter(problem -> problem.errors() == null && problem.field() != null)
+                .filter(problem -> FILLED_IN.contains(problem.field())
+                        || (NAME_THE_FIELD.contains(problem.reason())
+                                && !isNested(failure.field().orElseThrow())))
+                .map(Problem::detail)
+                .orElse(String.valueOf(failure.getMessage()));
+    }
+
+    /** The detail about a field of an inner object has only the last part of its path. Entries of a map are named in full. */
+    private static boolean isNested(String field) {
+        return field.contains(".") && !field.startsWith("priorities.");
     }
 }

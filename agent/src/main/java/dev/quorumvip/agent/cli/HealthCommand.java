@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.status.MachineFindings;
+import dev.quorumvip.agent.status.FailingChecks;
 import dev.quorumvip.api.CheckStatus;
 import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.VipHealthStatus;
@@ -43,7 +43,7 @@ final class HealthCommand extends PrintingCommand {
                         check.state(),
                         String.valueOf(check.passed()),
                         String.valueOf(check.failed()),
-                        MachineFindings.result(check),
+                        FailingChecks.result(check),
                         Ago.text(check.since(), now));
             }
         }

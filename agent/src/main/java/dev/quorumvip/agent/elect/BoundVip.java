@@ -1,5 +1,4 @@
 package dev.quorumvip.agent.elect;
-import dev.quorumvip.agent.runtime.CloseStack;
 
 import dev.quorumvip.agent.app.config.KernelFenceMode;
 import dev.quorumvip.agent.elect.config.ElectConfig;
@@ -17,6 +16,7 @@ import dev.quorumvip.agent.linux.nftables.AgentTables;
 import dev.quorumvip.agent.linux.nftables.NftFence;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.CommaList;
+import dev.quorumvip.agent.runtime.CloseStack;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.Link;

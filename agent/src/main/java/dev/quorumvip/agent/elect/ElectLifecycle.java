@@ -1,5 +1,4 @@
 package dev.quorumvip.agent.elect;
-import dev.quorumvip.agent.runtime.CloseStack;
 
 import dev.quorumvip.agent.elect.config.ElectConfig;
 import dev.quorumvip.agent.elect.consul.ConsulClient;
@@ -11,6 +10,7 @@ import dev.quorumvip.agent.linux.clock.MonotonicRawClock;
 import dev.quorumvip.agent.model.AgentVersion;
 import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.net.rest.RestServer;
+import dev.quorumvip.agent.runtime.CloseStack;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import dev.quorumvip.agent.runtime.metrics.ElectMetrics;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;

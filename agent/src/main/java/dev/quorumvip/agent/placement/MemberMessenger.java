@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.placement;
 
-import dev.quorumvip.agent.quorum.lifecycle.NodeParts;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
@@ -18,6 +17,7 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.VipChanges.Changed;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.quorum.lifecycle.NodeParts;
 import dev.quorumvip.agent.quorum.session.SessionClient;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -84,10 +84,11 @@ final class LeaderCall {
                 TimeUnit.NANOSECONDS.sleep(Math.max(0, Math.min(PAUSE.toNanos(), remainingNanos())));
             }
         }
-        // AgentClient looks for the word "majority".
+
         throw new NoQuorumException(
                 "the request timed out after " + calls.timeout.toMillis()
-                        + " ms while waiting for a leader that has a majority. Last attempt: " + problem.getMessage(),
+                        + " ms while waiting for a leader that has a majority. Last attempt: " + problem.getMessage()
+                        + ". Changes are possible again when a majority is back",
                 problem);
     }
 

@@ -1,16 +1,16 @@
 package dev.quorumvip.agent.raft;
-import dev.quorumvip.agent.storage.definition.FormerVips;
-import dev.quorumvip.api.SavedVips;
-import dev.quorumvip.agent.status.SavedDefinitionViews;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
+import dev.quorumvip.agent.status.SavedDefinitionViews;
 import dev.quorumvip.agent.storage.DurableRecord;
 import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.agent.storage.StoredMember;
+import dev.quorumvip.agent.storage.definition.FormerVips;
+import dev.quorumvip.api.SavedVips;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -104,11 +104,13 @@ public final class NewestDefinitions {
     }
 
     /** Saves the newest definitions in a data directory as {@link FormerVips}; empty if there are none. */
-public static Optional<SavedVips> saveAsFormer(Path directory) {
-return StoredMember.in(directory).flatMap(member -> read(member).flatMap(definitions -> FormerVips.save(directory, member.id(), definitions)));
-}
+    public static Optional<SavedVips> saveAsFormer(Path directory) {
+        return StoredMember.in(directory)
+                .flatMap(member ->
+                        read(member).flatMap(definitions -> FormerVips.save(directory, member.id(), definitions)));
+    }
 
-private static Optional<SavedDefinitions> read(StoredMember member) {
+    private static Optional<SavedDefinitions> read(StoredMember member) {
         return SavedDefinitions.newest(member.membership().clusterId(), member.id(), fromLog(member), fromCopy(member));
     }
 

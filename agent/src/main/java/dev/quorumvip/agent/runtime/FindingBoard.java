@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.runtime;
 
-import dev.quorumvip.api.Finding;
+import dev.quorumvip.agent.model.finding.Diagnostic;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,18 +8,16 @@ import java.util.TreeMap;
 /**
  * Where the parts of an agent report what is wrong on this machine. Each finding appears in the status of all members, and
  * so in {@code status}, the page, {@code doctor} and the operator, until it is cleared. Any thread may call it.
- *
- * <p>A finding's text must not contain a counter or an age: each change is sent to the voters.
  */
 public final class FindingBoard {
-    private final Map<String, Finding> findings = new TreeMap<>();
+    private final Map<String, Diagnostic> findings = new TreeMap<>();
 
     /**
      * Reports a finding, in place of the one with the same key.
      *
      * @param key names the reporting part and the object, such as {@code hook/web}
      */
-    public synchronized void raise(String key, Finding finding) {
+    public synchronized void raise(String key, Diagnostic finding) {
         findings.put(key, finding);
     }
 
@@ -29,7 +27,7 @@ public final class FindingBoard {
     }
 
     /** In the order of their keys. */
-    public synchronized List<Finding> all() {
+    public synchronized List<Diagnostic> all() {
         return List.copyOf(findings.values());
     }
 }

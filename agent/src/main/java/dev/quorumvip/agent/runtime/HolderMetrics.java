@@ -41,5 +41,4 @@ public interface HolderMetrics {
 
     /** The kernel refused to add or to extend an address, with this error number. */
     void netlinkError(int errno);
-
 }

@@ -1,7 +1,9 @@
 package dev.quorumvip.agent.runtime;
 
+import dev.quorumvip.agent.model.finding.Diagnostic;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -15,7 +17,7 @@ public final class PeerProblems {
     /** Anybody can cause a problem, from any number of addresses. The oldest is dropped. */
     private static final int PEERS_MAX = 8;
 
-    private record Problem(String warning, long atNanos) {}
+    private record Problem(Diagnostic finding, long atNanos) {}
 
     private final LongSupplier nanos;
     private final SequencedMap<InetAddress, Problem> problems = new LinkedHashMap<>();
@@ -24,9 +26,8 @@ public final class PeerProblems {
         this.nanos = nanos;
     }
 
-    /** @param warning names the peer, the reason and the remedy */
-    public synchronized void report(InetAddress peer, String warning) {
-        problems.putLast(peer, new Problem(warning, nanos.getAsLong()));
+    public synchronized void report(InetAddress peer, Diagnostic finding) {
+        problems.putLast(peer, new Problem(finding, nanos.getAsLong()));
         if (problems.size() > PEERS_MAX) {
             problems.pollFirstEntry();
         }
@@ -36,12 +37,12 @@ public final class PeerProblems {
         problems.remove(peer);
     }
 
-    public synchronized List<String> warnings() {
+    public synchronized List<Diagnostic> recent() {
         long now = nanos.getAsLong();
         return problems.values().stream()
                 .filter(problem -> now - problem.atNanos() < KEPT.toNanos())
-                .map(Problem::warning)
-                .sorted()
+                .map(Problem::finding)
+                .sorted(Comparator.comparing(Diagnostic::toString))
                 .toList();
     }
 }

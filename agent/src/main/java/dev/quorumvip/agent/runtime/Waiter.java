@@ -16,7 +16,8 @@ public interface Waiter {
     /** Blocks the calling thread. */
     Waiter BLOCKING = new Waiter() {
         @Override
-        public <T> T get(CompletableFuture<T> answer, Duration limit) throws InterruptedException, ExecutionException, TimeoutException {
+        public <T> T get(CompletableFuture<T> answer, Duration limit)
+                throws InterruptedException, ExecutionException, TimeoutException {
             return answer.get(limit.toNanos(), TimeUnit.NANOSECONDS);
         }
 
@@ -26,7 +27,8 @@ public interface Waiter {
         }
     };
 
-    <T> T get(CompletableFuture<T> answer, Duration limit) throws InterruptedException, ExecutionException, TimeoutException;
+    <T> T get(CompletableFuture<T> answer, Duration limit)
+            throws InterruptedException, ExecutionException, TimeoutException;
 
     /** It may end early. */
     void pause(Duration span);

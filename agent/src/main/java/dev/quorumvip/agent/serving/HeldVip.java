@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.serving;
 
-import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.serving.address.AddressOnLink;
 import dev.quorumvip.agent.serving.address.Link;
@@ -78,6 +78,8 @@ public record HeldVip(
                 .toList();
     }
 
-/** What a renewal says about this VIP. */
-public Message.Holding holding() { return new Message.Holding(vip().grant(), link().mac().bits(), link().name(), boundAtMillis()); }
+    /** What a renewal says about this VIP. */
+    public Message.Holding holding() {
+        return new Message.Holding(vip().grant(), link().mac().bits(), link().name(), boundAtMillis());
+    }
 }

@@ -332,8 +332,6 @@ public record ClusterStatusReport(NodeId self, Consensus consensus, Duration hea
         return cluster.peers().recent(node, heardSpan, now).flatMap(h -> h.holding(assignment.grant()));
     }
 
-
-
     private static HolderStatus holder(Assignment assignment, Optional<Holding> seen, ClusterState state) {
         NodeId node = assignment.session().node();
         return new HolderStatus(

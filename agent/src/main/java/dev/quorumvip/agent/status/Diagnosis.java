@@ -1,17 +1,13 @@
 package dev.quorumvip.agent.status;
-import dev.quorumvip.agent.status.catalogue.FindingCode;
-import java.util.stream.Stream;
-import java.util.Optional;
-import dev.quorumvip.agent.model.finding.Diagnostic;
-import dev.quorumvip.agent.status.catalogue.Catalogue;
-import dev.quorumvip.agent.status.catalogue.Names;
 
 import static dev.quorumvip.api.Severity.CRITICAL;
 import static dev.quorumvip.api.Severity.INFO;
-import static dev.quorumvip.api.Severity.WARNING;
 
-import dev.quorumvip.agent.serving.local.CpuStarvation;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.status.catalogue.Catalogue;
+import dev.quorumvip.agent.status.catalogue.FindingCode;
+import dev.quorumvip.agent.status.catalogue.Names;
 import dev.quorumvip.api.BlockedPort;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
@@ -28,13 +24,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Derives the findings and the verdict from a status, and from what the members have reported about their own machines. */
 public final class Diagnosis {
@@ -77,7 +72,8 @@ public final class Diagnosis {
         return of(
                 status,
                 AgentText.otherWarnings(status).stream()
-                        .map(warning -> Catalogue.describe(new Diagnostic.AgentWarning(warning)).about(status.node().name()))
+                        .map(warning -> Catalogue.describe(new Diagnostic.AgentWarning(warning))
+                                .about(status.node().name()))
                         .toList());
     }
 
@@ -86,7 +82,8 @@ public final class Diagnosis {
         return blocked.stream()
                 .map(port -> new Diagnostic.PortBlocked(
                         blocked.stream()
-                                .filter(other -> other.address().equals(port.address()) && other.protocol().equals(port.protocol()))
+                                .filter(other -> other.address().equals(port.address())
+                                        && other.protocol().equals(port.protocol()))
                                 .map(BlockedPort::from)
                                 .sorted()
                                 .toList(),
@@ -142,7 +139,9 @@ public final class Diagnosis {
     private static Finding blamingCpu(Finding finding, List<Finding> reported) {
         boolean starved = Stream.of(FindingCode.NO_QUORUM, FindingCode.MEMBER_SILENT, FindingCode.PORT_BLOCKED)
                         .anyMatch(code -> code.matches(finding))
-                && reported.stream().anyMatch(cpu -> FindingCode.CPU_STARVED.matches(cpu) && cpu.subject().equals(finding.subject()));
+                && reported.stream()
+                        .anyMatch(cpu -> FindingCode.CPU_STARVED.matches(cpu)
+                                && cpu.subject().equals(finding.subject()));
         return starved ? Catalogue.causedByCpu(finding) : finding;
     }
 
@@ -168,11 +167,19 @@ public final class Diagnosis {
     /** Machines with the same finding share one. */
     private static List<Finding> merged(List<Finding> reported) {
         Map<Finding, List<Finding>> alike = reported.stream()
-                .collect(Collectors.groupingBy(finding -> finding.about("").forVips(List.of()), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        finding -> finding.about("").forVips(List.of()), LinkedHashMap::new, Collectors.toList()));
         return alike.entrySet().stream()
                 .map(entry -> entry.getKey()
-                        .about(Names.listed(entry.getValue().stream().map(Finding::subject).distinct().sorted().toList()))
-                        .forVips(entry.getValue().stream().flatMap(finding -> finding.vips().stream()).distinct().toList()))
+                        .about(Names.listed(entry.getValue().stream()
+                                .map(Finding::subject)
+                                .distinct()
+                                .sorted()
+                                .toList()))
+                        .forVips(entry.getValue().stream()
+                                .flatMap(finding -> finding.vips().stream())
+                                .distinct()
+                                .toList()))
                 .toList();
     }
 
@@ -183,7 +190,7 @@ public final class Diagnosis {
             return new Verdict(Severity.OK, "all is well", summary(status));
         }
         Finding worst = problems.getFirst();
-        
+
         return new Verdict(
                 worst.severity(),
                 (ofMachines.contains(worst) ? AgentText.locatedTitle(worst) : AgentText.title(worst))

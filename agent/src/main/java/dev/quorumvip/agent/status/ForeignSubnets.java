@@ -2,6 +2,8 @@ package dev.quorumvip.agent.status;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.Link;
@@ -29,13 +31,12 @@ public final class ForeignSubnets {
     private ForeignSubnets() {}
 
     /**
-     * Returns a warning for each such subnet.
+     * Returns a finding for each such subnet.
      *
      * @param vips the addresses by the VIP's name; single addresses (/32, /128) have no subnet and are skipped
      * @param own this machine's addresses, which are read only if the members' addresses do not suffice
      */
-    static List<String> warnings(
-            Map<String, List<VipAddress>> vips, Collection<MemberStatus> members, AddressTable own) {
+    static List<Diagnostic> of(Map<String, List<VipAddress>> vips, Collection<MemberStatus> members, AddressTable own) {
         SortedMap<String, SortedSet<String>> strange = new TreeMap<>();
         vips.forEach((name, addresses) -> addresses.stream()
                 .filter(vip -> vip.prefixLength() < vip.ip().getAddress().length * Byte.SIZE)
@@ -51,9 +52,8 @@ public final class ForeignSubnets {
                             here.stream().anyMatch(address -> isBeside(VipAddress.parse(subnet), address.ip())));
         }
         return strange.entrySet().stream()
-                .map(subnet -> "no node is known to have an address in " + subnet.getKey() + ", the subnet of "
-                        + (subnet.getValue().size() == 1 ? "virtual IP " : "virtual IPs ") + String.join(", ", subnet.getValue())
-                        + ": if the subnet is correct, make sure that clients in other subnets have a route to it")
+                .<Diagnostic>map(
+                        subnet -> new MachineDiagnostic.ForeignSubnet(subnet.getKey(), List.copyOf(subnet.getValue())))
                 .toList();
     }
 

@@ -1,12 +1,9 @@
 package dev.quorumvip.agent.status;
-import dev.quorumvip.agent.status.catalogue.Names;
-
-import static dev.quorumvip.api.Severity.INFO;
-import static dev.quorumvip.api.Severity.WARNING;
 
 import dev.quorumvip.agent.model.cluster.VipAddress;
-import dev.quorumvip.api.Finding;
-import dev.quorumvip.api.Severity;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic.Harm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Inet4Address;
@@ -34,22 +31,8 @@ import java.util.stream.Stream;
  * @param ownAddresses by interface, the machine's IPv4 addresses that have a subnet
  */
 public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>> ownAddresses) {
-    /** The code of a setting with which clients get no answer from a holder. */
-    static final String BLOCKS_VIP = "SYSCTL_BLOCKS_VIP";
-
-    private static final String ANSWERS = "SYSCTL_ANSWERS_FOR_VIP";
-    private static final String LIMITS = "SYSCTL_LIMITS_VIP";
     private static final String IPV4 = "ipv4";
     private static final String IPV6 = "ipv6";
-
-    private static final Rule IGNORES_ANNOUNCEMENTS = new Rule(
-            INFO,
-            LIMITS,
-            0,
-            "this node ignores announcements (gratuitous ARP or unsolicited neighbor advertisements), so it is slow "
-                    + "to reach %s after a move");
-    private static final Rule IGNORES_PING =
-            new Rule(INFO, LIMITS, 0, "this node does not answer ping while it holds %s");
 
     // Values of arp_ignore and rp_filter.
     private static final int SAME_SUBNET_ONLY = 2;
@@ -68,7 +51,7 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
      */
     public record Use(String vip, boolean ipv6, Predicate<InetAddress> inSubnet, boolean mayHold, boolean hasGateway) {
         /** Stands for any IPv4 VIP, where the real ones are not known. */
-        public static final Use ANY = new Use("a virtual IP", false, ip -> true, true, false);
+        public static final Use ANY = new Use("", false, ip -> true, true, false);
 
         public static Use of(String vip, VipAddress address, boolean mayHold, boolean hasGateway) {
             boolean ipv6 = !(address.ip() instanceof Inet4Address);
@@ -95,120 +78,90 @@ public record KernelSettings(Path root, Supplier<Map<String, List<InetAddress>>>
         }
     }
 
-    /**
-     * What a harmful value of a sysctl causes.
-     *
-     * @param better the value to recommend
-     * @param effect with {@code %s} for the VIPs
-     */
-    private record Rule(Severity severity, String code, int better, String effect) {
-        /** Adds a finding for each of these settings, if any VIP is affected. */
-        void report(List<Setting> harmful, List<Use> affected, List<Finding> to) {
-            if (affected.isEmpty()) {
-                return;
-            }
-            List<String> vips = names(affected);
-            for (Setting setting : harmful) {
-                String cause = setting.name() + " is " + setting.value + ": " + effect.replace("%s", Names.vips(vips));
-                String remedy = "run 'sysctl -w " + setting.name() + "=" + better
-                        + "', and update the setting in /etc/sysctl.d";
-                to.add(Finding.of(severity, code, cause, remedy).forVips(vips));
-            }
-        }
-    }
-
     /** The settings of the machine on which this runs. */
     public static KernelSettings ofThisMachine() {
         return new KernelSettings(Path.of("/"), KernelSettings::addressesOfThisMachine);
     }
 
     /** The findings for these addresses on an interface. It reads files, so do not call it on the agent's loop. */
-    public List<Finding> examine(String iface, List<Use> uses) {
-        List<Finding> findings = new ArrayList<>();
+    public List<Diagnostic> examine(String iface, List<Use> uses) {
+        Report report = new Report(iface, new ArrayList<>());
         if (Files.isDirectory(root.resolve("proc/sys/net/ipv4/conf").resolve(iface))) {
-            List<Use> ipv4 = uses.stream().filter(use -> !use.ipv6).toList();
-            List<Use> ipv6 = uses.stream().filter(Use::ipv6).toList();
+            List<Use> ipv4 = only(uses, use -> !use.ipv6);
+            List<Use> ipv6 = only(uses, Use::ipv6);
             if (!ipv4.isEmpty()) {
-                asNeighbour(iface, ipv4, findings);
-                asHolder(iface, only(ipv4, Use::mayHold), findings);
+                asNeighbour(iface, ipv4, report);
+                asHolder(iface, only(ipv4, Use::mayHold), report);
             }
             if (!ipv6.isEmpty()) {
-                ofIpv6(iface, ipv6, findings);
+                ofIpv6(iface, ipv6, report);
             }
         }
-        return findings;
+        return report.found;
     }
 
-    private void asNeighbour(String iface, List<Use> uses, List<Finding> to) {
-        String answers = "this node may answer ARP requests for %s even when it is not the holder. "
-                + "This happens if the node forwards traffic for that address";
-        new Rule(WARNING, ANSWERS, 0, answers).report(on(IPV4, iface, "proxy_arp_pvlan"), uses, to);
-        new Rule(WARNING, ANSWERS, 0, answers + " through another interface")
-                .report(on(IPV4, iface, "proxy_arp"), uses, to);
-        IGNORES_ANNOUNCEMENTS.report(on(IPV4, iface, "drop_gratuitous_arp"), uses, to);
+    private record Report(String iface, List<Diagnostic> found) {
+        /** Adds a finding for each of these settings, if any VIP is affected. */
+        void add(Harm harm, List<Setting> harmful, List<Use> affected) {
+            if (!affected.isEmpty()) {
+                harmful.forEach(setting -> found.add(new MachineDiagnostic.HarmfulSysctl(
+                        setting.name(), setting.value, harm, iface, names(affected))));
+            }
+        }
     }
 
-    private void asHolder(String iface, List<Use> uses, List<Finding> to) {
-        String silent = "this node does not answer ARP requests while it holds %s";
-        new Rule(WARNING, BLOCKS_VIP, 1, silent).report(inEffect(iface, "arp_ignore", NEVER), uses, to);
+    private void asNeighbour(String iface, List<Use> uses, Report report) {
+        report.add(Harm.PROXY_ARP_PVLAN, on(IPV4, iface, "proxy_arp_pvlan"), uses);
+        report.add(Harm.PROXY_ARP, on(IPV4, iface, "proxy_arp"), uses);
+        report.add(Harm.ANNOUNCEMENTS_IGNORED, on(IPV4, iface, "drop_gratuitous_arp"), uses);
+    }
 
+    private void asHolder(String iface, List<Use> uses, Report report) {
+        report.add(Harm.NO_ARP, inEffect(iface, "arp_ignore", NEVER), uses);
         List<Setting> sameSubnetOnly = inEffect(iface, "arp_ignore", SAME_SUBNET_ONLY);
         if (!sameSubnetOnly.isEmpty()) {
             // A VIP is bound as a /32, so only another address can match the sender's subnet.
             List<InetAddress> own = ownAddresses.get().getOrDefault(iface, List.of());
-            new Rule(
-                            WARNING,
-                            BLOCKS_VIP,
-                            1,
-                            silent + ", because " + iface + " has no other address in the VIP's subnet")
-                    .report(sameSubnetOnly, only(uses, use -> own.stream().noneMatch(use.inSubnet)), to);
+            report.add(
+                    Harm.NO_ARP_OUTSIDE_SUBNET,
+                    sameSubnetOnly,
+                    only(uses, use -> own.stream().noneMatch(use.inSubnet)));
         }
-
         List<Setting> filters = on(IPV4, iface, "arp_filter");
         if (!filters.isEmpty()) {
             Map<String, List<InetAddress>> others = new HashMap<>(ownAddresses.get());
             others.remove(iface);
             List<InetAddress> elsewhere =
                     others.values().stream().flatMap(List::stream).toList();
-            String effect = "this node has a second interface in the subnet of %s. If the route to a client uses "
-                    + "the second interface, " + iface + " does not answer that client's ARP requests";
-            new Rule(WARNING, LIMITS, 0, effect)
-                    .report(filters, only(uses, use -> elsewhere.stream().anyMatch(use.inSubnet)), to);
+            report.add(
+                    Harm.ARP_FILTER,
+                    filters,
+                    only(uses, use -> elsewhere.stream().anyMatch(use.inSubnet)));
         }
-
         List<Setting> strict = inEffect(iface, "rp_filter", STRICT);
         if (!strict.isEmpty() && defaultRouteAvoids(iface)) {
-            String effect =
-                    "the default route does not use " + iface + ", so packets to %s from other subnets are dropped";
-            new Rule(WARNING, LIMITS, 2, effect).report(strict, only(uses, use -> !use.hasGateway), to);
+            report.add(Harm.STRICT_REVERSE_PATH, strict, only(uses, use -> !use.hasGateway));
         }
-        IGNORES_PING.report(nonZero(IPV4, "icmp_echo_ignore_all"), uses, to);
+        report.add(Harm.PING_IGNORED, nonZero(IPV4, "icmp_echo_ignore_all"), uses);
     }
 
-    private void ofIpv6(String iface, List<Use> uses, List<Finding> to) {
+    private void ofIpv6(String iface, List<Use> uses, Report report) {
         List<Use> own = only(uses, Use::mayHold);
         if (read(IPV6, "conf", iface, "disable_ipv6").isEmpty() && !own.isEmpty()) {
-            to.add(Finding.of(
-                            WARNING,
-                            BLOCKS_VIP,
-                            iface + " has no IPv6: this node cannot bind the IPv6 addresses of "
-                                    + Names.vips(names(own)),
-                            "boot without ipv6.disable=1. Also check the interface's MTU, "
-                                    + "because IPv6 needs 1280 or more")
-                    .forVips(names(own)));
+            report.found.add(new MachineDiagnostic.NoIpv6(iface, names(own)));
         }
-        new Rule(WARNING, BLOCKS_VIP, 0, "this node cannot bind the IPv6 addresses of %s")
-                .report(nonZero(IPV6, "conf", iface, "disable_ipv6"), own, to);
-        String proxies =
-                "this node may answer for %s even when it is not the holder. This happens if forwarding is on and "
-                        + "'ip -6 neigh show proxy' lists the address";
-        new Rule(WARNING, ANSWERS, 0, proxies).report(on(IPV6, iface, "proxy_ndp"), uses, to);
-        IGNORES_ANNOUNCEMENTS.report(nonZero(IPV6, "conf", iface, "drop_unsolicited_na"), uses, to);
-        IGNORES_PING.report(nonZero(IPV6, "icmp", "echo_ignore_all"), own, to);
+        report.add(Harm.IPV6_DISABLED, nonZero(IPV6, "conf", iface, "disable_ipv6"), own);
+        report.add(Harm.PROXY_NDP, on(IPV6, iface, "proxy_ndp"), uses);
+        report.add(Harm.ANNOUNCEMENTS_IGNORED, nonZero(IPV6, "conf", iface, "drop_unsolicited_na"), uses);
+        report.add(Harm.PING_IGNORED, nonZero(IPV6, "icmp", "echo_ignore_all"), own);
     }
 
     private static List<String> names(List<Use> uses) {
-        return uses.stream().map(Use::vip).distinct().toList();
+        return uses.stream()
+                .filter(use -> !use.equals(Use.ANY))
+                .map(Use::vip)
+                .distinct()
+                .toList();
     }
 
     private static List<Use> only(List<Use> uses, Predicate<Use> which) {

@@ -1,11 +1,11 @@
 package dev.quorumvip.agent.status;
 
-import dev.quorumvip.agent.serving.local.KnownVips;
+import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.serving.address.Link;
+import dev.quorumvip.agent.serving.local.KnownVips;
 import dev.quorumvip.agent.status.KernelSettings.Use;
-import dev.quorumvip.api.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,13 +32,12 @@ public final class MachineWatch {
     private final Supplier<Optional<? extends MemberFacts>> cluster;
     private final NodeSetup setup;
     private final OwnFindings own;
-    
+
     private volatile Map<String, List<Use>> byInterface = Map.of();
     private Optional<KnownVips> chosenFor = Optional.empty();
     private int looks;
 
-    MachineWatch(
-            AgentLoop loop, Supplier<Optional<? extends MemberFacts>> cluster, NodeSetup setup, OwnFindings own) {
+    MachineWatch(AgentLoop loop, Supplier<Optional<? extends MemberFacts>> cluster, NodeSetup setup, OwnFindings own) {
         this.loop = loop;
         this.cluster = cluster;
         this.setup = setup;
@@ -46,11 +45,14 @@ public final class MachineWatch {
     }
 
     /** Call it on the agent's loop. */
-public void start() { loop.whenAwakeAfter(INTERVAL, this::look); }
+    public void start() {
+        loop.whenAwakeAfter(INTERVAL, this::look);
+    }
 
     /** The findings now. It reads files, so do not call it on the loop. */
-    public List<Finding> examine() {
-        List<Finding> findings = new ArrayList<>(MachineFindings.ofChecks(setup.health().get()));
+    public List<Diagnostic> examine() {
+        List<Diagnostic> findings =
+                new ArrayList<>(FailingChecks.of(setup.health().get()));
         byInterface.forEach((iface, uses) -> findings.addAll(setup.kernel().examine(iface, uses)));
         return findings;
     }
@@ -58,7 +60,7 @@ public void start() { loop.whenAwakeAfter(INTERVAL, this::look); }
     private void look() {
         cluster.get().ifPresent(member -> member.holder().knownVips().ifPresent(known -> choose(member, known)));
         setup.background().execute(() -> {
-            List<Finding> examined = examine();
+            List<Diagnostic> examined = examine();
             loop.deliver(() -> {
                 cluster.get().ifPresent(member -> member.tellFindings(own.shared(examined)));
                 loop.whenAwakeAfter(INTERVAL, this::look);
@@ -78,7 +80,8 @@ public void start() { loop.whenAwakeAfter(INTERVAL, this::look); }
             if (!vip.isLayer2() || (choices.size() >= MOST_CHOICES && !choices.containsKey(segments))) {
                 return;
             }
-            List<Link> links = choices.computeIfAbsent(segments, any -> member.holder().keeper().interfacesFor(vip));
+            List<Link> links = choices.computeIfAbsent(
+                    segments, any -> member.holder().keeper().interfacesFor(vip));
             for (int i = 0; i < links.size(); i++) {
                 uses.computeIfAbsent(links.get(i).name(), iface -> new ArrayList<>())
                         .add(Use.of(

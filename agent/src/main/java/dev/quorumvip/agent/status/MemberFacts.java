@@ -1,9 +1,7 @@
 package dev.quorumvip.agent.status;
 
-import dev.quorumvip.agent.serving.local.LocalHolder;
-import java.util.List;
-import dev.quorumvip.api.Finding;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.placement.FailureMemory;
 import dev.quorumvip.agent.placement.eligibility.PeerEligibility;
 import dev.quorumvip.agent.quorum.membership.PeerView;
@@ -11,9 +9,12 @@ import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.quorum.session.SessionClient;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
+import dev.quorumvip.agent.serving.local.LocalHolder;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
+import dev.quorumvip.api.Finding;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** What a running member knows besides the log. Views are derived from it, on the agent's loop. */
@@ -45,11 +46,10 @@ public interface MemberFacts {
     /** The wall-clock time, for display only. */
     Instant wallNow();
 
-LocalHolder holder();
+    LocalHolder holder();
 
-/** Warnings, in sentences, about nodes that cannot join. */
-List<String> joinWarnings();
+    List<Diagnostic> blockedJoins();
 
-/** Sends this node's findings to the voters, if that is due. */
-void tellFindings(List<Finding> own);
+    /** Sends this node's findings to the voters, if that is due. */
+    void tellFindings(List<Finding> own);
 }

@@ -1,14 +1,13 @@
 package dev.quorumvip.agent.status;
 
 import dev.quorumvip.agent.model.check.CheckPolicy;
+import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.api.HealthReport;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Executor;
-import dev.quorumvip.api.HealthReport;
 import java.util.function.Supplier;
-
-
 
 /**
  * What a node's status needs to know of its configuration and its machine.
@@ -16,8 +15,18 @@ import java.util.function.Supplier;
  * @param name the node's name in its configuration
  * @param fenceOff whether the configuration switches the kernel fence off
  * @param restIsOpen whether every client of the REST port may make changes
- * @param portWarnings what is wrong with the cluster port
+ * @param portProblems what is wrong with the cluster port
  * @param background runs work that reads files, off the agent's loop
  */
-public record NodeSetup(String name, Instant startedAt, FailoverProfile profile, boolean fenceOff, boolean hasSecret, boolean restIsOpen,
-Supplier<CheckPolicy> checkPolicy, Supplier<HealthReport> health, Supplier<List<String>> portWarnings, KernelSettings kernel, Executor background) {}
+public record NodeSetup(
+        String name,
+        Instant startedAt,
+        FailoverProfile profile,
+        boolean fenceOff,
+        boolean hasSecret,
+        boolean restIsOpen,
+        Supplier<CheckPolicy> checkPolicy,
+        Supplier<HealthReport> health,
+        Supplier<List<Diagnostic>> portProblems,
+        KernelSettings kernel,
+        Executor background) {}

@@ -1,16 +1,20 @@
 package dev.quorumvip.agent.status;
 
-import dev.quorumvip.agent.serving.local.HolderParts;
-import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
 import dev.quorumvip.agent.model.AgentVersion;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.finding.Outage;
+import dev.quorumvip.agent.model.finding.VipTrouble;
 import dev.quorumvip.agent.quorum.lease.ClockRate;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
-import dev.quorumvip.agent.model.finding.Outage;
+import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
 import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
+import dev.quorumvip.agent.serving.local.HolderParts;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
+import dev.quorumvip.agent.status.catalogue.Catalogue;
+import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.api.BlockedPort;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.FeatureLevelStatus;
@@ -25,7 +29,6 @@ import dev.quorumvip.api.QuorumStatus;
 import dev.quorumvip.api.Readiness;
 import dev.quorumvip.api.SessionState;
 import dev.quorumvip.api.SessionStatus;
-import dev.quorumvip.api.Severity;
 import dev.quorumvip.api.TimingStatus;
 import dev.quorumvip.api.VipStatus;
 import java.time.Duration;
@@ -48,26 +51,28 @@ public final class NodeStatusReport {
 
     private final HolderParts parts;
     private final NodeSetup setup;
-    
+
     private final LifecycleMachine<? extends MemberFacts> lifecycle;
     private final ClusterStatusReport report;
     private final OwnFindings own;
-private final MachineWatch machine;
+    private final MachineWatch machine;
 
-    public NodeStatusReport(HolderParts parts, NodeSetup setup,  LifecycleMachine<? extends MemberFacts> lifecycle) {
+    public NodeStatusReport(HolderParts parts, NodeSetup setup, LifecycleMachine<? extends MemberFacts> lifecycle) {
         this.parts = parts;
         this.setup = setup;
-        
+
         this.lifecycle = lifecycle;
         // A node counts as alive if its last renewal is not older than two leases.
         Duration heardSpan = parts.timing().leaseDuration().multipliedBy(2);
         this.report = new ClusterStatusReport(parts.self(), parts.consensus(), heardSpan);
         this.own = new OwnFindings(parts, setup, lifecycle);
-this.machine = new MachineWatch(parts.loop(), lifecycle::cluster, setup, own);
+        this.machine = new MachineWatch(parts.loop(), lifecycle::cluster, setup, own);
     }
 
     /** Any thread may call it. */
-public MachineWatch machine() { return machine; }
+    public MachineWatch machine() {
+        return machine;
+    }
 
     /** What this node's own replica says, current or not, for nodes that ask the leader. */
     public View view() {
@@ -107,14 +112,14 @@ public MachineWatch machine() { return machine; }
 
     /** Warnings about the subnets of a virtual IP's addresses; none if this node does not know the members. */
     public List<String> strangeSubnets(String vip, List<VipAddress> addresses) {
-        return ownMembers()
-                .map(members -> strangeSubnets(Map.of(vip, addresses), members))
-                .orElse(List.of());
+        return ownMembers().map(members -> strangeSubnets(Map.of(vip, addresses), members)).orElse(List.of()).stream()
+                .map(found -> Catalogue.describe(found).sentence())
+                .toList();
     }
 
     /** A witness gives no warnings: it may be in another network and does not know the others' subnets. */
-    private List<String> strangeSubnets(Map<String, List<VipAddress>> vips, List<MemberStatus> members) {
-        return parts.nodeDefault().isNone() ? List.of() : ForeignSubnets.warnings(vips, members, parts.addresses());
+    private List<Diagnostic> strangeSubnets(Map<String, List<VipAddress>> vips, List<MemberStatus> members) {
+        return parts.nodeDefault().isNone() ? List.of() : ForeignSubnets.of(vips, members, parts.addresses());
     }
 
     /** Whether this node's own replica follows the cluster's log. */
@@ -145,7 +150,7 @@ public MachineWatch machine() { return machine; }
     public record Facts(NodeStatus status, List<Finding> reported) {}
 
     /** @param examined the findings of {@link MachineWatch} */
-    public Facts status(View view, List<Finding> examined) {
+    public Facts status(View view, List<Diagnostic> examined) {
         Optional<? extends MemberFacts> cluster = lifecycle.cluster();
         List<BlockedPort> blocked = blockedPorts(cluster, view);
         String name = view.members().stream()
@@ -155,10 +160,12 @@ public MachineWatch machine() { return machine; }
                 .orElse(setup.name());
         QuorumStatus quorum = quorum(cluster);
         List<Finding> here = new ArrayList<>();
-        own.standing(quorum.state() == QuorumState.CONFIRMED).ifPresent(here::add);
+        own.standing(quorum.state() == QuorumState.CONFIRMED)
+                .map(Catalogue::describe)
+                .ifPresent(here::add);
         if (lifecycle.state() != MembershipState.REMOVED) {
             here.addAll(own.shared(examined));
-            here.addAll(unshared(view, name));
+            unshared(view, name).forEach(found -> here.add(Catalogue.describe(found)));
         }
         NodeStatus status = new NodeStatus(
                 identity(),
@@ -205,14 +212,11 @@ public MachineWatch machine() { return machine; }
     public Readiness readiness() {
         List<String> reasons = new ArrayList<>();
         Optional<? extends MemberFacts> cluster = lifecycle.cluster();
-        if (lifecycle.recoveryAdvice().isPresent()) {
-            reasons.add(lifecycle.recoveryAdvice().get());
-        } else if (cluster.isEmpty()) {
-            reasons.add(
-                    lifecycle.state() == MembershipState.REMOVED
-                            ? "this node was removed from its cluster"
-                            : "this node is in no cluster yet: it "
-                                    + lifecycle.waitingFor());
+        Optional<Diagnostic> outside =
+                lifecycle.whyOutside().filter(why -> cluster.isEmpty() || why instanceof Diagnostic.ClusterReplaced);
+        if (outside.isPresent()) {
+            Finding why = Catalogue.describe(outside.get());
+            reasons.add(FindingCode.CLUSTER_REPLACED.matches(why) ? why.sentence() : why.cause());
         } else {
             if (!report.confirmed(cluster.get(), parts.loop().now())) {
                 reasons.add("no majority of the voters answers this node");
@@ -301,40 +305,25 @@ public MachineWatch machine() { return machine; }
     }
 
     /** This node's findings that need the view, and that only its own status has. */
-    private List<Finding> unshared(View view, String name) {
-        List<Finding> findings = new ArrayList<>();
+    private List<Diagnostic> unshared(View view, String name) {
+        List<Diagnostic> found = new ArrayList<>();
         if (!name.equals(setup.name())) {
-            findings.add(Finding.of(
-                    Severity.WARNING,
-                    "NAME_NOT_CHANGED",
-                    "this node cannot be renamed from '" + name + "' to '" + setup.name()
-                            + "': either another member already has the new name, or a member runs an older release",
-                    "choose another node-name, or remove or upgrade that member"));
+            found.add(new Diagnostic.NameNotChanged(name, setup.name()));
         }
-        for (String vip : kept()) {
-            findings.add(Finding.of(
-                            Severity.WARNING,
-                            "KEPT_WITHOUT_QUORUM",
-                            "virtual IP " + vip
-                                    + " is kept without a quorum (onQuorumLoss: keep): another node may also hold it",
-                            "restore the quorum")
-                    .forVips(List.of(vip)));
-        }
-        strangeSubnets(
-                        view.vips().stream()
-                                .filter(vip -> vip.spec().advertise() == null)
-                                .collect(Collectors.toMap(VipStatus::name, NodeStatusReport::addresses)),
-                        view.members())
-                .forEach(sentence -> findings.add(OwnFindings.split(Severity.INFO, "FOREIGN_SUBNET", sentence)));
-        return findings;
+        kept().forEach(vip -> found.add(new Diagnostic.OfVips(List.of(vip), new VipTrouble.KeptWithoutQuorum())));
+        found.addAll(strangeSubnets(
+                view.vips().stream()
+                        .filter(vip -> vip.spec().advertise() == null)
+                        .collect(Collectors.toMap(VipStatus::name, NodeStatusReport::addresses)),
+                view.members()));
+        return found;
     }
 
     /** What clients before 0.3.0 show. {@code join} reads the end of the one about a node in no cluster. */
     private static List<String> warnings(List<Finding> own, View view, List<BlockedPort> blocked) {
         return Stream.of(Diagnosis.ofPorts(blocked), own, Diagnosis.ofSilent(view.members()))
                 .flatMap(List::stream)
-                .map(finding ->
-                        finding.code().equals(MachineFindings.NO_CLUSTER) ? finding.cause() : finding.sentence())
+                .map(finding -> FindingCode.NO_CLUSTER.matches(finding) ? finding.cause() : finding.sentence())
                 .toList();
     }
 

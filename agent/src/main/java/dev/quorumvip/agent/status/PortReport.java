@@ -1,5 +1,4 @@
 package dev.quorumvip.agent.status;
-import dev.quorumvip.agent.status.catalogue.Names;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;

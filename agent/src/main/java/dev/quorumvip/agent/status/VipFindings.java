@@ -1,23 +1,17 @@
 package dev.quorumvip.agent.status;
+
+import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.finding.Obstacle;
 import dev.quorumvip.agent.model.finding.VipTrouble;
-import dev.quorumvip.agent.model.finding.Diagnostic;
-import dev.quorumvip.agent.status.catalogue.Catalogue;
-import dev.quorumvip.agent.status.catalogue.Names;
-
-import static dev.quorumvip.api.Severity.CRITICAL;
-import static dev.quorumvip.api.Severity.INFO;
-import static dev.quorumvip.api.Severity.WARNING;
-
 import dev.quorumvip.agent.model.finding.VipTrouble.NodeList;
 import dev.quorumvip.agent.model.state.Stay;
 import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.agent.status.catalogue.Catalogue;
 import dev.quorumvip.api.AddressConflictStatus;
 import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.MemberStatus;
-import dev.quorumvip.api.Severity;
 import dev.quorumvip.api.StayStatus;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
@@ -32,7 +26,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The findings about VIPs. VIPs with the same trouble share one. */
@@ -82,11 +75,13 @@ public final class VipFindings {
 
     private void held(VipStatus vip, String holder) {
         Optional<Stay> stay = stay(vip, holder);
-        stay.ifPresent(why -> add(vip, new VipTrouble.Stays(
-                holder,
-                why,
-                Obstacles.reported(holder, vip).filter(obstacle -> obstacle != Obstacle.Plain.UNCHECKED),
-                why.reason() == Stay.Reason.NO_SUCCESSOR ? obstacles(vip, holder) : Map.of())));
+        stay.ifPresent(why -> add(
+                vip,
+                new VipTrouble.Stays(
+                        holder,
+                        why,
+                        Obstacles.reported(holder, vip).filter(obstacle -> obstacle != Obstacle.Plain.UNCHECKED),
+                        why.reason() == Stay.Reason.NO_SUCCESSOR ? obstacles(vip, holder) : Map.of())));
         if (stay.isEmpty() && isPaused(vip)) {
             add(vip, new VipTrouble.Paused(true));
         }

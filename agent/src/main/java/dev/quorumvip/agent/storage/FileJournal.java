@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.storage;
 
-import dev.quorumvip.agent.serving.local.Journal;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
@@ -8,6 +7,7 @@ import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.serving.HeldVip;
+import dev.quorumvip.agent.serving.local.Journal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -41,7 +41,8 @@ public final class FileJournal implements Journal, AutoCloseable {
      * @param written is given the duration of each write, including fsync
      * @param faults is told when a write has failed for good; the agent must not act on that record, and has to end
      */
-    public FileJournal(DataDirectory directory, AgentLoop loop, Consumer<Duration> written, Consumer<Throwable> faults) {
+    public FileJournal(
+            DataDirectory directory, AgentLoop loop, Consumer<Duration> written, Consumer<Throwable> faults) {
         this.directory = directory;
         this.loop = loop;
         this.written = written;

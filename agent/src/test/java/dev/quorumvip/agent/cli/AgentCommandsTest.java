@@ -120,8 +120,10 @@ class AgentCommandsTest {
                 "web", VipDefinition.of(VipAddress.parse("10.0.0.5/24")).ownedBy(new Owner("uid-1", 3)));
         assertThat(on("vip", "list").out().lines().map(String::strip))
                 .contains("OWNED  OWNER  GENERATION", "web    uid-1  3");
-        failed(on("vip", "set", "web", "10.0.0.6/24"), "error: it belongs to somebody: use --take-over");
-        failed(on("vip", "delete", "web"), "error: it belongs to somebody: use --take-over");
+        failed(
+                on("vip", "set", "web", "10.0.0.6/24"),
+                "error: it belongs to somebody: use takeOver=true (--take-over)");
+        failed(on("vip", "delete", "web"), "error: it belongs to somebody: use takeOver=true (--take-over)");
         on("vip", "set", "web", "10.0.0.6/24", "--take-over").succeeded();
         assertThat(spec("web").owner()).isEmpty();
         assertThat(on("vip", "list").out()).doesNotContain("OWNED");
@@ -340,9 +342,7 @@ class AgentCommandsTest {
         failed(on("members", "remove", "11"), "error: the last live voter cannot go");
 
         server.plane.mood = Mood.NO_QUORUM;
-        failed(
-                on("vip", "delete", "web"),
-                "error: 1 of 3 voters answers; a majority is 2. Changes are possible again when a majority is back");
+        failed(on("vip", "delete", "web"), "error: 1 of 3 voters answers; a majority is 2");
 
         server.plane.mood = Mood.FAULTY;
         failed(on("status"), "error: the agent failed to answer; see the agent's log");

@@ -2,18 +2,17 @@ package dev.quorumvip.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.serving.local.CpuStarvation;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
+import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.agent.net.rest.FakeControlPlane;
 import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
 import dev.quorumvip.agent.net.rest.RunningServer;
-import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.agent.status.Diagnosis;
-import dev.quorumvip.agent.status.MachineFindings;
 import dev.quorumvip.agent.status.Obstacles;
-import dev.quorumvip.api.CheckStatus;
+import dev.quorumvip.agent.status.catalogue.Catalogue;
 import dev.quorumvip.api.FenceLayer;
 import dev.quorumvip.api.Finding;
-import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.InabilityStatus;
 import dev.quorumvip.api.MemberStatus;
@@ -22,11 +21,9 @@ import dev.quorumvip.api.Role;
 import dev.quorumvip.api.SessionState;
 import dev.quorumvip.api.Severity;
 import dev.quorumvip.api.StayStatus;
-import dev.quorumvip.api.VipHealthStatus;
 import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +41,9 @@ class StatusVerdictTest {
     private static final VipSpec PLAIN = spec().build();
     private static final InabilityStatus A_UNHEALTHY = new InabilityStatus("a", "UNHEALTHY");
     private static final InabilityStatus B_UNHEALTHY = new InabilityStatus("b", "UNHEALTHY");
+
+    private static final Finding NO_MAJORITY = Catalogue.describe(new Diagnostic.NoQuorum(
+            "a", Optional.of(new Outage(Outage.Kind.NO_MAJORITY, List.of("a"), List.of("b", "c")))));
 
     private final RunningServer server = new RunningServer();
     private final NodeStatus sample = server.plane.status();
@@ -97,10 +97,7 @@ class StatusVerdictTest {
 
     @Test
     void aLostQuorumComesBeforeOtherCriticalFindings() {
-        tell(
-                List.of(vip("web", PLAIN, null, null)),
-                MachineFindings.noQuorum("a", new Outage(Outage.Kind.NO_MAJORITY, List.of("a"), List.of("b", "c")))
-                        .about("a"));
+        tell(List.of(vip("web", PLAIN, null, null)), NO_MAJORITY);
 
         assertThat(status("--check").out()).startsWith("CRITICAL: a has no quorum (and 1 more)");
     }
@@ -109,9 +106,8 @@ class StatusVerdictTest {
     void anAgentWithoutCpuTimeDoesNotBlameTheNetwork() {
         tell(
                 List.of(vip("web", PLAIN, null, null)),
-                MachineFindings.noQuorum("a", new Outage(Outage.Kind.NO_MAJORITY, List.of("a"), List.of("b", "c")))
-                        .about("a"),
-                CpuStarvation.finding().about("a"));
+                NO_MAJORITY,
+                Catalogue.describe(MachineDiagnostic.Plain.CPU_STARVED).about("a"));
 
         assertThat(status().out()).contains("too little CPU time").doesNotContain("network", "quorumvip recover");
         assertThat(status("-o", "json").out()).contains("CPU_STARVED").doesNotContain("network");
@@ -182,23 +178,6 @@ class StatusVerdictTest {
 
         tell(List.of(), own.about("a"), own.about("b"));
         assertThat(status("--check").out()).startsWith("WARNING: on nodes a, b, the node is slow\n");
-    }
-
-    @Test
-    void aCheckThatFailsWithoutAResultIsNotAllowedToRun() {
-        Instant at = FakeControlPlane.START;
-        List<CheckStatus> checks = List.of(
-                new CheckStatus("app", "exec", "FAILING", at, null, null, 0, 0),
-                new CheckStatus("port", "tcp", "FAILING", at, "connection refused", at, 0, 3));
-
-        assertThat(MachineFindings.ofChecks(
-                        new HealthReport(List.of(new VipHealthStatus("web", "FAILING", at, "", checks)))))
-                .map(Finding::sentence)
-                .satisfiesExactly(
-                        refused -> assertThat(refused)
-                                .startsWith("health check 'app' of virtual IP web fails: the command is not allowed "
-                                        + "on this node: add the command to 'allowed-check-commands'"),
-                        failed -> assertThat(failed).contains("fails: connection refused: repair the service"));
     }
 
     @Test

@@ -1,15 +1,11 @@
 package dev.quorumvip.agent.simulation;
-import java.util.function.Function;
 
-import java.nio.file.Path;
-import dev.quorumvip.agent.model.check.CheckPolicy;
-import dev.quorumvip.agent.status.KernelSettings;
 import dev.quorumvip.agent.model.check.AllowedCommands;
-import dev.quorumvip.api.HealthReport;
-import dev.quorumvip.agent.status.NodeSetup;
+import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Member;
@@ -21,6 +17,10 @@ import dev.quorumvip.agent.quorum.recovery.MemberSurvey;
 import dev.quorumvip.agent.quorum.recovery.RecoveryProtocol;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
+import dev.quorumvip.agent.status.KernelSettings;
+import dev.quorumvip.agent.status.NodeSetup;
+import dev.quorumvip.api.HealthReport;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -35,6 +35,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -57,9 +58,9 @@ final class AdministeredCluster {
     final AdministratorChecks checks = new AdministratorChecks(this);
 
     /** The configuration of agents that start from now on, as their status sees it. */
-Function<SimulatedMachine, NodeSetup> setups = AdministeredCluster::faultlessSetup;
+    Function<SimulatedMachine, NodeSetup> setups = AdministeredCluster::faultlessSetup;
 
-private final VipAddress vip;
+    private final VipAddress vip;
     private Set<SimulatedMachine> cutOff = Set.of();
     private @Nullable SimulatedMachine founder;
 
@@ -69,10 +70,10 @@ private final VipAddress vip;
     private int edits;
 
     AdministeredCluster(long seed, AdministratorSabotage sabotage) {
-this(seed, sabotage, random -> plan(SIZES.get(random.nextInt(SIZES.size()))));
-}
+        this(seed, sabotage, random -> plan(SIZES.get(random.nextInt(SIZES.size()))));
+    }
 
-private AdministeredCluster(long seed, AdministratorSabotage sabotage, Function<RandomGenerator, StormPlan> plans) {
+    private AdministeredCluster(long seed, AdministratorSabotage sabotage, Function<RandomGenerator, StormPlan> plans) {
         this.sabotage = sabotage;
         world = new SingleHolderSimulation(seed, Sabotage.NONE, plans);
         world.administered = true;
@@ -83,24 +84,35 @@ private AdministeredCluster(long seed, AdministratorSabotage sabotage, Function<
     }
 
     /** So many machines, on which no agent runs yet. Nothing happens to them unless the test asks for it. */
-static AdministeredCluster of(int machines) {
-return new AdministeredCluster(1, AdministratorSabotage.NONE, random -> plan(machines));
-}
+    static AdministeredCluster of(int machines) {
+        return new AdministeredCluster(1, AdministratorSabotage.NONE, random -> plan(machines));
+    }
 
-/** Starts all machines, and waits until they serve the VIP {@code web} and as many vote as can. */
-AdministeredCluster form() {
-found(world.machines().getFirst());
-world.machines().forEach(this::start);
-expect("the cluster is formed", () -> isWhole() && works());
-return this;
-}
+    /** Starts all machines, and waits until they serve the VIP {@code web} and as many vote as can. */
+    AdministeredCluster form() {
+        found(world.machines().getFirst());
+        world.machines().forEach(this::start);
+        expect("the cluster is formed", () -> isWhole() && works());
+        return this;
+    }
 
-private static NodeSetup faultlessSetup(SimulatedMachine machine) {
-String name = "n" + machine.number;
-return new NodeSetup(name, TODAY, FailoverProfile.BALANCED, false, true, false, () -> new CheckPolicy(name, AllowedCommands.NONE, false), () -> new HealthReport(List.of()), List::of, new KernelSettings(Path.of("/no-sysctls"), Map::of), Runnable::run);
-}
+    private static NodeSetup faultlessSetup(SimulatedMachine machine) {
+        String name = "n" + machine.number;
+        return new NodeSetup(
+                name,
+                TODAY,
+                FailoverProfile.BALANCED,
+                false,
+                true,
+                false,
+                () -> new CheckPolicy(name, AllowedCommands.NONE, false),
+                () -> new HealthReport(List.of()),
+                List::of,
+                new KernelSettings(Path.of("/no-sysctls"), Map::of),
+                Runnable::run);
+    }
 
-private static StormPlan plan(int machines) {
+    private static StormPlan plan(int machines) {
         StormPlan.Machine machine = new StormPlan.Machine(FailoverProfile.BALANCED.timing(), true, 1, "a");
         return new StormPlan(
                 Collections.nCopies(machines, machine),
@@ -170,7 +182,7 @@ private static StormPlan plan(int machines) {
         return survey.isPresent()
                 && restartsAfter(node, () -> {
                     SavedDefinitions own = definitionsOf(node, survey.get());
-                    Optional<RecoveryProtocol.Refusal> refusal = protocol.recover(
+                    Optional<Denial> refusal = protocol.recover(
                             survey.get(),
                             own,
                             successor,
@@ -191,9 +203,9 @@ private static StormPlan plan(int machines) {
                 && restartsAfter(node, () -> protocol.rejoin(survey.get(), definitionsOf(node, survey.get())));
     }
 
-    private boolean restartsAfter(SimulatedNode node, Supplier<Optional<RecoveryProtocol.Refusal>> request) {
+    private boolean restartsAfter(SimulatedNode node, Supplier<Optional<Denial>> request) {
         return await(node.ask(() -> {
-                    Optional<RecoveryProtocol.Refusal> refusal = request.get();
+                    Optional<Denial> refusal = request.get();
                     if (refusal.isPresent()) {
                         world.tell("refused: " + refusal.get());
                         return CompletableFuture.completedFuture(false);

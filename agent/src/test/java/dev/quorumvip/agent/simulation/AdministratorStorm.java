@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.simulation;
 
+import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Member;
-import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.api.MembershipState;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -350,7 +350,7 @@ final class AdministratorStorm {
             if (node.machine.life() != node || node.lifecycle().state() != MembershipState.REMOVED) {
                 continue;
             }
-            if (node.lifecycle().recoveryAdvice().isEmpty()) {
+            if (node.lifecycle().recovery().protocol().replacedBy().isEmpty()) {
                 cluster.reset(node.machine);
                 start(node.machine);
             } else if (cluster.rejoin(node)) {

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.serving.local.Journal;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
@@ -10,6 +9,7 @@ import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.serving.HeldVip;
+import dev.quorumvip.agent.serving.local.Journal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

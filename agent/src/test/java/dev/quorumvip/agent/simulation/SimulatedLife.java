@@ -1,17 +1,9 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.runtime.Outbox;
-import dev.quorumvip.agent.app.member.MemberSettings;
-import dev.quorumvip.agent.serving.local.ClientConnections;
-import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
-import dev.quorumvip.agent.status.LeaderAnswers;
-import java.util.List;
-import dev.quorumvip.agent.serving.Advertiser;
-import dev.quorumvip.agent.app.member.Host;
 import dev.quorumvip.agent.app.member.Assembly;
-import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.serving.local.Fence;
+import dev.quorumvip.agent.app.member.Host;
+import dev.quorumvip.agent.app.member.MemberSettings;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -24,9 +16,12 @@ import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
+import dev.quorumvip.agent.quorum.reach.PortWatch;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.FindingBoard;
+import dev.quorumvip.agent.runtime.Outbox;
 import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.address.SimulatedRouteTable;
@@ -34,11 +29,16 @@ import dev.quorumvip.agent.serving.fence.FencePlan;
 import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.serving.fence.NoKernelFence;
 import dev.quorumvip.agent.serving.hook.HookWatch;
+import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
+import dev.quorumvip.agent.serving.local.ClientConnections;
+import dev.quorumvip.agent.serving.local.Fence;
 import dev.quorumvip.agent.status.ClusterStatusReport;
+import dev.quorumvip.agent.status.LeaderAnswers;
 import dev.quorumvip.api.FailureTolerance;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -50,7 +50,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
     /** So short that the feature level rises in the midst of trouble. */
     private static final Duration DOWNGRADE_WINDOW = Duration.ofSeconds(1);
 
-;
+    ;
 
     final SingleHolderSimulation world;
     final SimulatedMachine machine;
@@ -58,10 +58,8 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
     private final AgentLoop loop;
     private final SimulatedReplica replica;
     private final AgentLoop connectionsLoop;
-private @Nullable Assembly assembly;
-private @Nullable LeaderAnswers answers;
-
-
+    private @Nullable Assembly assembly;
+    private @Nullable LeaderAnswers answers;
 
     SimulatedLife(SingleHolderSimulation world, SimulatedMachine machine) {
         this.world = world;
@@ -70,12 +68,16 @@ private @Nullable LeaderAnswers answers;
         this.loop = new AgentLoop("never started", () -> machine.readClock(Happening.HELD_UP_ELSEWHERE), e -> {
             throw new AssertionError(e);
         });
-        this.connectionsLoop = new AgentLoop("never started", machine::clock, e -> { throw new AssertionError(e); });
-this.replica = world.raft.join(self, work -> machine.run(this, work), () -> loop.unlessWaiting(this::consensusMoved));
+        this.connectionsLoop = new AgentLoop("never started", machine::clock, e -> {
+            throw new AssertionError(e);
+        });
+        this.replica =
+                world.raft.join(self, work -> machine.run(this, work), () -> loop.unlessWaiting(this::consensusMoved));
     }
 
     void begin(VoterSet known) {
-        assemble(replica, new SimulatedDisk(machine.disk, machine, this, world)).startMember(SingleHolderSimulation.CLUSTER, known, this);
+        assemble(replica, new SimulatedDisk(machine.disk, machine, this, world))
+                .startMember(SingleHolderSimulation.CLUSTER, known, this);
     }
 
     /** A frame has left the interface. Nobody answers it. */
@@ -96,38 +98,77 @@ this.replica = world.raft.join(self, work -> machine.run(this, work), () -> loop
             @Override
             public void close() {}
         };
-        Host.Kernel kernel = new Host.Kernel(machine.kernel, machine.kernel.links(), new SimulatedRouteTable(SimulatedKernel.INDEX), (name, listener) -> frames, fence());
-Advertiser.Factory provider = world.cloud.advertiser(machine, this, loop, () -> member().map(ClusterMember::level).orElse(FeatureLevel.FIRST));
-Host.Programs programs = new Host.Programs(Map.of(Advertise.PROVIDER, provider), new SimulatedChecks(world, machine, this), HookWatch.none(), new FindingBoard());
-Host.Tcp tcp = new Host.Tcp(world.network.connector(machine), new ClientConnections.Ports(machine.connections, List.of(), connectionsLoop, () -> {}));
-Host host = new Host(self, machine.address, loop, machine::readClock, () -> Instant.ofEpochMilli(world.time.now() / 1_000_000), outbox(), consensus, disk, new VoterTable(remembered(), machine.clock()), kernel, programs, Optional.of(tcp), world.metrics);
-// All of a small cluster, so that the voters change as often as they can.
-VoterRules voters = new VoterRules(VoterRules.MOST_VOTERS, VoterRules.DEFAULT_ZONE_LABEL, world.drainOnStop);
-Assembly made = new Assembly(host, new MemberSettings(timing(), DefaultInterface.named(SimulatedKernel.INTERFACE), machine.labels(), voters, DOWNGRADE_WINDOW, FrameBudget.NO_LIMIT));
-assembly = made;
-answers = new LeaderAnswers(consensus, () -> report(consensus).view(member().orElseThrow(), machine.clock()));
-return made;
-}
+        Host.Kernel kernel = new Host.Kernel(
+                machine.kernel,
+                machine.kernel.links(),
+                new SimulatedRouteTable(SimulatedKernel.INDEX),
+                (name, listener) -> frames,
+                fence());
+        Advertiser.Factory provider = world.cloud.advertiser(
+                machine, this, loop, () -> member().map(ClusterMember::level).orElse(FeatureLevel.FIRST));
+        Host.Programs programs = new Host.Programs(
+                Map.of(Advertise.PROVIDER, provider),
+                new SimulatedChecks(world, machine, this),
+                HookWatch.none(),
+                new FindingBoard());
+        Host.Tcp tcp = new Host.Tcp(
+                world.network.connector(machine),
+                new ClientConnections.Ports(machine.connections, List.of(), connectionsLoop, () -> {}));
+        Host host = new Host(
+                self,
+                machine.address,
+                loop,
+                machine::readClock,
+                () -> Instant.ofEpochMilli(world.time.now() / 1_000_000),
+                outbox(),
+                consensus,
+                disk,
+                new VoterTable(remembered(), machine.clock()),
+                kernel,
+                programs,
+                Optional.of(tcp),
+                world.metrics);
+        // All of a small cluster, so that the voters change as often as they can.
+        VoterRules voters = new VoterRules(VoterRules.MOST_VOTERS, VoterRules.DEFAULT_ZONE_LABEL, world.drainOnStop);
+        Assembly made = new Assembly(
+                host,
+                new MemberSettings(
+                        timing(),
+                        DefaultInterface.named(SimulatedKernel.INTERFACE),
+                        machine.labels(),
+                        voters,
+                        DOWNGRADE_WINDOW,
+                        FrameBudget.NO_LIMIT));
+        assembly = made;
+        answers = new LeaderAnswers(consensus, () -> report(consensus).view(member().orElseThrow(), machine.clock()));
+        return made;
+    }
 
-/** Empty before this node is a member. */
-Optional<ClusterMember> member() { return Optional.ofNullable(assembly).flatMap(Assembly::member); }
+    /** Empty before this node is a member. */
+    Optional<ClusterMember> member() {
+        return Optional.ofNullable(assembly).flatMap(Assembly::member);
+    }
 
-/** Whether it accepts connections on its cluster port. */
-boolean listens() { return true; }
+    /** Whether it accepts connections on its cluster port. */
+    boolean listens() {
+        return true;
+    }
 
-private Outbox outbox() {
-return new Outbox() {
-@Override
-public void send(ClusterAddress to, Message message) { SimulatedLife.this.send(to, message); }
+    private Outbox outbox() {
+        return new Outbox() {
+            @Override
+            public void send(ClusterAddress to, Message message) {
+                SimulatedLife.this.send(to, message);
+            }
 
-@Override
-public void sendUnsolicited(ClusterAddress to, Message message) {
-if (!world.network.isFirewalled(machine, to, PortWatch.Protocol.UDP)) {
-send(to, message);
-}
-}
-};
-}
+            @Override
+            public void sendUnsolicited(ClusterAddress to, Message message) {
+                if (!world.network.isFirewalled(machine, to, PortWatch.Protocol.UDP)) {
+                    send(to, message);
+                }
+            }
+        };
+    }
 
     private PromisedRecord remembered() {
         PromisedRecord onDisk = machine.disk.promised;
@@ -175,50 +216,62 @@ send(to, message);
     }
 
     /** The work of the thread that receives datagrams. It only queues work for the loop. */
-interface Arrival extends Runnable {}
+    interface Arrival extends Runnable {}
 
-void turn(Runnable work) {
-if (work instanceof Arrival) {
-work.run();
-loop.turnQueued();
-} else {
-loop.turn(work);
-}
-// What it has just asked for and had answered at once.
-loop.turnQueued();
-}
+    void turn(Runnable work) {
+        if (work instanceof Arrival) {
+            work.run();
+            loop.turnQueued();
+        } else {
+            loop.turn(work);
+        }
+        // What it has just asked for and had answered at once.
+        loop.turnQueued();
+    }
 
-/** Work arrives while the loop waits for the kernel. The stand-in does what it may of it. */
-void turnWhileWaiting(Runnable work, Duration waited) {
-if (work instanceof Arrival) {
-work.run();
-} else {
-loop.deliver(work);
-}
-if (loop.waited().isEmpty()) {
-loop.turnWhileWaiting(waited);
-}
-}
+    /** Work arrives while the loop waits for the kernel. The stand-in does what it may of it. */
+    void turnWhileWaiting(Runnable work, Duration waited) {
+        if (work instanceof Arrival) {
+            work.run();
+        } else {
+            loop.deliver(work);
+        }
+        if (loop.waited().isEmpty()) {
+            loop.turnWhileWaiting(waited);
+        }
+    }
 
-/** Runs the thread that resets connections. */
-void turnConnections() { connectionsLoop.turnQueued(); }
+    /** Runs the thread that resets connections. */
+    void turnConnections() {
+        connectionsLoop.turnQueued();
+    }
 
-void received(NodeId sender, ClusterAddress from, Message message) {
-if (assembly != null) { assembly.received(sender, from, message); }
-}
+    void received(NodeId sender, ClusterAddress from, Message message) {
+        if (assembly != null) {
+            assembly.received(sender, from, message);
+        }
+    }
 
-void observe(NetworkEvent event) { if (assembly != null) { assembly.observe(event); } }
+    void observe(NetworkEvent event) {
+        if (assembly != null) {
+            assembly.observe(event);
+        }
+    }
 
-void healthChanged(VipChange change) { if (assembly != null) { assembly.healthChanged(change); } }
+    void healthChanged(VipChange change) {
+        if (assembly != null) {
+            assembly.healthChanged(change);
+        }
+    }
 
-/** Answers a spare's query, as the leader. */
-byte[] answer(byte[] question) {
-byte[] answer = Objects.requireNonNull(answers).answer(question);
-machine.load.answerBytes += answer.length;
-return answer;
-}
+    /** Answers a spare's query, as the leader. */
+    byte[] answer(byte[] question) {
+        byte[] answer = Objects.requireNonNull(answers).answer(question);
+        machine.load.answerBytes += answer.length;
+        return answer;
+    }
 
-ClusterStatusReport report(Consensus log) {
+    ClusterStatusReport report(Consensus log) {
         return new ClusterStatusReport(self, log, timing().leaseDuration());
     }
 

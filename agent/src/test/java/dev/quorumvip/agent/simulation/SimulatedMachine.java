@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.simulation;
 
-import dev.quorumvip.agent.serving.connection.SimulatedConnectionTable;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -9,6 +8,7 @@ import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.quorum.membership.Departure;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
+import dev.quorumvip.agent.serving.connection.SimulatedConnectionTable;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -39,7 +39,7 @@ final class SimulatedMachine {
     final ClusterAddress address;
     final StormPlan.Machine plan;
     final SimulatedKernel kernel;
-final SimulatedConnectionTable connections = new SimulatedConnectionTable();
+    final SimulatedConnectionTable connections = new SimulatedConnectionTable();
     /** VIPs whose application does not work here, whatever the agent's process does. */
     final Set<String> failing = new HashSet<>();
 
@@ -259,7 +259,10 @@ final SimulatedConnectionTable connections = new SimulatedConnectionTable();
         SimulatedLife now = life;
         if (now != null) {
             load.datagrams++;
-            run(now, (SimulatedLife.Arrival) () -> now.received(sender, from, message instanceof Message.InCluster inside ? world.mail.told(this, inside) : message));
+            run(now, (SimulatedLife.Arrival) () -> now.received(
+                    sender,
+                    from,
+                    message instanceof Message.InCluster inside ? world.mail.told(this, inside) : message));
         }
     }
 
@@ -336,8 +339,10 @@ final SimulatedConnectionTable connections = new SimulatedConnectionTable();
         boolean awake = pace >= 1 || ++ticks % 4 == 0;
         if (now != null && !paused && awake) {
             run(now, () -> {});
-if (life == now && !paused) { now.turnConnections(); }
-}
+            if (life == now && !paused) {
+                now.turnConnections();
+            }
+        }
     }
 
     /** On the loop of that life, if it still lives; later, if it is paused. */

@@ -1,32 +1,32 @@
 package dev.quorumvip.agent.simulation;
 
-import java.util.HashSet;
-import java.util.concurrent.CompletableFuture;
-import dev.quorumvip.agent.quorum.reach.PortWatch;
-import java.util.function.Predicate;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.protocol.Message;
+import dev.quorumvip.agent.quorum.reach.PortWatch;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Datagrams between the machines: lost, doubled, late, and cut off one way or both. */
 final class SimulatedNetwork {
     private static final Duration ROUND_TRIP = Duration.ofMillis(1);
 
-private record Firewall(ClusterAddress from, ClusterAddress to, PortWatch.Protocol protocol) {}
+    private record Firewall(ClusterAddress from, ClusterAddress to, PortWatch.Protocol protocol) {}
 
-private final Map<ClusterAddress, SimulatedMachine> machines = new HashMap<>();
+    private final Map<ClusterAddress, SimulatedMachine> machines = new HashMap<>();
     private final Map<List<ClusterAddress>, Message.Renew> lastRenewals = new HashMap<>();
     private final List<SimulatedMachine> all;
     private final int[][] cuts;
-private final Set<Firewall> firewalls = new HashSet<>();
+    private final Set<Firewall> firewalls = new HashSet<>();
     private final VirtualTime time;
     private final Chance chance;
     private final StormPlan.Wire wire;
@@ -96,41 +96,49 @@ private final Set<Firewall> firewalls = new HashSet<>();
     }
 
     /** A stateful firewall closes the cluster port of {@code to} for {@code from}, until {@link #heal}. Only port tests notice that. */
-void firewall(SimulatedMachine from, SimulatedMachine to, PortWatch.Protocol protocol) {
-firewalls.add(new Firewall(from.address, to.address, protocol));
-}
+    void firewall(SimulatedMachine from, SimulatedMachine to, PortWatch.Protocol protocol) {
+        firewalls.add(new Firewall(from.address, to.address, protocol));
+    }
 
-boolean isFirewalled(SimulatedMachine from, ClusterAddress to, PortWatch.Protocol protocol) {
-return firewalls.contains(new Firewall(from.address, to, protocol));
-}
+    boolean isFirewalled(SimulatedMachine from, ClusterAddress to, PortWatch.Protocol protocol) {
+        return firewalls.contains(new Firewall(from.address, to, protocol));
+    }
 
-/** TCP connections from a machine. A kernel refuses them without an agent, and accepts them for a paused one. */
-PortWatch.Connector connector(SimulatedMachine from) {
-return new PortWatch.Connector() {
-@Override
-public CompletableFuture<Boolean> connects(ClusterAddress to) {
-return connect(from, to, machine -> Optional.ofNullable(machine.life()).filter(SimulatedLife::listens).isPresent());
-}
+    /** TCP connections from a machine. A kernel refuses them without an agent, and accepts them for a paused one. */
+    PortWatch.Connector connector(SimulatedMachine from) {
+        return new PortWatch.Connector() {
+            @Override
+            public CompletableFuture<Boolean> connects(ClusterAddress to) {
+                return connect(
+                        from,
+                        to,
+                        machine -> Optional.ofNullable(machine.life())
+                                .filter(SimulatedLife::listens)
+                                .isPresent());
+            }
 
-@Override
-public CompletableFuture<Boolean> answers(ClusterAddress to) {
-return connect(from, to, machine -> true);
-}
-};
-}
+            @Override
+            public CompletableFuture<Boolean> answers(ClusterAddress to) {
+                return connect(from, to, machine -> true);
+            }
+        };
+    }
 
-private CompletableFuture<Boolean> connect(SimulatedMachine from, ClusterAddress address, Predicate<SimulatedMachine> outcome) {
-SimulatedMachine to = machines.get(address);
-CompletableFuture<Boolean> result = new CompletableFuture<>();
-if (to == null || cuts[from.number][to.number] + cuts[to.number][from.number] > 0 || isFirewalled(from, address, PortWatch.Protocol.TCP)) {
-time.after(PortWatch.ROUND, () -> result.complete(false));
-} else {
-time.after(ROUND_TRIP, () -> result.complete(outcome.test(to)));
-}
-return result;
-}
+    private CompletableFuture<Boolean> connect(
+            SimulatedMachine from, ClusterAddress address, Predicate<SimulatedMachine> outcome) {
+        SimulatedMachine to = machines.get(address);
+        CompletableFuture<Boolean> result = new CompletableFuture<>();
+        if (to == null
+                || cuts[from.number][to.number] + cuts[to.number][from.number] > 0
+                || isFirewalled(from, address, PortWatch.Protocol.TCP)) {
+            time.after(PortWatch.ROUND, () -> result.complete(false));
+        } else {
+            time.after(ROUND_TRIP, () -> result.complete(outcome.test(to)));
+        }
+        return result;
+    }
 
-/** What {@code from} sends does not reach {@code to}. */
+    /** What {@code from} sends does not reach {@code to}. */
     void cut(SimulatedMachine from, SimulatedMachine to, Duration span) {
         cuts[from.number][to.number]++;
         time.after(span, () -> cuts[from.number][to.number] = Math.max(0, cuts[from.number][to.number] - 1));
@@ -161,7 +169,7 @@ return result;
     }
 
     void heal() {
-firewalls.clear();
+        firewalls.clear();
         for (int[] row : cuts) {
             java.util.Arrays.fill(row, 0);
         }

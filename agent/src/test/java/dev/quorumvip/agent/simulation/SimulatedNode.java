@@ -1,19 +1,14 @@
 package dev.quorumvip.agent.simulation;
 
-import java.nio.file.Path;
-import dev.quorumvip.agent.app.node.Node;
-import dev.quorumvip.agent.net.rest.ControlPlane;
-import dev.quorumvip.agent.runtime.Waiter;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.status.SavedDefinitionViews;
+import dev.quorumvip.agent.app.node.Node;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.model.state.Command;
+import dev.quorumvip.agent.net.rest.ControlPlane;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
@@ -23,18 +18,23 @@ import dev.quorumvip.agent.quorum.lifecycle.NodeSettings;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
+import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourProbe;
 import dev.quorumvip.agent.status.ClusterStatusReport;
+import dev.quorumvip.agent.status.SavedDefinitionViews;
 import dev.quorumvip.api.MemberStatus;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +47,7 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
     private final SimulatedDisk disk;
     private final SwitchedConsensus consensus = new SwitchedConsensus();
     private @Nullable Node node;
-private @Nullable ControlPlane plane;
+    private @Nullable ControlPlane plane;
     private @Nullable SimulatedPeer peer;
     private int peerRequests;
 
@@ -59,22 +59,36 @@ private @Nullable ControlPlane plane;
     }
 
     void begin(NodeSettings settings) {
-        Node begun = new Node(assemble(consensus, disk), settings, cluster.setups.apply(machine), world.chance.random(), this, (clusterId, view) -> save(SavedDefinitionViews.of(clusterId, self, machine.labels(), view)));
-node = begun;
-plane = begun.newControlPlane(Path.of("/var/lib/quorumvip"), new VirtualWaiter());
-begun.lifecycle().resume();
-begun.begin();
-}
+        Node begun = new Node(
+                assemble(consensus, disk),
+                settings,
+                cluster.setups.apply(machine),
+                world.chance.random(),
+                this,
+                (clusterId, view) -> save(SavedDefinitionViews.of(clusterId, self, machine.labels(), view)));
+        node = begun;
+        plane = begun.newControlPlane(Path.of("/var/lib/quorumvip"), new VirtualWaiter());
+        begun.lifecycle().resume();
+        begun.begin();
+    }
 
-boolean hasBegun() { return node != null; }
+    boolean hasBegun() {
+        return node != null;
+    }
 
-LifecycleMachine<ClusterMember> lifecycle() { return Objects.requireNonNull(node).lifecycle(); }
+    LifecycleMachine<ClusterMember> lifecycle() {
+        return Objects.requireNonNull(node).lifecycle();
+    }
 
-/** The real one behind REST. Virtual time passes while a call waits, so do not call it on an agent's loop. */
-ControlPlane controlPlane() { return Objects.requireNonNull(plane); }
+    /** The real one behind REST. Virtual time passes while a call waits, so do not call it on an agent's loop. */
+    ControlPlane controlPlane() {
+        return Objects.requireNonNull(plane);
+    }
 
-@Override
-boolean listens() { return peer != null; }
+    @Override
+    boolean listens() {
+        return peer != null;
+    }
 
     void run(Runnable work) {
         machine.run(this, work);
@@ -109,8 +123,6 @@ boolean listens() { return peer != null; }
     Optional<byte[]> answerAsLeader(byte[] question) {
         return lifecycle().cluster().map(member -> answer(question));
     }
-
-
 
     @Override
     CompletableFuture<Void> stop() {
@@ -233,20 +245,11 @@ boolean listens() { return peer != null; }
     @Override
     public void useVoters(VoterSet voters) {}
 
-
-
-
-
     @Override
     public boolean raftPortsAreOpen() {
-        return cluster.sabotage != AdministratorSabotage.ANSWERS_COUNT_AS_QUORUM && Objects.requireNonNull(node).raftPortsAreOpen();
+        return cluster.sabotage != AdministratorSabotage.ANSWERS_COUNT_AS_QUORUM
+                && Objects.requireNonNull(node).raftPortsAreOpen();
     }
-
-
-
-
-
-
 
     @Override
     public void levelSeen(FeatureLevel level) {}
@@ -266,17 +269,20 @@ boolean listens() { return peer != null; }
         });
     }
 
-private final class VirtualWaiter implements Waiter {
-@Override
-public <T> T get(CompletableFuture<T> answer, Duration limit) throws InterruptedException, ExecutionException, TimeoutException {
-run(() -> {});
-if (!cluster.await(answer::isDone, Duration.ofMillis(1), limit)) {
-throw new TimeoutException();
-}
-return answer.get();
-}
+    private final class VirtualWaiter implements Waiter {
+        @Override
+        public <T> T get(CompletableFuture<T> answer, Duration limit)
+                throws InterruptedException, ExecutionException, TimeoutException {
+            run(() -> {});
+            if (!cluster.await(answer::isDone, Duration.ofMillis(1), limit)) {
+                throw new TimeoutException();
+            }
+            return answer.get();
+        }
 
-@Override
-public void pause(Duration span) { world.time.pass(span); }
-}
+        @Override
+        public void pause(Duration span) {
+            world.time.pass(span);
+        }
+    }
 }

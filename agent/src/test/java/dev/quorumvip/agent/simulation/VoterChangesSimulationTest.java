@@ -183,14 +183,14 @@ class VoterChangesSimulationTest {
     @CsvSource({"3, 0", "3, 700", "3, 3000", "3, 15000", "5, 3000", "5, 15000"})
     void afterAShutdownTheMachinesThatStoppedFirstServeIfTheyAreAMajority(int machines, int apart) {
         assertThat(servesAfterShutdown(formed(machines, INTACT), apart)).isTrue();
-        }
+    }
 
-/** If the stops overlap in part, chance decides which machine keeps the last vote. */
-@ParameterizedTest(name = "{0} machines, {1} ms apart")
-@CsvSource({"3, 0", "3, 3000", "3, 15000", "5, 3000", "5, 15000"})
-void withDrainOnStopTheyServeOnlyIfAllStoppedAtOnce(int machines, int apart) {
-assertThat(servesAfterShutdown(drainingOnStop(machines, INTACT), apart)).isEqualTo(apart == 0);
-}
+    /** If the stops overlap in part, chance decides which machine keeps the last vote. */
+    @ParameterizedTest(name = "{0} machines, {1} ms apart")
+    @CsvSource({"3, 0", "3, 3000", "3, 15000", "5, 3000", "5, 15000"})
+    void withDrainOnStopTheyServeOnlyIfAllStoppedAtOnce(int machines, int apart) {
+        assertThat(servesAfterShutdown(drainingOnStop(machines, INTACT), apart)).isEqualTo(apart == 0);
+    }
 
     private static boolean servesAfterShutdown(CalmCluster cluster, int apart) {
         List<SimulatedMachine> machines = cluster.world.machines();

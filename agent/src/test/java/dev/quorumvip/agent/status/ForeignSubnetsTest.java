@@ -3,6 +3,8 @@ package dev.quorumvip.agent.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.serving.address.SimulatedAddressTable;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.Role;
@@ -21,10 +23,9 @@ class ForeignSubnetsTest {
     @Test
     void aVipWhereNoNodeIsGetsAWarning() {
         assertThat(warnings("198.51.100.5/24", "192.0.2.5/24"))
-                .singleElement()
-                .asString()
-                .startsWith("no node is known to have an address in 198.51.100.0/24, the subnet of virtual IP web:");
-        assertThat(warnings("2001:db8::5/64")).singleElement().asString().contains("2001:db8::/64");
+                .containsExactly(new MachineDiagnostic.ForeignSubnet("198.51.100.0/24", List.of("web")));
+        assertThat(warnings("2001:db8::5/64"))
+                .containsExactly(new MachineDiagnostic.ForeignSubnet("2001:db8::/64", List.of("web")));
     }
 
     @Test
@@ -48,10 +49,10 @@ class ForeignSubnetsTest {
         assertThat(warnings("198.51.100.5/24")).hasSize(1);
     }
 
-    private List<String> warnings(String... vip) {
+    private List<Diagnostic> warnings(String... vip) {
         MemberStatus member = new MemberStatus(
                 2, "b", "192.0.2.2:8800", Role.VOTER, Map.of(), List.of(), false, SessionState.OPEN, true, false);
-        return ForeignSubnets.warnings(
+        return ForeignSubnets.of(
                 Map.of("web", List.of(vip).stream().map(VipAddress::parse).toList()), List.of(member), own);
     }
 }

@@ -3,7 +3,9 @@ package dev.quorumvip.agent.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.status.KernelSettings.Use;
+import dev.quorumvip.agent.status.catalogue.Catalogue;
 import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.Severity;
 import java.io.IOException;
@@ -101,14 +103,21 @@ class KernelSettingsTest {
     void writesAVlanAsSysctlDoesAndNoticesAKernelWithoutIpv6() throws IOException {
         set("ipv4/conf/eth0.7/proxy_arp", 1);
         assertThat(new KernelSettings(root, () -> addresses).examine("eth0.7", List.of(WEB, WEB6)))
-                .extracting(Finding::cause)
-                .satisfiesExactly(
-                        cause -> assertThat(cause).startsWith("net.ipv4.conf.eth0/7.proxy_arp is 1"),
-                        cause -> assertThat(cause).startsWith("eth0.7 has no IPv6"));
+                .containsExactly(
+                        new MachineDiagnostic.HarmfulSysctl(
+                                "net.ipv4.conf.eth0/7.proxy_arp",
+                                1,
+                                MachineDiagnostic.Harm.PROXY_ARP,
+                                "eth0.7",
+                                List.of("web")),
+                        new MachineDiagnostic.NoIpv6("eth0.7", List.of("web")));
     }
 
     private List<Finding> examine(Use... uses) {
-        return new KernelSettings(root, () -> addresses).examine("eth0", List.of(uses));
+        return new KernelSettings(root, () -> addresses)
+                .examine("eth0", List.of(uses)).stream()
+                        .map(Catalogue::describe)
+                        .toList();
     }
 
     private void defaultRoute(String iface) throws IOException {

@@ -1,11 +1,11 @@
 package dev.quorumvip.agent.testkit;
 
-import dev.quorumvip.agent.serving.local.Journal;
 import dev.quorumvip.agent.quorum.founding.FoundingRecord;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.lease.PromisedRecord;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.serving.HeldVip;
+import dev.quorumvip.agent.serving.local.Journal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;

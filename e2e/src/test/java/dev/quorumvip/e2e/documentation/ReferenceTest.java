@@ -2,14 +2,13 @@ package dev.quorumvip.e2e.documentation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.cli.QuorumVip;
 import dev.quorumvip.agent.model.state.TransitionReason;
+import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.api.EventType;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -69,7 +68,6 @@ class ReferenceTest {
                         Arrays.stream(TransitionReason.values()).map(Enum::name).toList());
     }
 
-    
     @Test
     void theCodesOfFindingsAreListed() throws IOException {
         List<String> codes = Arrays.stream(FindingCode.values()).map(Enum::name).toList();

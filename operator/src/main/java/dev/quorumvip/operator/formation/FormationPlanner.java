@@ -147,7 +147,7 @@ public record FormationPlanner(int foundersWanted) {
         if (unseen.isPresent()) {
             return List.of(new FormationStep.Wait("the agent on node "
                     + unseen.get().agent().node() + " may already belong to a cluster, but cannot be reached: "
-                    + unseen.get().trouble().orElse("")));
+                    + unseen.get().trouble().orElse("the agent has not been queried yet")));
         }
         boolean enough = unformed.size() >= foundersWanted;
         Duration wait = unformed.size() == agents.size() ? SETTLE : NOT_STARTING;

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param agent the agent's Pod
  * @param standing the answer; empty if the agent could not be reached
- * @param trouble why it could not be reached; empty if it could
+ * @param trouble why it could not be reached; empty if it could, or has not been asked yet
  */
 public record AgentSight(AgentPod agent, Optional<ClusterStanding> standing, Optional<String> trouble) {
     /** For an agent that answered. */
@@ -22,6 +22,14 @@ public record AgentSight(AgentPod agent, Optional<ClusterStanding> standing, Opt
     /** For an agent that could not be reached. */
     public static AgentSight unreached(AgentPod agent, String trouble) {
         return new AgentSight(agent, Optional.empty(), Optional.of(trouble));
+    }
+
+    static AgentSight unasked(AgentPod agent) {
+        return new AgentSight(agent, Optional.empty(), Optional.empty());
+    }
+
+    boolean isUnasked() {
+        return standing.isEmpty() && trouble.isEmpty();
     }
 
     /** The same answer, with the current state of the agent's Pod. */

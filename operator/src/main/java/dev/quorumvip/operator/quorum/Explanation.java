@@ -14,7 +14,7 @@ final class Explanation {
 
     private static final String NOT_RUNNING = "the agent's container is not running; see its log";
 
-    static final String NOT_QUERIED = "the agent has not been queried yet";
+    private static final String NOT_QUERIED = "the agent has not been queried yet";
 
     private Explanation() {}
 
@@ -42,7 +42,7 @@ final class Explanation {
         if (agents.isEmpty()) {
             return "the agent Pods have not been listed yet";
         }
-        if (agents.stream().allMatch(a -> a.trouble().isPresent() && trouble(a).equals(NOT_QUERIED))) {
+        if (agents.stream().allMatch(a -> a.isUnasked() && a.agent().running())) {
             return "no agent has been queried yet";
         }
         return agents.stream().anyMatch(AgentSight::confirmed)
@@ -72,7 +72,7 @@ final class Explanation {
     private static String troubles(List<AgentSight> agents) {
         Map<String, List<String>> nodes = new LinkedHashMap<>();
         agents.stream()
-                .filter(a -> a.trouble().isPresent())
+                .filter(a -> a.standing().isEmpty())
                 .limit(NAMED)
                 .forEach(a -> nodes.computeIfAbsent(trouble(a), why -> new ArrayList<>())
                         .add(a.agent().node()));
@@ -83,6 +83,6 @@ final class Explanation {
     }
 
     private static String trouble(AgentSight sight) {
-        return sight.agent().running() ? sight.trouble().orElseThrow() : NOT_RUNNING;
+        return sight.agent().running() ? sight.trouble().orElse(NOT_QUERIED) : NOT_RUNNING;
     }
 }

@@ -44,8 +44,7 @@ final class Sightings {
     void are(Collection<AgentPod> pods, long now) {
         agents.keySet().retainAll(pods);
         pods.forEach(pod -> {
-            Asked asked = agents.computeIfAbsent(
-                    pod, unasked -> new Asked(AgentSight.unreached(unasked, Explanation.NOT_QUERIED), now));
+            Asked asked = agents.computeIfAbsent(pod, unasked -> new Asked(AgentSight.unasked(unasked), now));
             asked.sight = asked.sight.by(pod);
         });
     }

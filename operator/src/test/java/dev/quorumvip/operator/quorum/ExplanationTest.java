@@ -7,7 +7,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ExplanationTest {
-    private static final AgentSight UNASKED = AgentSight.unreached(Samples.agent(3), Explanation.NOT_QUERIED);
+    private static final AgentSight UNASKED = AgentSight.unasked(Samples.agent(3));
 
     @Test
     void givesEachCauseOnce() {

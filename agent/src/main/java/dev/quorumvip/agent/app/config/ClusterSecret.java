@@ -1,11 +1,12 @@
 package dev.quorumvip.agent.app.config;
-import dev.quorumvip.agent.runtime.files.SavedText;
 
 import dev.quorumvip.agent.runtime.FileErrors;
+import dev.quorumvip.agent.runtime.files.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -49,7 +50,7 @@ public final class ClusterSecret {
      */
     static ClusterSecret read(Path file) {
         if (!Files.exists(file)) {
-            throw new IllegalArgumentException(file + " does not exist");
+            throw new IllegalArgumentException(file + " does not exist", new NoSuchFileException(file.toString()));
         }
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException(file + " is not a file");

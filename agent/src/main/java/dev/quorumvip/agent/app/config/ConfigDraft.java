@@ -13,7 +13,6 @@ import java.util.Map;
 /** A YAML file for {@code --config} that is being written, as maps, lists and scalars. */
 public final class ConfigDraft {
 
-
     private ConfigDraft() {}
 
     /** What the agent will say of a definition under {@code vips:}; empty if it takes it. */
@@ -32,6 +31,4 @@ public final class ConfigDraft {
                 .map(problem -> name + ": " + problem.key() + ": " + problem.reason())
                 .toList();
     }
-
-
 }

@@ -1,11 +1,11 @@
 package dev.quorumvip.agent.app.config;
-import dev.quorumvip.agent.runtime.files.YamlValue;
-import dev.quorumvip.agent.runtime.files.YamlFile;
-import dev.quorumvip.agent.runtime.files.UnreadableTextException;
-import dev.quorumvip.agent.runtime.files.SavedText;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.quorumvip.agent.runtime.files.SavedText;
+import dev.quorumvip.agent.runtime.files.UnreadableTextException;
+import dev.quorumvip.agent.runtime.files.YamlFile;
+import dev.quorumvip.agent.runtime.files.YamlValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

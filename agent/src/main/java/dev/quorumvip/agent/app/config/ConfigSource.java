@@ -1,5 +1,4 @@
 package dev.quorumvip.agent.app.config;
-import dev.quorumvip.agent.runtime.files.YamlFile;
 
 import java.nio.file.Path;
 

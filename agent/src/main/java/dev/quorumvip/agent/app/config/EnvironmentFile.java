@@ -1,9 +1,9 @@
 package dev.quorumvip.agent.app.config;
-import dev.quorumvip.agent.runtime.files.UnreadableTextException;
-import dev.quorumvip.agent.runtime.files.SavedText;
 
 import dev.quorumvip.agent.model.definition.ScalarText;
 import dev.quorumvip.agent.runtime.FileErrors;
+import dev.quorumvip.agent.runtime.files.SavedText;
+import dev.quorumvip.agent.runtime.files.UnreadableTextException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -42,7 +42,10 @@ public final class EnvironmentFile {
                         new ConfigProblem("env-file", new ConfigSource.YamlLine(Path.of(path), e.line()), e.reason()));
             } catch (IOException | IllegalArgumentException e) {
                 problems.accept(new ConfigProblem(
-                        "env-file", new ConfigSource.Flag(FLAG), path + " cannot be read: " + FileErrors.cause(e)));
+                                "env-file",
+                                new ConfigSource.Flag(FLAG),
+                                path + " cannot be read: " + FileErrors.cause(e))
+                        .causedBy(e));
             }
         });
         environment.forEach((name, value) -> all.put(ScalarText.trim(name), value(value)));

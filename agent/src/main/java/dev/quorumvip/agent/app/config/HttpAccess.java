@@ -8,8 +8,4 @@ public enum HttpAccess {
     ADMINS;
 
     public static final String GROUP = "quorumvip";
-
-
-
-
 }

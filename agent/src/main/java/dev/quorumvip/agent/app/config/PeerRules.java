@@ -152,7 +152,7 @@ final class PeerRules {
                     "lists " + peers.size() + " peers, but the maximum is " + Instruction.MOST_FOUNDERS
                             + ": add the other nodes with 'join'");
         } else if (peers.size() % 2 == 0) {
-            reader.warn(
+            reader.warnThatIt(
                     key,
                     "lists " + peers.size() + " peers, but a cluster of " + peers.size()
                             + " tolerates no more failures than a cluster of " + (peers.size() - 1)

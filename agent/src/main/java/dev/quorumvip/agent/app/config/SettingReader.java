@@ -90,7 +90,7 @@ final class SettingReader {
                         .map(ConfigKey::environment)
                         .filter(near -> NearestName.distance(name, near) <= 2)
                         .findFirst()
-                        .ifPresent(near -> warnings.add(new ConfigProblem(
+                        .ifPresent(near -> warnings.add(ConfigProblem.ofPredicate(
                                 name,
                                 source,
                                 "is not a known variable and has no effect: did you mean " + near + "?")));
@@ -129,6 +129,15 @@ final class SettingReader {
     /** Reports a problem with that setting at the place where it was given. */
     void problem(ConfigKey key, String reason) {
         problems.add(new ConfigProblem(key.yaml(), source(key), reason));
+    }
+
+    void problem(ConfigKey key, String reason, Exception cause) {
+        problems.add(new ConfigProblem(key.yaml(), source(key), reason).causedBy(cause));
+    }
+
+    /** Like {@link #warn}, with the setting as the subject of the sentence. */
+    void warnThatIt(ConfigKey key, String predicate) {
+        warnings.add(ConfigProblem.ofPredicate(key.yaml(), source(key), predicate));
     }
 
     /** Reports what works but should be looked at. */
@@ -216,7 +225,7 @@ final class SettingReader {
         try {
             return Optional.of(parse.apply(key.isPath() ? text : ScalarText.trim(text)));
         } catch (IllegalArgumentException e) {
-            problem(key, e.getMessage() + (text.contains(" #") ? "; put comments on a separate line" : ""));
+            problem(key, e.getMessage() + (text.contains(" #") ? "; put comments on a separate line" : ""), e);
             return Optional.empty();
         }
     }

@@ -46,7 +46,8 @@ final class TlsRules {
                         case KEY -> ConfigKey.TLS_KEY_FILE;
                         case AUTHORITIES -> ConfigKey.TLS_CA_FILE;
                     },
-                    String.valueOf(e.getMessage()));
+                    String.valueOf(e.getMessage()),
+                    e);
             return Optional.empty();
         }
     }

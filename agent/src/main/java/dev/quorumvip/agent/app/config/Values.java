@@ -131,7 +131,7 @@ final class Values {
     private static AllowedCommands allowedCommands(SettingReader reader) {
         boolean any = reader.one(ConfigKey.ALLOW_EXEC_CHECKS, ValueSyntax::flag, false);
         if (any) {
-            reader.warn(
+            reader.warnThatIt(
                     ConfigKey.ALLOW_EXEC_CHECKS,
                     "lets anyone who can change a virtual IP run any program on this machine. In the configuration "
                             + "file, replace this setting with "

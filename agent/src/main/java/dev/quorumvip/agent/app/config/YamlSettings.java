@@ -1,8 +1,4 @@
 package dev.quorumvip.agent.app.config;
-import dev.quorumvip.agent.runtime.files.YamlValue;
-import dev.quorumvip.agent.runtime.files.YamlFile;
-import dev.quorumvip.agent.runtime.files.UnreadableTextException;
-import dev.quorumvip.agent.runtime.files.SavedText;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -17,6 +13,10 @@ import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipName;
 import dev.quorumvip.agent.model.state.SharedAddresses;
 import dev.quorumvip.agent.runtime.FileErrors;
+import dev.quorumvip.agent.runtime.files.SavedText;
+import dev.quorumvip.agent.runtime.files.UnreadableTextException;
+import dev.quorumvip.agent.runtime.files.YamlFile;
+import dev.quorumvip.agent.runtime.files.YamlValue;
 import dev.quorumvip.agent.serving.hook.Hook;
 import dev.quorumvip.agent.serving.hook.HookState;
 import dev.quorumvip.agent.serving.provider.Provider;
@@ -109,7 +109,8 @@ final class YamlSettings {
             problem("config", e.line(), e.reason());
         } catch (IOException e) {
             problems.add(new ConfigProblem(
-                    "config", new ConfigSource.YamlFile(file), "cannot be read: " + FileErrors.cause(e)));
+                            "config", new ConfigSource.YamlFile(file), "cannot be read: " + FileErrors.cause(e))
+                    .causedBy(e));
         }
     }
 

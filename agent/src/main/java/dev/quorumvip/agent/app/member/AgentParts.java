@@ -1,7 +1,4 @@
 package dev.quorumvip.agent.app.member;
-import dev.quorumvip.agent.serving.local.HolderParts;
-import dev.quorumvip.agent.serving.local.Journal;
-import dev.quorumvip.agent.serving.local.Fence;
 
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
@@ -25,6 +22,9 @@ import dev.quorumvip.agent.serving.fence.PortFilter;
 import dev.quorumvip.agent.serving.fence.SourceNat;
 import dev.quorumvip.agent.serving.hook.HookWatch;
 import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
+import dev.quorumvip.agent.serving.local.Fence;
+import dev.quorumvip.agent.serving.local.HolderParts;
+import dev.quorumvip.agent.serving.local.Journal;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;

@@ -27,105 +27,147 @@ import org.jspecify.annotations.Nullable;
  * warm-up, the simulation and the transcripts all use it.
  */
 public final class Assembly {
-/** Handles a datagram on the agent's loop. */
-@FunctionalInterface
-public interface Receiver {
-void received(NodeId sender, ClusterAddress from, Message message);
-}
+    /** Handles a datagram on the agent's loop. */
+    @FunctionalInterface
+    public interface Receiver {
+        void received(NodeId sender, ClusterAddress from, Message message);
+    }
 
-private final Host host;
-private final AgentLoop loop;
-private final AgentParts parts;
-private volatile Receiver receiver = this::passToMember;
-private volatile @Nullable ClusterMember member;
+    private final Host host;
+    private final AgentLoop loop;
+    private final AgentParts parts;
+    private volatile Receiver receiver = this::passToMember;
+    private volatile @Nullable ClusterMember member;
 
-public Assembly(Host host, MemberSettings settings) {
-this.host = host;
-this.loop = host.loop();
-AgentMetrics metrics = host.metrics();
-Host.Kernel kernel = host.kernel();
-Host.Programs programs = host.programs();
-LeaseVoter voter = new LeaseVoter(host.voterTable(), host.journal(), loop::now, reason -> metrics.voterRefused(reason.name().toLowerCase(Locale.ROOT)));
-Announcer announcer = new Announcer(kernel.frames(), host.clock(), kernel.routerRole(), new SegmentListener(), metrics::announcementSent, settings.frameLimit());
-this.parts = new AgentParts(host.self(), host.address(), loop, host.clock(), host.wallClock(), host.outbox(), host.consensus(), host.journal(), voter,
-kernel.addresses(), kernel.links(), kernel.routes(), announcer, programs.advertisers(), kernel.fence(), kernel.ports(), kernel.sourceNat(),
-settings.timing(), settings.nodeDefault(), settings.labels(), settings.voterRules(), settings.downgradeWindow(), programs.checks(), programs.hooks(), programs.findings(), metrics);
-}
+    public Assembly(Host host, MemberSettings settings) {
+        this.host = host;
+        this.loop = host.loop();
+        AgentMetrics metrics = host.metrics();
+        Host.Kernel kernel = host.kernel();
+        Host.Programs programs = host.programs();
+        LeaseVoter voter = new LeaseVoter(
+                host.voterTable(),
+                host.journal(),
+                loop::now,
+                reason -> metrics.voterRefused(reason.name().toLowerCase(Locale.ROOT)));
+        Announcer announcer = new Announcer(
+                kernel.frames(),
+                host.clock(),
+                kernel.routerRole(),
+                new SegmentListener(),
+                metrics::announcementSent,
+                settings.frameLimit());
+        this.parts = new AgentParts(
+                host.self(),
+                host.address(),
+                loop,
+                host.clock(),
+                host.wallClock(),
+                host.outbox(),
+                host.consensus(),
+                host.journal(),
+                voter,
+                kernel.addresses(),
+                kernel.links(),
+                kernel.routes(),
+                announcer,
+                programs.advertisers(),
+                kernel.fence(),
+                kernel.ports(),
+                kernel.sourceNat(),
+                settings.timing(),
+                settings.nodeDefault(),
+                settings.labels(),
+                settings.voterRules(),
+                settings.downgradeWindow(),
+                programs.checks(),
+                programs.hooks(),
+                programs.findings(),
+                metrics);
+    }
 
-public AgentParts parts() { return parts; }
+    public AgentParts parts() {
+        return parts;
+    }
 
-/** This node as a member of its cluster; empty before it is one. Any thread may call it. */
-public Optional<ClusterMember> member() { return Optional.ofNullable(member); }
+    /** This node as a member of its cluster; empty before it is one. Any thread may call it. */
+    public Optional<ClusterMember> member() {
+        return Optional.ofNullable(member);
+    }
 
-/** From now on, datagrams go to {@code next} instead of the member. */
-public void receiveWith(Receiver next) { receiver = next; }
+    /** From now on, datagrams go to {@code next} instead of the member. */
+    public void receiveWith(Receiver next) {
+        receiver = next;
+    }
 
-/** Creates the member without starting it. */
-public ClusterMember newMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner) {
-ClusterMember made = new ClusterMember(clusterId, voters, parts, owner);
-member = made;
-return made;
-}
+    /** Creates the member without starting it. */
+    public ClusterMember newMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner) {
+        ClusterMember made = new ClusterMember(clusterId, voters, parts, owner);
+        member = made;
+        return made;
+    }
 
-/** Starts the port tests and the connection resets of a member that has started. Call it on the loop. */
-public void watchTcp(BooleanSupplier raftRuns) {
-host.tcp().ifPresent(tcp -> member().orElseThrow().watch(tcp, raftRuns));
-}
+    /** Starts the port tests and the connection resets of a member that has started. Call it on the loop. */
+    public void watchTcp(BooleanSupplier raftRuns) {
+        host.tcp().ifPresent(tcp -> member().orElseThrow().watch(tcp, raftRuns));
+    }
 
-/** Starts the member of a cluster that the host has founded itself. Call it on the loop. */
-public void startMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner) {
-newMember(clusterId, voters, owner).start();
-watchTcp(() -> true);
-}
+    /** Starts the member of a cluster that the host has founded itself. Call it on the loop. */
+    public void startMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner) {
+        newMember(clusterId, voters, owner).start();
+        watchTcp(() -> true);
+    }
 
-/** Queues a datagram. Renewals and acks overtake other work, and no vote waits for the kernel. Any thread may call it. */
-public void received(NodeId sender, ClusterAddress from, Message message) {
-Runnable work = () -> receiver.received(sender, from, message);
-// Until this node has its cluster, work that overtakes other work could run before the lifecycle has begun.
-boolean votes = message.isVoting() && member != null;
-boolean taken = (votes && message.keepsLease()) ? loop.offerUrgent(work::run) : loop.offer(votes ? (LeaseWork) work::run : work);
-if (!taken) {
-host.metrics().eventDropped();
-}
-}
+    /** Queues a datagram. Renewals and acks overtake other work, and no vote waits for the kernel. Any thread may call it. */
+    public void received(NodeId sender, ClusterAddress from, Message message) {
+        Runnable work = () -> receiver.received(sender, from, message);
+        // Until this node has its cluster, work that overtakes other work could run before the lifecycle has begun.
+        boolean votes = message.isVoting() && member != null;
+        boolean taken = (votes && message.keepsLease())
+                ? loop.offerUrgent(work::run)
+                : loop.offer(votes ? (LeaseWork) work::run : work);
+        if (!taken) {
+            host.metrics().eventDropped();
+        }
+    }
 
-/** An interface or an address has changed. Any thread may call it. */
-public void observe(NetworkEvent event) {
-loop.deliver(() -> member().ifPresent(in -> in.holder().observe(event)));
-}
+    /** An interface or an address has changed. Any thread may call it. */
+    public void observe(NetworkEvent event) {
+        loop.deliver(() -> member().ifPresent(in -> in.holder().observe(event)));
+    }
 
-/** A VIP's health on this node has changed. Any thread may call it. */
-public void healthChanged(VipChange change) {
-loop.deliver(() -> member().ifPresent(in -> in.holder().healthChanged(change)));
-}
+    /** A VIP's health on this node has changed. Any thread may call it. */
+    public void healthChanged(VipChange change) {
+        loop.deliver(() -> member().ifPresent(in -> in.holder().healthChanged(change)));
+    }
 
-private void passToMember(NodeId sender, ClusterAddress from, Message message) {
-if (message instanceof Message.InCluster inside) {
-member().ifPresent(in -> in.received(sender, from, inside));
-}
-}
+    private void passToMember(NodeId sender, ClusterAddress from, Message message) {
+        if (message instanceof Message.InCluster inside) {
+            member().ifPresent(in -> in.received(sender, from, inside));
+        }
+    }
 
-/** Queues the ARP and neighbour discovery messages about addresses that concern this node. */
-private final class SegmentListener implements FrameListener {
-@Override
-public void onFrame(int interfaceIndex, byte[] frame) {
-ClusterMember in = member;
-if (in == null) {
-return;
-}
-try {
-NeighbourMessage message = NeighbourMessage.read(frame);
-if (in.segment().listensFor(message.address())) {
-loop.offer(() -> in.segment().heard(interfaceIndex, message));
-}
-} catch (PacketFormatException e) {
-// Other programs may send packets that this agent cannot read.
-}
-}
+    /** Queues the ARP and neighbour discovery messages about addresses that concern this node. */
+    private final class SegmentListener implements FrameListener {
+        @Override
+        public void onFrame(int interfaceIndex, byte[] frame) {
+            ClusterMember in = member;
+            if (in == null) {
+                return;
+            }
+            try {
+                NeighbourMessage message = NeighbourMessage.read(frame);
+                if (in.segment().listensFor(message.address())) {
+                    loop.offer(() -> in.segment().heard(interfaceIndex, message));
+                }
+            } catch (PacketFormatException e) {
+                // Other programs may send packets that this agent cannot read.
+            }
+        }
 
-@Override
-public void onFailure(FramePortException failure) {
-loop.offer(() -> parts.announcer().failed(failure));
-}
-}
+        @Override
+        public void onFailure(FramePortException failure) {
+            loop.offer(() -> parts.announcer().failed(failure));
+        }
+    }
 }

@@ -1,14 +1,11 @@
 package dev.quorumvip.agent.app.member;
-import dev.quorumvip.agent.status.DefinitionsFeed;
-import dev.quorumvip.agent.runtime.metrics.TransitionMetrics;
-import dev.quorumvip.agent.placement.MemberMessenger;
-import dev.quorumvip.agent.serving.local.LocalHolder;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.RefusalReason;
 import dev.quorumvip.agent.model.state.ClusterState;
@@ -17,6 +14,7 @@ import dev.quorumvip.agent.model.state.VipChanges;
 import dev.quorumvip.agent.model.state.VipChanges.Changed;
 import dev.quorumvip.agent.placement.FailureMemory;
 import dev.quorumvip.agent.placement.LeaderController;
+import dev.quorumvip.agent.placement.MemberMessenger;
 import dev.quorumvip.agent.placement.eligibility.PeerEligibility;
 import dev.quorumvip.agent.quorum.founding.JoinHandler;
 import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
@@ -29,9 +27,12 @@ import dev.quorumvip.agent.quorum.session.SessionClient;
 import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.runtime.LeaseWork;
 import dev.quorumvip.agent.runtime.log.Consensus;
+import dev.quorumvip.agent.runtime.metrics.TransitionMetrics;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.layer2.conflict.SegmentMonitor;
+import dev.quorumvip.agent.serving.local.LocalHolder;
 import dev.quorumvip.agent.status.ClusterStatusReport;
+import dev.quorumvip.agent.status.DefinitionsFeed;
 import dev.quorumvip.agent.status.FindingExchange;
 import dev.quorumvip.agent.status.MemberFacts;
 import dev.quorumvip.api.FailureTolerance;
@@ -189,9 +190,9 @@ public final class ClusterMember implements RunningMember, MemberFacts, SessionC
     }
 
     /** Begins to end connections when VIPs move, and to test the other members' ports; from the loop's thread. */
-void watch(Host.Tcp tcp, BooleanSupplier raftRuns) {
-holder.connections().start(clusterId, tcp.connections());
-PortWatch.Connector connector = tcp.connector();
+    void watch(Host.Tcp tcp, BooleanSupplier raftRuns) {
+        holder.connections().start(clusterId, tcp.connections());
+        PortWatch.Connector connector = tcp.connector();
         PortWatch watch = new PortWatch(
                 self,
                 parts.address(),
@@ -212,16 +213,14 @@ PortWatch.Connector connector = tcp.connector();
         watch.start();
     }
 
-
-
     @Override
     public Optional<PortWatch> ports() {
         return ports;
     }
 
     @Override
-    public List<String> joinWarnings() {
-        return joins.warnings();
+    public List<Diagnostic> blockedJoins() {
+        return joins.blocked();
     }
 
     private void paceHeartbeats() {
@@ -363,10 +362,6 @@ PortWatch.Connector connector = tcp.connector();
         leader.tick();
     }
 
-
-
-
-
     /** Releases all VIPs of this node, waits while the cluster needs its vote, and then transfers leadership if it leads. */
     @Override
     public CompletableFuture<Void> stop() {
@@ -380,10 +375,12 @@ PortWatch.Connector connector = tcp.connector();
     }
 
     @Override
-public LocalHolder holder() { return holder; }
+    public LocalHolder holder() {
+        return holder;
+    }
 
-@Override
-public SessionClient session() {
+    @Override
+    public SessionClient session() {
         return session;
     }
 
@@ -405,10 +402,6 @@ public SessionClient session() {
         }
     }
 
-
-
-
-
     @Override
     public FailureMemory failures() {
         return leader.failures();
@@ -429,22 +422,10 @@ public SessionClient session() {
         return peers;
     }
 
-
-
-
-
     @Override
     public Optional<HeldVip> held(GrantNumber grant) {
         return holder.advertised(grant);
     }
-
-
-
-
-
-
-
-
 
     // What the session asks and tells.
 

@@ -1,13 +1,13 @@
 package dev.quorumvip.agent.app.member;
 
-import java.util.TreeMap;
-import dev.quorumvip.agent.quorum.membership.LevelWatch;
-import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
+import dev.quorumvip.agent.quorum.membership.LevelWatch;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
+import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
 import java.time.Duration;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The settings that a member needs.
@@ -18,9 +18,21 @@ import java.util.SortedMap;
  * @param downgradeWindow while this node leads, the feature level does not rise for this long after any member has restarted
  * @param frameLimit the most ARP and neighbour discovery frames a second on each interface
  */
-public record MemberSettings(LeaseTiming timing, DefaultInterface nodeDefault, SortedMap<String, String> labels, VoterRules voterRules, Duration downgradeWindow, int frameLimit) {
-/** Uses the defaults for all other settings. */
-public MemberSettings(LeaseTiming timing, DefaultInterface nodeDefault) {
-this(timing, nodeDefault, new TreeMap<>(), VoterRules.DEFAULT, LevelWatch.DEFAULT_DOWNGRADE_WINDOW, FrameBudget.NO_LIMIT);
-}
+public record MemberSettings(
+        LeaseTiming timing,
+        DefaultInterface nodeDefault,
+        SortedMap<String, String> labels,
+        VoterRules voterRules,
+        Duration downgradeWindow,
+        int frameLimit) {
+    /** Uses the defaults for all other settings. */
+    public MemberSettings(LeaseTiming timing, DefaultInterface nodeDefault) {
+        this(
+                timing,
+                nodeDefault,
+                new TreeMap<>(),
+                VoterRules.DEFAULT,
+                LevelWatch.DEFAULT_DOWNGRADE_WINDOW,
+                FrameBudget.NO_LIMIT);
+    }
 }

@@ -1,31 +1,19 @@
 package dev.quorumvip.agent.app.node;
-import java.util.function.Supplier;
-import dev.quorumvip.agent.runtime.CloseStack;
-import dev.quorumvip.agent.serving.local.ClientConnections;
-import dev.quorumvip.agent.status.NodeSetup;
-import dev.quorumvip.agent.net.datagram.DatagramMetrics;
-import dev.quorumvip.agent.linux.connection.LinuxConnectionTable;
-import dev.quorumvip.agent.net.CertificateWatch;
-import dev.quorumvip.agent.net.SocketConnector;
-import dev.quorumvip.agent.runtime.Waiter;
-import dev.quorumvip.agent.app.config.KernelFenceMode;
-import dev.quorumvip.agent.status.KernelSettings;
-import java.util.stream.Stream;
-import dev.quorumvip.agent.app.member.Assembly;
-import dev.quorumvip.agent.app.member.Host;
-import dev.quorumvip.agent.app.member.MemberSettings;
-import dev.quorumvip.agent.linux.host.OwnAddress;
-import dev.quorumvip.agent.storage.FileJournal;
-import dev.quorumvip.agent.raft.peer.ClusterPort;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.ClusterSecret;
 import dev.quorumvip.agent.app.config.HttpAccess;
+import dev.quorumvip.agent.app.config.KernelFenceMode;
 import dev.quorumvip.agent.app.config.LiveConfig;
+import dev.quorumvip.agent.app.member.Assembly;
 import dev.quorumvip.agent.app.member.ClusterMember;
+import dev.quorumvip.agent.app.member.Host;
+import dev.quorumvip.agent.app.member.MemberSettings;
 import dev.quorumvip.agent.app.warmup.WarmUp;
 import dev.quorumvip.agent.linux.clock.MonotonicRawClock;
+import dev.quorumvip.agent.linux.connection.LinuxConnectionTable;
 import dev.quorumvip.agent.linux.frames.PcapFramePorts;
+import dev.quorumvip.agent.linux.host.OwnAddress;
 import dev.quorumvip.agent.linux.netlink.RtnlNetworkEvents;
 import dev.quorumvip.agent.linux.probe.CheckProbes;
 import dev.quorumvip.agent.linux.probe.HealthMonitor;
@@ -40,7 +28,10 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
+import dev.quorumvip.agent.net.CertificateWatch;
+import dev.quorumvip.agent.net.SocketConnector;
 import dev.quorumvip.agent.net.datagram.DatagramKeys;
+import dev.quorumvip.agent.net.datagram.DatagramMetrics;
 import dev.quorumvip.agent.net.datagram.Opener;
 import dev.quorumvip.agent.net.datagram.Opening.Opened;
 import dev.quorumvip.agent.net.datagram.Sealer;
@@ -51,11 +42,14 @@ import dev.quorumvip.agent.quorum.lease.VoterTable;
 import dev.quorumvip.agent.quorum.membership.Departure;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
+import dev.quorumvip.agent.raft.peer.ClusterPort;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.AgentStartException;
+import dev.quorumvip.agent.runtime.CloseStack;
 import dev.quorumvip.agent.runtime.FaultHandler;
 import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.runtime.StandIn;
+import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import dev.quorumvip.agent.serving.Advertiser;
@@ -64,10 +58,14 @@ import dev.quorumvip.agent.serving.hook.HookMemory;
 import dev.quorumvip.agent.serving.hook.HookRunner;
 import dev.quorumvip.agent.serving.hook.HookWatch;
 import dev.quorumvip.agent.serving.layer2.announcement.Announcer;
+import dev.quorumvip.agent.serving.local.ClientConnections;
 import dev.quorumvip.agent.serving.provider.ProviderAdvertiser;
 import dev.quorumvip.agent.serving.provider.ProviderRunner;
+import dev.quorumvip.agent.status.KernelSettings;
+import dev.quorumvip.agent.status.NodeSetup;
 import dev.quorumvip.agent.storage.BoundRecord;
 import dev.quorumvip.agent.storage.DataDirectory;
+import dev.quorumvip.agent.storage.FileJournal;
 import dev.quorumvip.agent.storage.MachineMarks;
 import dev.quorumvip.agent.storage.VoterPromises;
 import dev.quorumvip.tls.TlsIdentity;
@@ -94,6 +92,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -122,7 +122,7 @@ public final class Agent implements AutoCloseable {
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
-private final LiveConfig live;
+    private final LiveConfig live;
     private final AgentConfig config;
     private final CompletableFuture<ConfigReloader> reloader = new CompletableFuture<>();
     private final SecureRandom random = new SecureRandom();
@@ -134,13 +134,13 @@ private final LiveConfig live;
     private final AgentMetrics metrics = new AgentMetrics(registry, AgentVersion.text());
     private final FindingBoard findings = new FindingBoard();
     private final CloseStack resources = new CloseStack();
-private CompletableFuture<Void> restartWanted = new CompletableFuture<>();
-private volatile @Nullable AgentLoop loop;
-private @Nullable Announcer announcer;
-private @Nullable Node node;
+    private CompletableFuture<Void> restartWanted = new CompletableFuture<>();
+    private volatile @Nullable AgentLoop loop;
+    private @Nullable Announcer announcer;
+    private @Nullable Node node;
 
-/** Gets the events of other threads. Empty before the node has resumed, and after it has stopped. */
-private volatile Optional<Assembly> running = Optional.empty();
+    /** Gets the events of other threads. Empty before the node has resumed, and after it has stopped. */
+    private volatile Optional<Assembly> running = Optional.empty();
 
     /** @param exit ends the process when the agent cannot go on */
     public Agent(LiveConfig live, IntConsumer exit) {
@@ -163,8 +163,8 @@ private volatile Optional<Assembly> running = Optional.empty();
                     config, MachineMarks.ofThisMachine(address.ip()), own::otherOwner, random, wallClock));
             // Closed late, because the user's programs may take long. The VIPs are given back before.
             HookMemory memory = data.hookMemory();
-            HookRunner programs =
-                    resources.add(new HookRunner(live.hooks(), clock, HOOKS_AT_END, Program.runner(clock), memory, findings));
+            HookRunner programs = resources.add(
+                    new HookRunner(live.hooks(), clock, HOOKS_AT_END, Program.runner(clock), memory, findings));
             HookWatch hooks = new HookWatch(config.nodeName(), live.hooks().keySet(), memory::recall, programs::tell);
             if (data.membership().value().isEmpty()) {
                 hooks.defined(config.foundingVips());
@@ -176,14 +176,17 @@ private volatile Optional<Assembly> running = Optional.empty();
                     .addKeyValue("boot", data.boot())
                     .log("agent starts");
             ThreadPriority.adjustJvm();
-            Optional<TlsIdentity> tls = config.tls().isEmpty() ? Optional.empty() : Optional.of(resources.add(CertificateWatch.open(config.tls().get(), wallClock, metrics)));
+            Optional<TlsIdentity> tls = config.tls().isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            resources.add(CertificateWatch.open(config.tls().get(), wallClock, metrics)));
             LinuxKernel linux = new LinuxKernel(config, clock, frames, resources);
-FaultHandler faults = new FaultHandler(linux::unbindAll, this::stopLoop, exit);
-ThreadFactory threads = leaseThreads();
-// Closed after the loop has ended, because only the loop's thread may use it before.
-resources.add(() -> Optional.ofNullable(announcer).ifPresent(Announcer::close));
-Consumer<Throwable> loopFailed = e -> faults.fault("the agent's loop failed", e);
-AgentLoop owner = resources.add(new AgentLoop("agent", clock, loopFailed, threads));
+            FaultHandler faults = new FaultHandler(linux::unbindAll, this::stopLoop, exit);
+            ThreadFactory threads = leaseThreads();
+            // Closed after the loop has ended, because only the loop's thread may use it before.
+            resources.add(() -> Optional.ofNullable(announcer).ifPresent(Announcer::close));
+            Consumer<Throwable> loopFailed = e -> faults.fault("the agent's loop failed", e);
+            AgentLoop owner = resources.add(new AgentLoop("agent", clock, loopFailed, threads));
             StandIn standIn = resources.add(new StandIn(owner, loopFailed, threads));
             loop = owner;
             metrics.watchQueue("agent", owner::depth);
@@ -191,20 +194,23 @@ AgentLoop owner = resources.add(new AgentLoop("agent", clock, loopFailed, thread
             FileJournal journal = resources.add(new FileJournal(
                     data, owner, metrics::fsynced, e -> faults.fault("the data directory cannot be written", e)));
 
-            VoterTable voterTable = new VoterTable(data.voterPromises().value().orElse(VoterPromises.NONE).toPromisedRecord(), clock.nanos());
+            VoterTable voterTable = new VoterTable(
+                    data.voterPromises().value().orElse(VoterPromises.NONE).toPromisedRecord(), clock.nanos());
             SwitchedConsensus consensus = resources.add(new SwitchedConsensus());
             DatagramKeys keys = keys();
             UdpDatagramPort datagrams = resources.add(new UdpDatagramPort(
                     address,
                     new Sealer(keys, self, data.boot()),
                     new Opener(keys, member -> home(consensus, member)),
-                    this::received, new DatagramMetrics(metrics),
+                    this::received,
+                    new DatagramMetrics(metrics),
                     // No lease depends on this clock, and it needs no call through JNA.
                     System::nanoTime,
                     e -> faults.fault("the cluster port failed", e),
                     threads));
-            ClusterPort port = new ClusterPort(config.clusterSecret().map(ClusterSecret::bytes), tls, data.raftDirectory());
-watchSecret(datagrams, port);
+            ClusterPort port =
+                    new ClusterPort(config.clusterSecret().map(ClusterSecret::bytes), tls, data.raftDirectory());
+            watchSecret(datagrams, port);
             // Ports are opened first: a second agent on this machine fails here, before it could remove the first one's
             // VIPs.
             listening("--bind-cluster " + address, () -> {
@@ -213,46 +219,63 @@ watchSecret(datagrams, port);
             });
             listening("--bind-http " + config.bindHttp(), this::probeHttpPort);
             List<StaleAddresses.Recorded> leftovers = data.bound().value().orElse(BoundRecord.NONE).addresses().stream()
-.map(b -> new StaleAddresses.Recorded(b.iface(), b.address(), b.prefixLength())).toList();
-Host.Kernel kernel = linux.takeOver(leftovers);
-kernel.fence().layers().forEach(layer -> metrics.fenceLayer(layer.layer(), layer.armed()));
+                    .map(b -> new StaleAddresses.Recorded(b.iface(), b.address(), b.prefixLength()))
+                    .toList();
+            Host.Kernel kernel = linux.takeOver(leftovers);
+            kernel.fence().layers().forEach(layer -> metrics.fenceLayer(layer.layer(), layer.armed()));
 
-HealthMonitor health = healthMonitor(faults);
-Host.Programs beside = new Host.Programs(advertisers(linux, owner), vips -> check(health, vips), hooks, findings);
-Host host = new Host(self, address, owner, clock, wallClock, datagrams, consensus, journal, voterTable, kernel, beside, Optional.of(tcp(leftovers)), metrics);
-Assembly assembly = new Assembly(host, memberSettings());
-announcer = assembly.parts().announcer();
-NodeLifecycle home = new NodeLifecycle(assembly, setup(health, datagrams, port), config, consensus, data, random, port, faults);
-Node started = home.node();
-started.lifecycle().resume();
-node = started;
-running = Optional.of(assembly);
-restartWanted = home.restartWanted();
+            HealthMonitor health = healthMonitor(faults);
+            Host.Programs beside =
+                    new Host.Programs(advertisers(linux, owner), vips -> check(health, vips), hooks, findings);
+            Host host = new Host(
+                    self,
+                    address,
+                    owner,
+                    clock,
+                    wallClock,
+                    datagrams,
+                    consensus,
+                    journal,
+                    voterTable,
+                    kernel,
+                    beside,
+                    Optional.of(tcp(leftovers)),
+                    metrics);
+            Assembly assembly = new Assembly(host, memberSettings());
+            announcer = assembly.parts().announcer();
+            NodeLifecycle home = new NodeLifecycle(
+                    assembly, setup(health, datagrams, port), config, consensus, data, random, port, faults);
+            Node started = home.node();
+            started.lifecycle().resume();
+            node = started;
+            running = Optional.of(assembly);
+            restartWanted = home.restartWanted();
 
-ControlPlane plane = started.newControlPlane(data.path(), Waiter.BLOCKING);
-RestServer rest = resources.add(new RestServer(config.bindHttp().resolve(), plane, registry, tls, administrators(clock)));
-listening("--bind-http " + config.bindHttp(), rest::start);
-linux.prepare(assembly.parts().announcer());
+            ControlPlane plane = started.newControlPlane(data.path(), Waiter.BLOCKING);
+            RestServer rest = resources.add(
+                    new RestServer(config.bindHttp().resolve(), plane, registry, tls, administrators(clock)));
+            listening("--bind-http " + config.bindHttp(), rest::start);
+            linux.prepare(assembly.parts().announcer());
 
-RtnlNetworkEvents events = resources.add(RtnlNetworkEvents.withoutOwnAdditions());
-Runnable begin = () -> {
-standIn.start();
-hooks.start();
-started.begin();
-if (WarmUp.wanted() && !config.iface().isNone()) {
-whenReady(started, owner, linux::warmUp);
-}
-};
-// It runs before the datagrams and requests that wait already.
-CompletableFuture<Void> begun = CompletableFuture.runAsync(begin, owner::deliver);
-owner.start();
-events.start(assembly::observe);
-await(begun);
-reloader.complete(new ConfigReloader(live, assembly.parts(), programs, health, plane, assembly::member));
-} catch (IOException e) {
-throw new AgentStartException(String.valueOf(e.getMessage()), e);
-}
-}
+            RtnlNetworkEvents events = resources.add(RtnlNetworkEvents.withoutOwnAdditions());
+            Runnable begin = () -> {
+                standIn.start();
+                hooks.start();
+                started.begin();
+                if (WarmUp.wanted() && !config.iface().isNone()) {
+                    whenReady(started, owner, linux::warmUp);
+                }
+            };
+            // It runs before the datagrams and requests that wait already.
+            CompletableFuture<Void> begun = CompletableFuture.runAsync(begin, owner::deliver);
+            owner.start();
+            events.start(assembly::observe);
+            await(begun);
+            reloader.complete(new ConfigReloader(live, assembly.parts(), programs, health, plane, assembly::member));
+        } catch (IOException e) {
+            throw new AgentStartException(String.valueOf(e.getMessage()), e);
+        }
+    }
 
     /** Waits until this agent has started. */
     ConfigReloader awaitReloader() {
@@ -280,8 +303,8 @@ throw new AgentStartException(String.valueOf(e.getMessage()), e);
             }
         }
         node = null;
-running = Optional.empty();
-resources.close();
+        running = Optional.empty();
+        resources.close();
     }
 
     private void stopLoop() {
@@ -290,8 +313,6 @@ resources.close();
             running.close();
         }
     }
-
-
 
     /** Something that binds a port. */
     @FunctionalInterface
@@ -325,21 +346,11 @@ resources.close();
         }
     }
 
-
-
     private Optional<LongPredicate> administrators(MonotonicClock clock) {
         return config.httpAccess() == HttpAccess.ADMINS
                 ? Optional.of(Administrators.withGroup(HttpAccess.GROUP, clock)::include)
                 : Optional.empty();
     }
-
-
-
-
-
-
-
-
 
     /** Creates the threads that leases depend on, which are the agent's loop, its stand-in and the receiver of datagrams. */
     private ThreadFactory leaseThreads() throws AgentStartException {
@@ -365,77 +376,103 @@ resources.close();
                 .orElseGet(DatagramKeys::insecure);
     }
 
-
-
-
-
     private void received(Opened opened, InetSocketAddress from, long receivedNanos) {
-running.ifPresent(assembly -> assembly.received(opened.sender(), new ClusterAddress(from.getAddress(), from.getPort()), opened.message()));
-}
+        running.ifPresent(assembly -> assembly.received(
+                opened.sender(), new ClusterAddress(from.getAddress(), from.getPort()), opened.message()));
+    }
 
-private void watchSecret(UdpDatagramPort datagrams, ClusterPort port) {
-Consumer<ClusterSecret> accept = second -> {
-datagrams.accept(DatagramKeys.of(second.bytes()));
-port.accept(second.bytes());
-};
-config.clusterSecret().ifPresent(secret -> resources.add(new SecretWatch(secret, accept)).start());
-}
+    private void watchSecret(UdpDatagramPort datagrams, ClusterPort port) {
+        Consumer<ClusterSecret> accept = second -> {
+            datagrams.accept(DatagramKeys.of(second.bytes()));
+            port.accept(second.bytes());
+        };
+        config.clusterSecret()
+                .ifPresent(
+                        secret -> resources.add(new SecretWatch(secret, accept)).start());
+    }
 
-private MemberSettings memberSettings() {
-return new MemberSettings(config.timing(), config.iface(), new ConcurrentSkipListMap<>(live.labels()), new VoterRules(config.maxVoters(), config.zoneLabel(), config.drainOnStop()), config.downgradeWindow(), config.arpRateLimit());
-}
+    private MemberSettings memberSettings() {
+        return new MemberSettings(
+                config.timing(),
+                config.iface(),
+                new ConcurrentSkipListMap<>(live.labels()),
+                new VoterRules(config.maxVoters(), config.zoneLabel(), config.drainOnStop()),
+                config.downgradeWindow(),
+                config.arpRateLimit());
+    }
 
-private NodeSetup setup(HealthMonitor health, UdpDatagramPort datagrams, ClusterPort port) {
-return new NodeSetup(config.nodeName(), startedAt, config.failoverProfile(), config.kernelFence() == KernelFenceMode.OFF, config.clusterSecret().isPresent(), config.restIsOpen(), live::checkPolicy, health::report,
-() -> Stream.concat(datagrams.problems().warnings().stream(), port.warnings().stream()).toList(), KernelSettings.ofThisMachine(), work -> Thread.ofVirtual().name("findings").start(work));
-}
+    private NodeSetup setup(HealthMonitor health, UdpDatagramPort datagrams, ClusterPort port) {
+        return new NodeSetup(
+                config.nodeName(),
+                startedAt,
+                config.failoverProfile(),
+                config.kernelFence() == KernelFenceMode.OFF,
+                config.clusterSecret().isPresent(),
+                config.restIsOpen(),
+                live::checkPolicy,
+                health::report,
+                () -> Stream.concat(datagrams.problems().recent().stream(), port.problems().stream())
+                        .toList(),
+                KernelSettings.ofThisMachine(),
+                work -> Thread.ofVirtual().name("findings").start(work));
+    }
 
-private Host.Tcp tcp(List<StaleAddresses.Recorded> leftovers) {
-AgentLoop connections = new AgentLoop("connections", clock,
-e -> LOG.atError().setCause(e).log("the agent can no longer reset connections when a VIP moves: restart the agent"), work -> Thread.ofPlatform().daemon().unstarted(work));
-return new Host.Tcp(new SocketConnector(config.bindCluster().ip()), new ClientConnections.Ports(new LinuxConnectionTable(), leftovers, connections, connections::start));
-}
+    private Host.Tcp tcp(List<StaleAddresses.Recorded> leftovers) {
+        AgentLoop connections = new AgentLoop(
+                "connections",
+                clock,
+                e -> LOG.atError()
+                        .setCause(e)
+                        .log("the agent can no longer reset connections when a VIP moves: restart the agent"),
+                work -> Thread.ofPlatform().daemon().unstarted(work));
+        return new Host.Tcp(
+                new SocketConnector(config.bindCluster().ip()),
+                new ClientConnections.Ports(new LinuxConnectionTable(), leftovers, connections, connections::start));
+    }
 
-private Map<Advertise, Advertiser.Factory> advertisers(LinuxKernel linux, AgentLoop owner) {
-Map<Advertise, Advertiser.Factory> advertisers = new EnumMap<>(Advertise.class);
-advertisers.put(Advertise.ROUTE, linux.routeAdvertiser(owner));
-Supplier<FeatureLevel> level = () -> running.flatMap(Assembly::member).map(ClusterMember::level).orElse(FeatureLevel.FIRST);
-config.provider().ifPresent(provider -> {
-ProviderRunner runner = resources.add(new ProviderRunner(provider, Program.runner(clock)));
-advertisers.put(Advertise.PROVIDER, listener -> new ProviderAdvertiser(provider, runner::start, owner, findings, level, listener));
-});
-return advertisers;
-}
+    private Map<Advertise, Advertiser.Factory> advertisers(LinuxKernel linux, AgentLoop owner) {
+        Map<Advertise, Advertiser.Factory> advertisers = new EnumMap<>(Advertise.class);
+        advertisers.put(Advertise.ROUTE, linux.routeAdvertiser(owner));
+        Supplier<FeatureLevel> level = () ->
+                running.flatMap(Assembly::member).map(ClusterMember::level).orElse(FeatureLevel.FIRST);
+        config.provider().ifPresent(provider -> {
+            ProviderRunner runner = resources.add(new ProviderRunner(provider, Program.runner(clock)));
+            advertisers.put(
+                    Advertise.PROVIDER,
+                    listener -> new ProviderAdvertiser(provider, runner::start, owner, findings, level, listener));
+        });
+        return advertisers;
+    }
 
-private HealthMonitor healthMonitor(FaultHandler faults) {
-return resources.add(new HealthMonitor(live.checkPolicy(), resources.add(new CheckProbes(config.bindCluster().ip(), clock))::probe,
-change -> running.ifPresent(assembly -> assembly.healthChanged(change)),
-(kind, outcome, took) -> metrics.healthChecked(kind.name().toLowerCase(Locale.ROOT), outcome.name().toLowerCase(Locale.ROOT), took),
-clock, wallClock, random, e -> faults.fault("the health checks failed", e)));
-}
+    private HealthMonitor healthMonitor(FaultHandler faults) {
+        return resources.add(new HealthMonitor(
+                live.checkPolicy(),
+                resources.add(new CheckProbes(config.bindCluster().ip(), clock))::probe,
+                change -> running.ifPresent(assembly -> assembly.healthChanged(change)),
+                (kind, outcome, took) -> metrics.healthChecked(
+                        kind.name().toLowerCase(Locale.ROOT), outcome.name().toLowerCase(Locale.ROOT), took),
+                clock,
+                wallClock,
+                random,
+                e -> faults.fault("the health checks failed", e)));
+    }
 
-/** Runs {@code work} once, when the node is ready or soon after. */
-private static void whenReady(Node node, AgentLoop loop, Runnable work) {
-if (node.status().readiness().ready()) {
-work.run();
-} else {
-loop.after(LOOK_AGAIN, () -> whenReady(node, loop, work));
-}
-}
+    /** Runs {@code work} once, when the node is ready or soon after. */
+    private static void whenReady(Node node, AgentLoop loop, Runnable work) {
+        if (node.status().readiness().ready()) {
+            work.run();
+        } else {
+            loop.after(LOOK_AGAIN, () -> whenReady(node, loop, work));
+        }
+    }
 
-/** An agent whose VIPs have no checks needs no thread for them. */
+    /** An agent whose VIPs have no checks needs no thread for them. */
     private static void check(HealthMonitor health, Map<String, List<HealthCheck>> vips) {
         if (!vips.isEmpty()) {
             health.start();
         }
         health.update(vips);
     }
-
-
-
-
-
-
 
     private static void await(CompletableFuture<?> started) throws AgentStartException {
         try {
@@ -447,10 +484,4 @@ loop.after(LOOK_AGAIN, () -> whenReady(node, loop, work));
             throw new AgentStartException("the agent's loop did not start", e);
         }
     }
-
-
-
-
-
-
 }

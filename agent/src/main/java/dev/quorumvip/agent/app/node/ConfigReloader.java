@@ -7,24 +7,23 @@ import dev.quorumvip.agent.app.config.LiveConfig;
 import dev.quorumvip.agent.app.member.AgentParts;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.linux.probe.HealthMonitor;
-import dev.quorumvip.agent.model.check.AllowedCommands;
 import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.agent.model.definition.DefinitionReader;
 import dev.quorumvip.agent.model.definition.DefinitionReader.Reading;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.net.rest.ControlPlane;
 import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.serving.hook.HookRunner;
-import dev.quorumvip.api.Finding;
+import dev.quorumvip.agent.status.catalogue.Catalogue;
 import dev.quorumvip.api.HolderStatus;
 import dev.quorumvip.api.Json;
-import dev.quorumvip.api.Severity;
 import dev.quorumvip.api.VipStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -77,18 +76,17 @@ public final class ConfigReloader {
         try {
             next = source.load();
         } catch (AgentConfigException e) {
-            return refuse(
-                    e.problems().stream().map(ConfigProblem::toString).collect(Collectors.joining("; ")),
-                    "correct the file and reload again. The agent cannot start with this file");
+            return refuse(new MachineDiagnostic.ReloadInvalid(
+                    e.problems().stream().map(ConfigProblem::toString).toList()));
         }
-        Optional<String> loss;
+        Optional<Diagnostic> loss;
         try {
             loss = heldVipLost(next);
         } catch (IllegalStateException e) {
-            return refuse(String.valueOf(e.getMessage()), "reload again");
+            return refuse(new MachineDiagnostic.ReloadUnchecked(String.valueOf(e.getMessage())));
         }
         if (loss.isPresent()) {
-            return refuse(loss.get(), "move the virtual IP or drain this node first, and reload again");
+            return refuse(loss.get());
         }
         boolean relabelled = !next.labels().equals(config.labels());
         List<String> changed = config.reloaded(next);
@@ -111,45 +109,30 @@ public final class ConfigReloader {
         return Optional.empty();
     }
 
-    private Optional<String> refuse(String reason, String nextStep) {
-        Finding finding = Finding.of(
-                Severity.WARNING, "RELOAD_FAILED", "the configuration was not reloaded: " + reason, nextStep);
-        parts.findings().raise(FAILED, finding);
-        LOG.error(finding.sentence());
-        return Optional.of(finding.sentence());
+    private Optional<String> refuse(Diagnostic reason) {
+        parts.findings().raise(FAILED, reason);
+        String sentence = Catalogue.describe(reason).sentence();
+        LOG.error(sentence);
+        return Optional.of(sentence);
     }
 
     private void reportUnapplied() {
         List<String> keys = config.needRestart();
-        warnIf(
-                !keys.isEmpty(),
-                RESTART,
-                Finding.of(
-                        Severity.WARNING,
-                        "RESTART_NEEDED",
-                        "changed settings need a restart: " + String.join(", ", keys),
-                        "run 'systemctl restart quorumvip', which first hands over this node's virtual IPs"));
-        warnIf(
-                config.foundingVipsChanged(),
-                VIPS,
-                Finding.of(
-                        Severity.WARNING,
-                        "FOUNDING_VIPS_CHANGED",
-                        "'vips:' has changed in the configuration file, but is read only when a cluster is created",
-                        "use 'quorumvip apply -f FILE' to apply the change. This warning clears when the agent restarts"));
+        warnIf(!keys.isEmpty(), RESTART, new MachineDiagnostic.RestartNeeded(keys));
+        warnIf(config.foundingVipsChanged(), VIPS, MachineDiagnostic.Plain.FOUNDING_VIPS_CHANGED);
     }
 
-    private void warnIf(boolean applies, String key, Finding finding) {
+    private void warnIf(boolean applies, String key, Diagnostic finding) {
         if (applies) {
             parts.findings().raise(key, finding);
-            LOG.warn(finding.sentence());
+            LOG.warn(Catalogue.describe(finding).sentence());
         } else {
             parts.findings().clear(key);
         }
     }
 
     /** Why this node would lose one of its VIPs with these settings. */
-    private Optional<String> heldVipLost(AgentConfig next) {
+    private Optional<Diagnostic> heldVipLost(AgentConfig next) {
         CheckPolicy policy = config.checkPolicy().allowing(next.allowedCommands());
         if (next.labels().equals(config.labels()) && policy.equals(config.checkPolicy())) {
             return Optional.empty();
@@ -159,25 +142,24 @@ public final class ConfigReloader {
             boolean here = vip.keptWithoutQuorum()
                     || (holder != null && holder.id() == parts.self().value());
             if (here && DefinitionReader.read(Json.tree(vip.spec())) instanceof Reading.Read(var definition)) {
-                Optional<String> lacking = lacking(definition, next, policy);
+                Optional<Diagnostic> lacking = lacking(vip.name(), definition, next, policy);
                 if (lacking.isPresent()) {
-                    return Optional.of("this node holds virtual IP " + vip.name() + ", " + lacking.get());
+                    return lacking;
                 }
             }
         }
         return Optional.empty();
     }
 
-    private Optional<String> lacking(VipDefinition vip, AgentConfig next, CheckPolicy policy) {
+    private Optional<Diagnostic> lacking(String name, VipDefinition vip, AgentConfig next, CheckPolicy policy) {
         if (vip.selects(policy.node(), config.labels()) && !vip.selects(policy.node(), next.labels())) {
-            return Optional.of("whose nodeSelector does not match the new labels");
+            return Optional.of(new MachineDiagnostic.ReloadLosesVip(name, Optional.empty()));
         }
         return vip.healthChecks().stream()
                 .filter(check -> policy.appliesTo(check)
                         && config.checkPolicy().refusal(check).isEmpty()
                         && policy.refusal(check).isPresent())
-                .map(check ->
-                        "and '" + AllowedCommands.KEY + "' no longer allows its health check '" + check.name() + "'")
+                .<Diagnostic>map(check -> new MachineDiagnostic.ReloadLosesVip(name, Optional.of(check.name())))
                 .findFirst();
     }
 

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.app.node;
 
-import dev.quorumvip.agent.serving.local.Fence;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.KernelFenceMode;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
@@ -9,15 +8,16 @@ import dev.quorumvip.agent.linux.nftables.OtherAgents;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.serving.fence.KernelFence;
+import dev.quorumvip.agent.serving.local.Fence;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Arms the fence that the configuration asks for. */
 final class FenceSetup {
-private static final Logger LOG = LoggerFactory.getLogger(FenceSetup.class);
+    private static final Logger LOG = LoggerFactory.getLogger(FenceSetup.class);
 
-private FenceSetup() {}
+    private FenceSetup() {}
 
     /**
      * Sets up the fence that the configuration asks for. Call it only after the addresses of an earlier run were
@@ -93,5 +93,4 @@ private FenceSetup() {}
     static String tableOf(AgentConfig config) {
         return OtherAgents.table(config.bindCluster());
     }
-
 }

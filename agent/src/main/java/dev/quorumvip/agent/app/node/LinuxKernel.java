@@ -1,8 +1,7 @@
 package dev.quorumvip.agent.app.node;
 
-import dev.quorumvip.agent.app.member.Host;
-import dev.quorumvip.agent.runtime.CloseStack;
 import dev.quorumvip.agent.app.config.AgentConfig;
+import dev.quorumvip.agent.app.member.Host;
 import dev.quorumvip.agent.app.warmup.WarmUp;
 import dev.quorumvip.agent.linux.frames.PcapFramePorts;
 import dev.quorumvip.agent.linux.netlink.DiagBgpSessions;
@@ -17,6 +16,7 @@ import dev.quorumvip.agent.linux.nftables.OtherAgents;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.AgentStartException;
+import dev.quorumvip.agent.runtime.CloseStack;
 import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.fence.PortFilter;
@@ -37,57 +37,69 @@ import org.slf4j.LoggerFactory;
 
 /** Opens the agent's ports to the kernel, and removes what an earlier run has left there. */
 final class LinuxKernel {
-private static final Logger LOG = LoggerFactory.getLogger(LinuxKernel.class);
+    private static final Logger LOG = LoggerFactory.getLogger(LinuxKernel.class);
 
-private final AgentConfig config;
-private final MonotonicClock clock;
-private final PcapFramePorts frames;
-private final CloseStack resources;
-private final RtnlLinkTable links;
-private final RtnlAddressTable addresses;
-private final RtnlRouteTable routes;
-private final DiagBgpSessions bgp;
-private Optional<Link> link = Optional.empty();
-private Optional<Fence> fence = Optional.empty();
+    private final AgentConfig config;
+    private final MonotonicClock clock;
+    private final PcapFramePorts frames;
+    private final CloseStack resources;
+    private final RtnlLinkTable links;
+    private final RtnlAddressTable addresses;
+    private final RtnlRouteTable routes;
+    private final DiagBgpSessions bgp;
+    private Optional<Link> link = Optional.empty();
+    private Optional<Fence> fence = Optional.empty();
 
-/** Changes nothing on the machine. Call it before the loop is added to {@code resources}, so that the fence outlives the loop. */
-LinuxKernel(AgentConfig config, MonotonicClock clock, PcapFramePorts frames, CloseStack resources) throws IOException {
-this.config = config;
-this.clock = clock;
-this.frames = frames;
-this.resources = resources;
-this.links = resources.add(RtnlLinkTable.open());
-this.addresses = resources.add(RtnlAddressTable.open());
-this.routes = resources.add(RtnlRouteTable.open());
-this.bgp = resources.add(new DiagBgpSessions());
-resources.add(() -> fence.ifPresent(Fence::close));
-}
+    /** Changes nothing on the machine. Call it before the loop is added to {@code resources}, so that the fence outlives the loop. */
+    LinuxKernel(AgentConfig config, MonotonicClock clock, PcapFramePorts frames, CloseStack resources)
+            throws IOException {
+        this.config = config;
+        this.clock = clock;
+        this.frames = frames;
+        this.resources = resources;
+        this.links = resources.add(RtnlLinkTable.open());
+        this.addresses = resources.add(RtnlAddressTable.open());
+        this.routes = resources.add(RtnlRouteTable.open());
+        this.bgp = resources.add(new DiagBgpSessions());
+        resources.add(() -> fence.ifPresent(Fence::close));
+    }
 
-/** Removes all of the agent's addresses, and reports each failure. */
-void unbindAll(Consumer<Exception> failures) { addresses.unbindOurs(failures); }
+    /** Removes all of the agent's addresses, and reports each failure. */
+    void unbindAll(Consumer<Exception> failures) {
+        addresses.unbindOurs(failures);
+    }
 
-/**
- * Removes the addresses, routes and tables of an earlier run, and arms the fence.
- *
- * @param recorded what that run had bound when it ended
- */
-Host.Kernel takeOver(List<StaleAddresses.Recorded> recorded) throws IOException, AgentStartException {
-link = removeAddresses(recorded);
-removeRoutes();
-Fence armed = FenceSetup.arm(config, clock);
-fence = Optional.of(armed);
-return new Host.Kernel(addresses, links, routes, frames, armed, new ProcRouterRole(),
-resources.add(inKernel(NftPortFilter::open, PortFilter.NONE)), resources.add(inKernel(NftSourceNat::open, SourceNat.NONE)));
-}
+    /**
+     * Removes the addresses, routes and tables of an earlier run, and arms the fence.
+     *
+     * @param recorded what that run had bound when it ended
+     */
+    Host.Kernel takeOver(List<StaleAddresses.Recorded> recorded) throws IOException, AgentStartException {
+        link = removeAddresses(recorded);
+        removeRoutes();
+        Fence armed = FenceSetup.arm(config, clock);
+        fence = Optional.of(armed);
+        return new Host.Kernel(
+                addresses,
+                links,
+                routes,
+                frames,
+                armed,
+                new ProcRouterRole(),
+                resources.add(inKernel(NftPortFilter::open, PortFilter.NONE)),
+                resources.add(inKernel(NftSourceNat::open, SourceNat.NONE)));
+    }
 
-Advertiser.Factory routeAdvertiser(AgentLoop loop) {
-return listener -> new RouteAdvertiser(loop, routes, bgp, config.bgpPeers(), listener);
-}
+    Advertiser.Factory routeAdvertiser(AgentLoop loop) {
+        return listener -> new RouteAdvertiser(loop, routes, bgp, config.bgpPeers(), listener);
+    }
 
     /** Opens the interface for announcements, which takes tens of milliseconds. */
-void prepare(Announcer announcer) throws FramePortException {
-        if (link.isEmpty()) { return; }
-try {
+    void prepare(Announcer announcer) throws FramePortException {
+        if (link.isEmpty()) {
+            return;
+        }
+        try {
             announcer.prepare(link.get());
         } catch (FramePortException e) {
             if (e.reason() != FramePortException.Reason.LINK_DOWN) {
@@ -99,15 +111,16 @@ try {
         }
     }
 
-void warmUp() {
-WarmUp.begin(addresses, routes, frames::warmUp, FenceSetup.spare(fence.orElseThrow(), config, clock), clock);
-}
+    void warmUp() {
+        WarmUp.begin(addresses, routes, frames::warmUp, FenceSetup.spare(fence.orElseThrow(), config, clock), clock);
+    }
 
     /** @return the interface that carries the VIPs; a witness has none */
     private Optional<Link> removeAddresses(List<StaleAddresses.Recorded> recorded) throws IOException {
         List<InetAddress> own =
                 recorded.stream().map(StaleAddresses.Recorded::ip).toList();
-        StaleAddresses.clear(addresses, links, recorded, OtherAgents.addresses(addresses, FenceSetup.tableOf(config), own));
+        StaleAddresses.clear(
+                addresses, links, recorded, OtherAgents.addresses(addresses, FenceSetup.tableOf(config), own));
         if (config.iface().isNone()) {
             return Optional.empty();
         }
@@ -149,5 +162,4 @@ WarmUp.begin(addresses, routes, frames::warmUp, FenceSetup.spare(fence.orElseThr
             return none;
         }
     }
-
 }

@@ -1,12 +1,7 @@
 package dev.quorumvip.agent.app.node;
 
-import dev.quorumvip.agent.quorum.lifecycle.NodeWiring;
-import dev.quorumvip.agent.status.NodeSetup;
-import java.nio.file.Path;
-import dev.quorumvip.agent.runtime.Waiter;
-import dev.quorumvip.agent.app.member.Assembly;
-import java.util.function.BiConsumer;
 import dev.quorumvip.agent.app.member.AgentParts;
+import dev.quorumvip.agent.app.member.Assembly;
 import dev.quorumvip.agent.app.member.ClusterMember;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.events.EventLog;
@@ -15,72 +10,89 @@ import dev.quorumvip.agent.net.rest.ControlPlane;
 import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
 import dev.quorumvip.agent.quorum.lifecycle.NodeHost;
 import dev.quorumvip.agent.quorum.lifecycle.NodeSettings;
+import dev.quorumvip.agent.quorum.lifecycle.NodeWiring;
 import dev.quorumvip.agent.quorum.lifecycle.RunningMember;
 import dev.quorumvip.agent.quorum.reach.PortWatch;
+import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.runtime.log.Consensus.Leadership;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
+import dev.quorumvip.agent.status.NodeSetup;
 import dev.quorumvip.agent.status.NodeStatusReport;
 import dev.quorumvip.agent.status.PortReport;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /** An {@link Assembly} that founds or joins its cluster by itself, with its status and its control plane. */
 public final class Node implements NodeWiring<ClusterMember> {
-private final Assembly assembly;
-private final AgentParts parts;
-private final NodeSetup setup;
-private final BiConsumer<UUID, View> leaderViews;
-private final LifecycleMachine<ClusterMember> lifecycle;
-private final NodeStatusReport status;
-private final EventLog events = new EventLog(EventLog.CAPACITY);
+    private final Assembly assembly;
+    private final AgentParts parts;
+    private final NodeSetup setup;
+    private final BiConsumer<UUID, View> leaderViews;
+    private final LifecycleMachine<ClusterMember> lifecycle;
+    private final NodeStatusReport status;
+    private final EventLog events = new EventLog(EventLog.CAPACITY);
 
-/** @param leaderViews is given the cluster's id and each view that the leader sends while this node has no replica */
-public Node(Assembly assembly, NodeSettings settings, NodeSetup setup, RandomGenerator random, NodeHost host, BiConsumer<UUID, View> leaderViews) {
-this.assembly = assembly;
-this.parts = assembly.parts();
-this.setup = setup;
-this.leaderViews = leaderViews;
-this.lifecycle = new LifecycleMachine<>(parts, settings, random, host, this);
-this.status = new NodeStatusReport(parts, setup, lifecycle);
-assembly.receiveWith(lifecycle::received);
-}
+    /** @param leaderViews is given the cluster's id and each view that the leader sends while this node has no replica */
+    public Node(
+            Assembly assembly,
+            NodeSettings settings,
+            NodeSetup setup,
+            RandomGenerator random,
+            NodeHost host,
+            BiConsumer<UUID, View> leaderViews) {
+        this.assembly = assembly;
+        this.parts = assembly.parts();
+        this.setup = setup;
+        this.leaderViews = leaderViews;
+        this.lifecycle = new LifecycleMachine<>(parts, settings, random, host, this);
+        this.status = new NodeStatusReport(parts, setup, lifecycle);
+        assembly.receiveWith(lifecycle::received);
+    }
 
-/** Call it first on the loop, after {@link LifecycleMachine#resume}. */
-public void begin() {
-status.machine().start();
-lifecycle.begin();
-}
+    /** Call it first on the loop, after {@link LifecycleMachine#resume}. */
+    public void begin() {
+        status.machine().start();
+        lifecycle.begin();
+    }
 
-public LifecycleMachine<ClusterMember> lifecycle() { return lifecycle; }
+    public LifecycleMachine<ClusterMember> lifecycle() {
+        return lifecycle;
+    }
 
-public NodeStatusReport status() { return status; }
+    public NodeStatusReport status() {
+        return status;
+    }
 
-/** The host's Raft peer fills it. */
-public EventLog events() { return events; }
+    /** The host's Raft peer fills it. */
+    public EventLog events() {
+        return events;
+    }
 
-/** @param dataDirectory for messages that name a file in it */
-public ControlPlane newControlPlane(Path dataDirectory, Waiter waiter) {
-return new LoopControlPlane(parts, lifecycle, status, setup.health(), events, dataDirectory, waiter);
-}
+    /** @param dataDirectory for messages that name a file in it */
+    public ControlPlane newControlPlane(Path dataDirectory, Waiter waiter) {
+        return new LoopControlPlane(parts, lifecycle, status, setup.health(), events, dataDirectory, waiter);
+    }
 
-/** See {@link NodeHost#raftPortsAreOpen}. */
-    
+    /** See {@link NodeHost#raftPortsAreOpen}. */
     public boolean raftPortsAreOpen() {
         return assembly.member().map(member -> PortReport.of(member, List.of())).orElse(List.of()).stream()
                 .noneMatch(blocked -> blocked.protocol().equals(PortWatch.Protocol.TCP.name()));
     }
 
+    @Override
+    public ClusterMember newMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner) {
+        ClusterMember member = assembly.newMember(clusterId, voters, owner);
+        member.onLeaderView(view -> leaderViews.accept(clusterId, view));
+        return member;
+    }
 
-@Override
-public ClusterMember newMember(UUID clusterId, VoterSet voters, RunningMember.Owner owner) {
-ClusterMember member = assembly.newMember(clusterId, voters, owner);
-member.onLeaderView(view -> leaderViews.accept(clusterId, view));
-return member;
-}
-
-@Override
-public void admitted() { assembly.watchTcp(lifecycle::raftRuns); }
+    @Override
+    public void admitted() {
+        assembly.watchTcp(lifecycle::raftRuns);
+    }
 
     @Override
     public void stoppedOutside() {
@@ -96,5 +108,4 @@ public void admitted() { assembly.watchTcp(lifecycle::raftRuns); }
     public void otherClusterSeen() {
         parts.metrics().datagramDropped("other_cluster");
     }
-
 }

@@ -1,6 +1,5 @@
 package dev.quorumvip.agent.app.node;
 
-import dev.quorumvip.agent.raft.NewestDefinitions;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.MacAddress;
@@ -9,6 +8,7 @@ import dev.quorumvip.agent.quorum.lifecycle.Membership;
 import dev.quorumvip.agent.quorum.lifecycle.NodeStart;
 import dev.quorumvip.agent.quorum.lifecycle.StoredNode;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
+import dev.quorumvip.agent.raft.NewestDefinitions;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.FoundingPromise;

@@ -1,14 +1,9 @@
 package dev.quorumvip.agent.app.node;
-import dev.quorumvip.agent.app.member.Assembly;
-import dev.quorumvip.agent.linux.netlink.SmallSegments;
-import dev.quorumvip.agent.raft.RatisConfig;
-import dev.quorumvip.agent.status.NodeSetup;
-import dev.quorumvip.agent.raft.peer.ClusterPort;
-import dev.quorumvip.agent.raft.peer.RaftPeerSupervisor;
 
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.member.AgentParts;
-import dev.quorumvip.agent.raft.NewestDefinitions;
+import dev.quorumvip.agent.app.member.Assembly;
+import dev.quorumvip.agent.linux.netlink.SmallSegments;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -20,7 +15,11 @@ import dev.quorumvip.agent.quorum.lifecycle.NodeHost;
 import dev.quorumvip.agent.quorum.lifecycle.NodeSettings;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
+import dev.quorumvip.agent.raft.NewestDefinitions;
+import dev.quorumvip.agent.raft.RatisConfig;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
+import dev.quorumvip.agent.raft.peer.ClusterPort;
+import dev.quorumvip.agent.raft.peer.RaftPeerSupervisor;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.runtime.FaultHandler;
@@ -28,6 +27,7 @@ import dev.quorumvip.agent.runtime.MemberNames;
 import dev.quorumvip.agent.runtime.MemberNames.Named;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
+import dev.quorumvip.agent.status.NodeSetup;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.FoundingPromise;
 import dev.quorumvip.agent.storage.StorageException;
@@ -45,7 +45,6 @@ import java.util.random.RandomGenerator;
 
 /** Runs a {@link Node} on the real data directory and Raft peer. Use it on the agent's loop. */
 final class NodeLifecycle implements NodeHost {
-
 
     /** Lets the answer to the request that causes a restart reach its client. */
     private static final Duration BEFORE_RESTART = Duration.ofMillis(250);
@@ -65,9 +64,17 @@ final class NodeLifecycle implements NodeHost {
     private final RaftPeerSupervisor raft;
     private final CompletableFuture<Void> restart = new CompletableFuture<>();
 
-    NodeLifecycle(Assembly assembly, NodeSetup setup, AgentConfig config, SwitchedConsensus consensus, DataDirectory data, RandomGenerator random, ClusterPort port, FaultHandler faults) {
-this.parts = assembly.parts();
-this.config = config;
+    NodeLifecycle(
+            Assembly assembly,
+            NodeSetup setup,
+            AgentConfig config,
+            SwitchedConsensus consensus,
+            DataDirectory data,
+            RandomGenerator random,
+            ClusterPort port,
+            FaultHandler faults) {
+        this.parts = assembly.parts();
+        this.config = config;
         this.data = data;
         this.port = port;
         this.faults = faults;
@@ -81,10 +88,22 @@ this.config = config;
         NodeSettings settings = new NodeSettings(
                 config.nodeName(), config.awaitFounding(), config.initialPeers(), config.join(), config.foundingVips());
         this.node = new Node(assembly, settings, setup, random, this, this::leaderAnswered);
-this.raft = new RaftPeerSupervisor(parts, RatisConfig.Timing.forLease(config.timing().leaseDuration()), SmallSegments::socket, port, consensus, faults, node.events(), node.status()::view, this::consensusMoved, node.lifecycle()::leftRaftGroup);
-}
+        this.raft = new RaftPeerSupervisor(
+                parts,
+                RatisConfig.Timing.forLease(config.timing().leaseDuration()),
+                SmallSegments::socket,
+                port,
+                consensus,
+                faults,
+                node.events(),
+                node.status()::view,
+                this::consensusMoved,
+                node.lifecycle()::leftRaftGroup);
+    }
 
-Node node() { return node; }
+    Node node() {
+        return node;
+    }
 
     /** Its thread exists only while there is work. */
     private static Executor singleThread(String name) {
@@ -97,34 +116,10 @@ Node node() { return node; }
                 Thread.ofPlatform().name(name).daemon().factory());
     }
 
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
-
     /** Completes when the agent has to be closed and started again, as a new node. */
     CompletableFuture<Void> restartWanted() {
         return restart;
     }
-
-
-
-
 
     private void consensusMoved() {
         learnNames(parts.consensus().applied().state());
@@ -142,7 +137,7 @@ Node node() { return node; }
     }
 
     private void leaderAnswered(UUID clusterId, View view) {
-newest.save(clusterId, view);
+        newest.save(clusterId, view);
         MemberNames.update(view.members().stream()
                 .map(member -> new Named(new NodeId(member.id()), member.name(), member.address()))
                 .toList());
@@ -219,23 +214,13 @@ newest.save(clusterId, view);
         raft.useVoters(voters);
     }
 
-
-
-
-
-
-
-
-
-
-
-
+    @Override
+    public boolean raftPortsAreOpen() {
+        return node.raftPortsAreOpen();
+    }
 
     @Override
-public boolean raftPortsAreOpen() { return node.raftPortsAreOpen(); }
-
-@Override
-public void levelSeen(FeatureLevel level) {
+    public void levelSeen(FeatureLevel level) {
         port.levelSeen(level);
     }
 

@@ -88,8 +88,6 @@ final class NoNetwork {
         @Override
         public void send(byte[] frame) {}
 
-
-
         @Override
         public void close() {}
     }

@@ -1,11 +1,9 @@
 package dev.quorumvip.agent.app.warmup;
 
-import dev.quorumvip.agent.app.member.Host;
-import dev.quorumvip.agent.app.member.MemberSettings;
 import dev.quorumvip.agent.app.member.Assembly;
 import dev.quorumvip.agent.app.member.ClusterMember;
-import dev.quorumvip.agent.serving.local.Fence;
-import dev.quorumvip.agent.serving.local.Journal;
+import dev.quorumvip.agent.app.member.Host;
+import dev.quorumvip.agent.app.member.MemberSettings;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -23,6 +21,8 @@ import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.fence.NoKernelFence;
+import dev.quorumvip.agent.serving.local.Fence;
+import dev.quorumvip.agent.serving.local.Journal;
 import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.api.Json;
 import java.time.Instant;
@@ -65,12 +65,31 @@ final class WarmUpAgent implements RunningMember.Owner {
         disk.loop = loop;
         AgentLoop.Signal moved = loop.signal(() -> inside().ifPresent(ClusterMember::consensusMoved));
         Consensus replica = cluster.log().openedBy(self, moved::raise);
-        Host.Kernel kernel = new Host.Kernel(new NoNetwork.Addresses(event -> assembly().ifPresent(in -> in.observe(event))), new NoNetwork.Links(), new NoNetwork.Routes(), (name, listener) -> new NoNetwork.Frames(), Fence.byKernelFence(new NoKernelFence(), TIMING));
-Host host = new Host(self, address, loop, cluster::now, () -> Instant.ofEpochSecond(0, cluster.now()), (to, message) -> cluster.send(this, to, message), replica, disk, new VoterTable(disk.promised, cluster.now()), kernel, Host.Programs.none(), Optional.empty(), cluster.metrics());
-Assembly assembly = new Assembly(host, new MemberSettings(TIMING, DefaultInterface.named(NoNetwork.LINK.name())));
-VoterSet voters = cluster.log().state().voters().orElseThrow();
-life = new Life(loop, assembly, replica);
-loop.turn(() -> assembly.startMember(WarmUpCluster.CLUSTER, voters, this));
+        Host.Kernel kernel = new Host.Kernel(
+                new NoNetwork.Addresses(event -> assembly().ifPresent(in -> in.observe(event))),
+                new NoNetwork.Links(),
+                new NoNetwork.Routes(),
+                (name, listener) -> new NoNetwork.Frames(),
+                Fence.byKernelFence(new NoKernelFence(), TIMING));
+        Host host = new Host(
+                self,
+                address,
+                loop,
+                cluster::now,
+                () -> Instant.ofEpochSecond(0, cluster.now()),
+                (to, message) -> cluster.send(this, to, message),
+                replica,
+                disk,
+                new VoterTable(disk.promised, cluster.now()),
+                kernel,
+                Host.Programs.none(),
+                Optional.empty(),
+                cluster.metrics());
+        Assembly assembly =
+                new Assembly(host, new MemberSettings(TIMING, DefaultInterface.named(NoNetwork.LINK.name())));
+        VoterSet voters = cluster.log().state().voters().orElseThrow();
+        life = new Life(loop, assembly, replica);
+        loop.turn(() -> assembly.startMember(WarmUpCluster.CLUSTER, voters, this));
         moved.raise();
     }
 
@@ -90,9 +109,13 @@ loop.turn(() -> assembly.startMember(WarmUpCluster.CLUSTER, voters, this));
         }
     }
 
-    private Optional<Assembly> assembly() { return Optional.ofNullable(life).map(Life::assembly); }
+    private Optional<Assembly> assembly() {
+        return Optional.ofNullable(life).map(Life::assembly);
+    }
 
-private Optional<ClusterMember> inside() { return assembly().flatMap(Assembly::member); }
+    private Optional<ClusterMember> inside() {
+        return assembly().flatMap(Assembly::member);
+    }
 
     boolean runs() {
         return life != null;
@@ -125,13 +148,13 @@ private Optional<ClusterMember> inside() { return assembly().flatMap(Assembly::m
     }
 
     void received(WarmUpAgent from, Message message) {
-Life now = life;
-if (now != null) {
-now.assembly.received(from.self, from.address, message);
-now.loop.turnQueued();
-WarmUp.giveWay();
-}
-}
+        Life now = life;
+        if (now != null) {
+            now.assembly.received(from.self, from.address, message);
+            now.loop.turnQueued();
+            WarmUp.giveWay();
+        }
+    }
 
     @Override
     public long raftIncarnation() {

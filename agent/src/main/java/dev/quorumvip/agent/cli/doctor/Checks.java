@@ -1,29 +1,29 @@
 package dev.quorumvip.agent.cli.doctor;
 
-import dev.quorumvip.agent.status.OwnFindings;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.app.config.ConfigProblem;
 import dev.quorumvip.agent.app.config.HostPort;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.raft.peer.ClusterPort;
 import dev.quorumvip.agent.status.KernelSettings;
+import dev.quorumvip.agent.status.catalogue.Catalogue;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Which checks a configuration calls for, in the order in which they are printed. */
 public final class Checks {
     private static final Duration PEER_PATIENCE = Duration.ofSeconds(1);
-
-    private static final Pattern DENIED = Pattern.compile("AccessDenied|[Pp]ermission denied");
 
     private Checks() {}
 
@@ -76,7 +76,8 @@ public final class Checks {
                     if (agent.status().isEmpty()) {
                         KernelSettings.ofThisMachine()
                                 .examine(iface, List.of(KernelSettings.Use.ANY))
-                                .forEach(found -> checks.add(() -> CheckOutcome.of("kernel setting", found)));
+                                .forEach(found ->
+                                        checks.add(() -> CheckOutcome.of("kernel setting", Catalogue.describe(found))));
                     }
                     checks.add(() -> translations.proxyArp(iface));
                     checks.add(AnswerRouteCheck.ofThisMachine(iface));
@@ -117,9 +118,13 @@ public final class Checks {
         boolean beforeInit = config.isNotSetUp() && !running;
         for (ConfigProblem problem : config.problems()) {
             boolean madeByInit = problem.key().equals(ConfigKey.CLUSTER_SECRET_FILE.yaml())
-                    && problem.reason().contains("does not exist");
-            if ((beforeInit && madeByInit)
-                    || (!privileged && DENIED.matcher(problem.reason()).find())) {
+                    && problem.fileError()
+                            .filter(NoSuchFileException.class::isInstance)
+                            .isPresent();
+            boolean denied = problem.fileError()
+                    .filter(AccessDeniedException.class::isInstance)
+                    .isPresent();
+            if ((beforeInit && madeByInit) || (!privileged && denied)) {
                 continue;
             }
             checks.add(() -> CheckOutcome.fail(
@@ -130,10 +135,15 @@ public final class Checks {
         }
         // A running agent reports this itself.
         if (!running && config.complete().filter(AgentConfig::restIsOpen).isPresent()) {
-            checks.add(() -> CheckOutcome.warn("REST access", OwnFindings.REST_OPEN, OwnFindings.REST_REMEDY));
+            checks.add(() -> CheckOutcome.of("REST access", Catalogue.describe(MachineDiagnostic.Plain.REST_OPEN)));
         }
-        if (config.complete().filter(agent -> agent.clusterSecret().isPresent() && agent.tls().isEmpty() && ClusterPort.acceptsPlaintext(agent.dataDir())).isPresent()) {
-            checks.add(() -> CheckOutcome.warn("cluster port", ClusterPort.OPEN, ClusterPort.REMEDY));
+        if (config.complete()
+                .filter(agent -> agent.clusterSecret().isPresent()
+                        && agent.tls().isEmpty()
+                        && ClusterPort.acceptsPlaintext(agent.dataDir()))
+                .isPresent()) {
+            checks.add(() ->
+                    CheckOutcome.of("cluster port", Catalogue.describe(MachineDiagnostic.Plain.PLAINTEXT_ACCEPTED)));
         }
         if (beforeInit) {
             checks.add(() -> CheckOutcome.warn("configuration", ConfigInspection.NOT_SET_UP, ""));

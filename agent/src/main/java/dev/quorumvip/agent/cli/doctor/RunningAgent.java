@@ -1,10 +1,10 @@
 package dev.quorumvip.agent.cli.doctor;
 
-import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.app.config.HostPort;
 import dev.quorumvip.agent.status.Diagnosis;
 import dev.quorumvip.agent.status.PortReport;
+import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.api.BlockedPort;

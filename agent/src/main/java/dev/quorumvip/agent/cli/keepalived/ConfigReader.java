@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.cli.keepalived;
 
+import dev.quorumvip.agent.cli.keepalived.Words.Word;
 import dev.quorumvip.agent.runtime.files.SavedText;
 import dev.quorumvip.agent.runtime.files.UnreadableTextException;
-import dev.quorumvip.agent.cli.keepalived.Words.Word;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;

@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.cli.keepalived;
 
-import dev.quorumvip.agent.runtime.files.YamlFile;
 import dev.quorumvip.agent.app.config.ConfigDraft;
 import dev.quorumvip.agent.cli.manifest.ManifestFile;
+import dev.quorumvip.agent.runtime.files.YamlFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package dev.quorumvip.agent.cli.manifest;
 
-import dev.quorumvip.agent.runtime.files.YamlFile;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.ConfigFlags;
 import dev.quorumvip.agent.app.config.ConfigInspection;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.model.AgentVersion;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
+import dev.quorumvip.agent.runtime.files.YamlFile;
 import dev.quorumvip.api.MemberLabels;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -101,7 +101,7 @@ final class SetupReader {
                 "config-dir",
                 StaticPodFiles.DIRECTORY,
                 "config",
-                ConfigDraft.text(config),
+                YamlFile.text(config),
                 "bind-http",
                 StaticPodFiles.HTTP,
                 "probe",

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.elect.config;
 
+import dev.quorumvip.agent.app.config.ConfigProblem;
 import dev.quorumvip.agent.app.config.ConfigSource;
 import dev.quorumvip.agent.elect.config.ElectConfig.BasicAuth;
 import dev.quorumvip.agent.model.definition.ScalarText;
@@ -125,13 +126,14 @@ final class ConsulSettings {
                 flag("CONSUL_HTTP_SSL_VERIFY", true));
         if (tls.certificate().isPresent() != tls.key().isPresent()) {
             String missing = tls.key().isPresent() ? "CONSUL_CLIENT_CERT" : "CONSUL_CLIENT_KEY";
-            reader.problem(
-                    missing,
-                    new ConfigSource.EnvironmentVariable(missing),
-                    "is missing: set both the client certificate and its key");
+            reader.problems()
+                    .add(ConfigProblem.ofPredicate(
+                            missing,
+                            new ConfigSource.EnvironmentVariable(missing),
+                            "is missing: set both the client certificate and its key"));
         }
         if (!tls.verify()) {
-            reader.warning(
+            reader.warnThatIt(
                     "CONSUL_HTTP_SSL_VERIFY",
                     new ConfigSource.EnvironmentVariable("CONSUL_HTTP_SSL_VERIFY"),
                     "is false, so anybody on the network path to Consul can read the token and decide "

@@ -28,6 +28,11 @@ record ElectSettingReader(Map<ElectFlag, String> flags, List<ConfigProblem> prob
         warnings.add(new ConfigProblem(key, source, reason));
     }
 
+    /** A warning with the setting as the subject of the sentence. */
+    void warnThatIt(String key, ConfigSource source, String predicate) {
+        warnings.add(ConfigProblem.ofPredicate(key, source, predicate));
+    }
+
     /** The value of a flag. Empty if it was not given, or is wrong and was added to the problems. */
     <T> Optional<T> value(ElectFlag flag, Function<String, T> parse) {
         return value(new ConfigSource.Flag(flag.option()), flag.key(), flags.get(flag), parse);

@@ -37,7 +37,7 @@ record HostNameRule(ElectSettingReader reader, boolean besideVipManager) {
                             + ". vip-manager would never take the VIP. Set 'trigger-value: " + chosen
                             + "' in vip-manager.yml, or start with '--hostname=" + compared + "'");
         } else if (besideVipManager && trigger.isPresent() && !chosen.equals(brief) && !chosen.equals(full)) {
-            reader.warning(
+            reader.warnThatIt(
                     VipManagerFile.TRIGGER_VALUE,
                     file.source(VipManagerFile.TRIGGER_VALUE),
                     "is '" + chosen + "', but this machine's host name is '" + full

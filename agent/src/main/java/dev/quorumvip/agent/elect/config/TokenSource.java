@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.elect.config;
 
-import dev.quorumvip.agent.runtime.files.SavedText;
 import dev.quorumvip.agent.model.definition.ScalarText;
+import dev.quorumvip.agent.runtime.files.SavedText;
 import java.io.IOException;
 import java.nio.file.Path;
 

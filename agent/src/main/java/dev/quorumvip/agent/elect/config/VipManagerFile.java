@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.agent.app.config.ConfigSource;
+import dev.quorumvip.agent.runtime.FileErrors;
 import dev.quorumvip.agent.runtime.files.UnreadableTextException;
 import dev.quorumvip.agent.runtime.files.YamlFile;
 import dev.quorumvip.agent.runtime.files.YamlValue;
-import dev.quorumvip.agent.runtime.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -142,7 +142,7 @@ final class VipManagerFile {
         String instead = key.equals(CONSUL_TOKEN) ? key : key + ": " + String.join(",", texts);
         if (texts(key).isEmpty()) {
             values.put(key, new Value(texts, value.line(), name));
-            reader.warning(
+            reader.warnThatIt(
                     name,
                     source,
                     "is a former name of '" + key + "'. vip-manager 5 ignores the former name: write '" + instead
@@ -155,7 +155,7 @@ final class VipManagerFile {
                     "is set twice, under its former names '" + first + "' and '" + name + "': replace both with one '"
                             + key + "' line");
         } else {
-            reader.warning(
+            reader.warnThatIt(
                     name,
                     source,
                     "differs from '" + key

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.linux.netlink;
 
-import dev.quorumvip.agent.serving.address.KernelRefusal;
 import dev.quorumvip.agent.linux.Errno;
+import dev.quorumvip.agent.serving.address.KernelRefusal;
 import java.io.IOException;
 
 /** The kernel refused a request, or did not answer it. */

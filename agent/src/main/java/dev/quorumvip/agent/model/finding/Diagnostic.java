@@ -33,7 +33,8 @@ public sealed interface Diagnostic permits Diagnostic.OfCluster, Diagnostic.OfVi
     }
 
     /** @param lastAnswer as a member worded it */
-    record NotAdmitted(List<ClusterAddress> contacts, boolean refused, Optional<String> lastAnswer) implements OfCluster {}
+    record NotAdmitted(List<ClusterAddress> contacts, boolean refused, Optional<String> lastAnswer)
+            implements OfCluster {}
 
     /** An agent before 0.3.0 is in no cluster, and reports only its state. */
     record OutsideCluster(String node, MembershipState state) implements OfCluster {}

@@ -28,7 +28,8 @@ public sealed interface MachineDiagnostic extends Diagnostic {
 
     record NoIpv6(String iface, List<String> vips) implements MachineDiagnostic {}
 
-    record HarmfulSysctl(String name, int value, Harm harm, String iface, List<String> vips) implements MachineDiagnostic {}
+    record HarmfulSysctl(String name, int value, Harm harm, String iface, List<String> vips)
+            implements MachineDiagnostic {}
 
     /** What the value of a sysctl does to a VIP. */
     enum Harm {
@@ -48,7 +49,8 @@ public sealed interface MachineDiagnostic extends Diagnostic {
     record AddressNotAdded(String vip, InetAddress ip, Optional<MacAddress> user) implements MachineDiagnostic {}
 
     /** @param actual the interface and gateway of the route that takes precedence */
-    record WrongReturnPath(String vip, String iface, Optional<InetAddress> gateway, String actual, Optional<String> error)
+    record WrongReturnPath(
+            String vip, String iface, Optional<InetAddress> gateway, String actual, Optional<String> error)
             implements MachineDiagnostic {}
 
     /** No node is known to have an address in the subnet. */
@@ -66,7 +68,8 @@ public sealed interface MachineDiagnostic extends Diagnostic {
      * @param result the latest one; empty if this node does not allow the command
      * @param decisive whether the node is unhealthy, and does not just have a lower priority
      */
-    record CheckFails(String check, List<String> vips, Optional<String> result, boolean decisive) implements MachineDiagnostic {}
+    record CheckFails(String check, List<String> vips, Optional<String> result, boolean decisive)
+            implements MachineDiagnostic {}
 
     record HookFailed(String vip, String program, String state, String error) implements MachineDiagnostic {}
 

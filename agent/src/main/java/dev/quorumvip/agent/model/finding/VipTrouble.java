@@ -17,7 +17,8 @@ public sealed interface VipTrouble {
     record Moving(String node, boolean away) implements VipTrouble {}
 
     /** @param own why the holder itself cannot serve the VIP */
-    record Stays(String holder, Stay stay, Optional<Obstacle> own, Map<Obstacle, List<String>> others) implements VipTrouble {}
+    record Stays(String holder, Stay stay, Optional<Obstacle> own, Map<Obstacle, List<String>> others)
+            implements VipTrouble {}
 
     record NoStandby(String holder) implements VipTrouble {}
 

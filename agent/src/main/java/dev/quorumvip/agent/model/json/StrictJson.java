@@ -97,10 +97,14 @@ public final class StrictJson {
         String reason = failure instanceof JacksonException known ? known.getOriginalMessage() : failure.toString();
         if (failure instanceof JsonMappingException mapping
                 && !mapping.getPath().isEmpty()) {
-            return new WrongJsonException(mapping.getPath().stream()
-                    .map(step -> step.getFieldName() == null ? Integer.toString(step.getIndex()) : step.getFieldName())
-                    .collect(Collectors.joining(".", "", ": " + reason)));
+            return new WrongJsonException(
+                    mapping.getPath().stream()
+                            .map(step -> step.getFieldName() == null
+                                    ? Integer.toString(step.getIndex())
+                                    : step.getFieldName())
+                            .collect(Collectors.joining(".", "", ": " + reason)),
+                    failure);
         }
-        return new WrongJsonException(reason);
+        return new WrongJsonException(reason, failure);
     }
 }

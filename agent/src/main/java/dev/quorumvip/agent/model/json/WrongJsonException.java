@@ -7,4 +7,8 @@ public final class WrongJsonException extends Exception {
     public WrongJsonException(String reason) {
         super(reason);
     }
+
+    WrongJsonException(String reason, Throwable cause) {
+        super(reason, cause);
+    }
 }

@@ -71,13 +71,14 @@ public final class LogCodec {
             }
             return StoredJson.JSON.read(tree, type);
         } catch (WrongJsonException e) {
-            String why = String.valueOf(e.getMessage());
-            int level = why.indexOf(StoredJson.NEWER_LEVEL);
+            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+                if (cause instanceof StoredJson.NewerLevelException) {
+                    throw new UnknownEntryException(cause.getMessage() + writtenByNewer(what), e);
+                }
+            }
             throw new UnknownEntryException(
-                    level >= 0
-                            ? why.substring(level) + writtenByNewer(what)
-                            : "the " + what + " cannot be read (" + why + "). It is damaged, or a newer version of "
-                                    + "quorum-vip wrote it. If other nodes run a newer version, upgrade this node",
+                    "the " + what + " cannot be read (" + e.getMessage() + "). It is damaged, or a newer version of "
+                            + "quorum-vip wrote it. If other nodes run a newer version, upgrade this node",
                     e);
         }
     }

@@ -15,5 +15,4 @@ public record Stay(TransitionReason despite, Reason reason) {
         NO_PREEMPTION,
         PREEMPTION_DELAYED
     }
-
 }

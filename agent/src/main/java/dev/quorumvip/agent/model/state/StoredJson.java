@@ -45,8 +45,15 @@ final class StoredJson {
             // Definitions have the same form as in REST.
             new ValueForm<>(VipDefinition.class, DefinitionWriter::write, StoredJson::definition));
 
-    /** How the message about a feature level that this agent does not know begins. */
-    static final String NEWER_LEVEL = "the cluster has feature level ";
+    /** The JSON has a feature level that this agent does not know. */
+    static final class NewerLevelException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        NewerLevelException(long level) {
+            super("the cluster has feature level " + level + ", but this agent supports only level "
+                    + FeatureLevel.NEWEST);
+        }
+    }
 
     private StoredJson() {}
 
@@ -60,8 +67,7 @@ final class StoredJson {
 
     private static FeatureLevel level(long value) {
         if (value > FeatureLevel.NEWEST.value()) {
-            throw new IllegalArgumentException(
-                    NEWER_LEVEL + value + ", but this agent supports only level " + FeatureLevel.NEWEST);
+            throw new NewerLevelException(value);
         }
         return new FeatureLevel((int) value);
     }

@@ -1,11 +1,11 @@
 package dev.quorumvip.agent.net.control;
 
-import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.LaterField;
+import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Command.ExpectVip;
 import dev.quorumvip.agent.model.state.Outcome;
@@ -21,13 +21,14 @@ import dev.quorumvip.agent.net.rest.MemberLookup;
 import dev.quorumvip.agent.net.rest.UnknownNameException;
 import dev.quorumvip.agent.placement.eligibility.Timings;
 import dev.quorumvip.agent.quorum.founding.Instruction;
-import dev.quorumvip.agent.quorum.founding.InstructionHandler.Refusal;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.raft.GatheredProposals;
+import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.agent.status.FeatureLevelText;
 import dev.quorumvip.agent.status.Obstacles;
+import dev.quorumvip.agent.status.catalogue.DenialText;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.MemberStatus;
@@ -66,7 +67,7 @@ abstract class AgentControlPlane implements ControlPlane {
     private final Consensus consensus;
     private final GatheredProposals proposals;
     private final LeaseTiming timing;
-final Waiter waiter;
+    final Waiter waiter;
 
     /** Below feature level 4, it keeps at least this agent's own conditional changes from overtaking each other. */
     private final Lock checking = new ReentrantLock();
@@ -76,7 +77,7 @@ final Waiter waiter;
         this.consensus = consensus;
         this.proposals = new GatheredProposals(consensus);
         this.timing = timing;
-this.waiter = waiter;
+        this.waiter = waiter;
     }
 
     /**
@@ -92,7 +93,7 @@ this.waiter = waiter;
      *
      * @throws ClusterUnavailableException when it was not written in time
      */
-    abstract Optional<Refusal> follow(Instruction instruction) throws ClusterUnavailableException;
+    abstract Optional<Denial> follow(Instruction instruction) throws ClusterUnavailableException;
 
     /** The leader's confirmed view, asked for now. */
     abstract View freshView() throws ClusterUnavailableException;
@@ -127,7 +128,8 @@ this.waiter = waiter;
         VipList present = vips();
         boolean confirmed = Boolean.TRUE.equals(present.confirmed());
         if (dryRun && !confirmed) {
-            throw new ClusterUnavailableException("no majority of the voters answers");
+            throw new ClusterUnavailableException(
+                    "no majority of the voters answers. Changes are possible again when a majority is back");
         }
         WriteConditions conditions = WriteConditions.of(expected);
         if (confirmed && !conditions.areMetBy(present.vips(), List.of())) {
@@ -283,7 +285,8 @@ this.waiter = waiter;
                     .filter(member -> member.id() == asked.id())
                     .findFirst()
                     .orElse(asked);
-            Optional<String> obstacle = vip(name).filter(VipStatus::confirmed).flatMap(vip -> Obstacles.ofMove(vip, to));
+            Optional<String> obstacle =
+                    vip(name).filter(VipStatus::confirmed).flatMap(vip -> Obstacles.ofMove(vip, to));
             if (obstacle.isEmpty()) {
                 return;
             } else if (look == MOVE_LOOKS) {
@@ -361,7 +364,7 @@ this.waiter = waiter;
     @Override
     public void instruct(Instruction instruction)
             throws InvalidRequestException, ConflictException, ClusterUnavailableException {
-        Optional<Refusal> refusal = follow(instruction);
+        Optional<DenialText> refusal = follow(instruction).map(DenialText::of);
         if (refusal.isEmpty()) {
             return;
         }
@@ -446,7 +449,7 @@ this.waiter = waiter;
             throw new ClusterUnavailableException("the agent is stopping");
         } catch (TimeoutException e) {
             throw new ClusterUnavailableException(
-                    "no majority of the voters answered in time; the change may still take effect");
+                    "no majority of the voters answered in time; the change may still take effect. Check the result when a majority is back");
         } catch (ExecutionException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             throw new ClusterUnavailableException(String.valueOf(cause.getMessage()));

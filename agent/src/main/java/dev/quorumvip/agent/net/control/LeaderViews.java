@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.net.control;
 
-import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.net.rest.MemberLookup;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
@@ -21,11 +21,10 @@ import java.util.concurrent.TimeoutException;
 final class LeaderViews {
     private static final Duration FRESH = Duration.ofMillis(500);
 
-
     private final long self;
     private final Consensus consensus;
     private final AgentLoop loop;
-private final Waiter waiter;
+    private final Waiter waiter;
     private Optional<View> latest = Optional.empty();
     private long latestAt;
     private volatile boolean outdated;
@@ -34,12 +33,8 @@ private final Waiter waiter;
         this.self = self;
         this.consensus = consensus;
         this.loop = loop;
-this.waiter = waiter;
+        this.waiter = waiter;
     }
-
-
-
-
 
     /**
      * The leader's view. If the leader does not answer, the last view with all states unknown; empty if there was none.
@@ -92,6 +87,4 @@ this.waiter = waiter;
             return waiter.get(consensus.query(new byte[0]), Duration.ofNanos(deadline - loop.now()));
         }
     }
-
-
 }

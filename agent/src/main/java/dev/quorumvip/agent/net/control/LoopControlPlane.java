@@ -1,26 +1,25 @@
 package dev.quorumvip.agent.net.control;
-import java.nio.file.Path;
-import dev.quorumvip.agent.runtime.Waiter;
-import dev.quorumvip.agent.status.MemberFacts;
-import dev.quorumvip.agent.serving.local.HolderParts;
-import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
-import dev.quorumvip.agent.status.ForeignSubnets;
-import dev.quorumvip.agent.status.NodeStatusReport;
 
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.events.EventLog;
+import dev.quorumvip.agent.model.finding.Denial;
+import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.net.rest.ClusterUnavailableException;
 import dev.quorumvip.agent.net.rest.RecoveryPlane;
 import dev.quorumvip.agent.quorum.founding.Instruction;
-import dev.quorumvip.agent.quorum.founding.InstructionHandler.Refusal;
+import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.serving.HeldVip;
+import dev.quorumvip.agent.serving.local.HolderParts;
 import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.agent.status.Diagnosis;
+import dev.quorumvip.agent.status.ForeignSubnets;
+import dev.quorumvip.agent.status.MemberFacts;
+import dev.quorumvip.agent.status.NodeStatusReport;
 import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.FeatureLevelStatus;
-import dev.quorumvip.api.Finding;
 import dev.quorumvip.api.HealthReport;
 import dev.quorumvip.api.HolderProbe;
 import dev.quorumvip.api.MemberStatus;
@@ -29,6 +28,7 @@ import dev.quorumvip.api.Readiness;
 import dev.quorumvip.api.SubnetList;
 import dev.quorumvip.api.VipList;
 import dev.quorumvip.api.VipStatus;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -52,7 +52,7 @@ public final class LoopControlPlane extends AgentControlPlane {
     private final AgentLoop loop;
     private final LoopRecoveryPlane recovery;
     private final NodeStatusReport report;
-    
+
     private final LeaderViews views;
     private final Supplier<HealthReport> health;
     private final EventLog events;
@@ -60,22 +60,29 @@ public final class LoopControlPlane extends AgentControlPlane {
     private final HolderParts parts;
 
     /** @param dataDirectory for messages that name a file in it */
-public LoopControlPlane(HolderParts parts, LifecycleMachine<? extends MemberFacts> lifecycle, NodeStatusReport report, Supplier<HealthReport> health, EventLog events, Path dataDirectory, Waiter waiter) {
-super(parts.consensus(), parts.timing(), waiter);
-this.loop = parts.loop();
-this.recovery = new LoopRecoveryPlane(parts, lifecycle.recovery(), dataDirectory, waiter);
-this.report = report;
-this.health = health;
-this.events = events;
-this.lifecycle = lifecycle;
-this.parts = parts;
-this.views = new LeaderViews(parts.self().value(), parts.consensus(), loop, waiter);
-}
+    public LoopControlPlane(
+            HolderParts parts,
+            LifecycleMachine<? extends MemberFacts> lifecycle,
+            NodeStatusReport report,
+            Supplier<HealthReport> health,
+            EventLog events,
+            Path dataDirectory,
+            Waiter waiter) {
+        super(parts.consensus(), parts.timing(), waiter);
+        this.loop = parts.loop();
+        this.recovery = new LoopRecoveryPlane(parts, lifecycle.recovery(), dataDirectory, waiter);
+        this.report = report;
+        this.health = health;
+        this.events = events;
+        this.lifecycle = lifecycle;
+        this.parts = parts;
+        this.views = new LeaderViews(parts.self().value(), parts.consensus(), loop, waiter);
+    }
 
     @Override
     public NodeStatus status() {
         View view = recovery.withNewest(this::known, LASTING).orElse(ClusterStatusReport.NOTHING);
-        List<Finding> examined = report.machine().examine();
+        List<Diagnostic> examined = report.machine().examine();
         NodeStatusReport.Facts facts = answer(() -> report.status(view, examined));
         return Diagnosis.of(facts.status(), facts.reported());
     }
@@ -140,8 +147,9 @@ this.views = new LeaderViews(parts.self().value(), parts.consensus(), loop, wait
     View freshView() throws ClusterUnavailableException {
         return views.freshFromLeader()
                 .filter(LeaderViews::isConfirmed)
-                .orElseThrow(() -> new ClusterUnavailableException(
-                        "the request's condition cannot be checked, because no leader with a majority answers"));
+                .orElseThrow(
+                        () -> new ClusterUnavailableException(
+                                "the request's condition cannot be checked, because no leader with a majority answers. Changes are possible again when a majority is back"));
     }
 
     @Override
@@ -212,9 +220,9 @@ this.views = new LeaderViews(parts.self().value(), parts.consensus(), loop, wait
     }
 
     @Override
-    Optional<Refusal> follow(Instruction instruction) throws ClusterUnavailableException {
-        CompletableFuture<Optional<Refusal>> told = loop.askForLater(() -> lifecycle.instruct(instruction));
-        return waiter.orElse(told.thenApply(Optional::of), Optional::<Optional<Refusal>>empty)
+    Optional<Denial> follow(Instruction instruction) throws ClusterUnavailableException {
+        CompletableFuture<Optional<Denial>> told = loop.askForLater(() -> lifecycle.instruct(instruction));
+        return waiter.orElse(told.thenApply(Optional::of), Optional::<Optional<Denial>>empty)
                 .orElseThrow(
                         () -> new ClusterUnavailableException("this node is starting, or its disk is slow: try again"));
     }
@@ -239,7 +247,9 @@ this.views = new LeaderViews(parts.self().value(), parts.consensus(), loop, wait
     @Override
     public HolderProbe holds(String name) {
         return waiter.orElse(
-                        loop.ask(() -> lifecycle.cluster().flatMap(in -> in.holder().served(name))), Optional::<HeldVip>empty)
+                        loop.ask(() ->
+                                lifecycle.cluster().flatMap(in -> in.holder().served(name))),
+                        Optional::<HeldVip>empty)
                 .map(held -> new HolderProbe(true, held.vip().grant().value()))
                 .orElse(HolderProbe.NO);
     }

@@ -1,22 +1,23 @@
 package dev.quorumvip.agent.net.control;
 
-import dev.quorumvip.agent.runtime.Waiter;
-import dev.quorumvip.agent.serving.local.HolderParts;
-import dev.quorumvip.agent.storage.definition.FormerVips;
-import dev.quorumvip.agent.status.SavedDefinitionViews;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.net.rest.ClusterUnavailableException;
 import dev.quorumvip.agent.net.rest.ConflictException;
 import dev.quorumvip.agent.net.rest.RecoveryPlane;
 import dev.quorumvip.agent.quorum.lifecycle.NodeRecovery;
 import dev.quorumvip.agent.quorum.recovery.MemberSurvey;
 import dev.quorumvip.agent.quorum.recovery.RecoveryProtocol;
-import dev.quorumvip.agent.quorum.recovery.RecoveryProtocol.Refusal;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.Waiter;
+import dev.quorumvip.agent.serving.local.HolderParts;
 import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
+import dev.quorumvip.agent.status.SavedDefinitionViews;
+import dev.quorumvip.agent.status.catalogue.DenialText;
+import dev.quorumvip.agent.storage.definition.FormerVips;
 import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.Recovered;
 import dev.quorumvip.api.RecoveryPlan;
@@ -87,7 +88,8 @@ final class LoopRecoveryPlane implements RecoveryPlane {
         }
         MemberSurvey survey = await(loop.askForLater(protocol::survey));
         SavedDefinitions own = definitions(survey);
-        Optional<String> refusal = onLoop(() -> protocol.refusal(survey)).map(Refusal::message);
+        Optional<String> refusal =
+                onLoop(() -> protocol.refusal(survey)).map(DenialText::of).map(DenialText::message);
         return RecoveryPlans.of(survey, own, from, refusal, parts.nodeDefault().isNone());
     }
 
@@ -149,17 +151,17 @@ final class LoopRecoveryPlane implements RecoveryPlane {
                 || recovery.clusterId().filter(recovery::isRecovered).isPresent();
     }
 
-    private Optional<Refusal> restartUnless(Optional<Refusal> refusal) {
+    private Optional<Denial> restartUnless(Optional<Denial> refusal) {
         if (refusal.isEmpty()) {
             recovery.restartOnceWritten();
         }
         return refusal;
     }
 
-    private static void refuse(Optional<Refusal> refusal) throws ConflictException {
+    private static void refuse(Optional<Denial> refusal) throws ConflictException {
         if (refusal.isPresent()) {
-            throw new ConflictException(
-                    "clusterId", refusal.get().reason(), refusal.get().message());
+            DenialText text = DenialText.of(refusal.get());
+            throw new ConflictException("clusterId", text.reason(), text.message());
         }
     }
 

@@ -6,24 +6,24 @@ import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
 import java.util.Locale;
 
 /** Counts datagrams in the agent's metrics. */
-    public record DatagramMetrics(AgentMetrics metrics) implements DatagramCounters {
-        @Override
-        public void sent(MessageType type) {
-            metrics.datagramSent(type.label());
-        }
-
-        @Override
-        public void sendFailed(MessageType type) {
-            metrics.datagramDropped("send_failed");
-        }
-
-        @Override
-        public void received(MessageType type) {
-            metrics.datagramReceived(type.label());
-        }
-
-        @Override
-        public void dropped(DropReason reason) {
-            metrics.datagramDropped(reason.name().toLowerCase(Locale.ROOT));
-        }
+public record DatagramMetrics(AgentMetrics metrics) implements DatagramCounters {
+    @Override
+    public void sent(MessageType type) {
+        metrics.datagramSent(type.label());
     }
+
+    @Override
+    public void sendFailed(MessageType type) {
+        metrics.datagramDropped("send_failed");
+    }
+
+    @Override
+    public void received(MessageType type) {
+        metrics.datagramReceived(type.label());
+    }
+
+    @Override
+    public void dropped(DropReason reason) {
+        metrics.datagramDropped(reason.name().toLowerCase(Locale.ROOT));
+    }
+}

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.net.datagram;
 
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.MessageType;
 import dev.quorumvip.agent.net.datagram.Opening.Dropped;
@@ -282,10 +283,7 @@ public final class UdpDatagramPort implements Outbox, AutoCloseable {
      * and is never answered itself.
      */
     private void otherSecret(InetSocketAddress from, int length, long now) {
-        problems.report(
-                from.getAddress(),
-                "the agent at " + from.getAddress().getHostAddress()
-                        + " has another cluster secret, so its messages are ignored: configure the same secret on all agents with cluster-secret-file");
+        problems.report(from.getAddress(), new MachineDiagnostic.OtherSecret(from.getAddress()));
         Open sockets = open;
         if (sockets != null && length > DatagramHeader.MIN_DATAGRAM_BYTES && now - nextNoticeNanos >= 0) {
             nextNoticeNanos = now + NOTICE_EACH.toNanos();

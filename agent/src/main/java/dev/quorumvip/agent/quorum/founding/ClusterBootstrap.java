@@ -1,10 +1,11 @@
 package dev.quorumvip.agent.quorum.founding;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.CommaList;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.protocol.JoinAnswers;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.JoinVerdict;
 import dev.quorumvip.agent.quorum.founding.FoundingMachine.FoundingEffect;
@@ -34,8 +35,6 @@ import org.slf4j.LoggerFactory;
  * </ul>
  */
 public final class ClusterBootstrap {
-    /** Precedes the cluster's last answer in {@link #waitingFor}. */
-    public static final String LAST_ANSWER = "last answer: ";
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterBootstrap.class);
 
@@ -72,7 +71,7 @@ public final class ClusterBootstrap {
     private final SequencedSet<ClusterAddress> contacts = new LinkedHashSet<>();
     private @Nullable FoundingMachine founding;
     private MembershipState state;
-    private String lastAnswer = "";
+    private Optional<String> lastAnswer = Optional.empty();
     private boolean refused;
     private long answerLoggedAt;
     private boolean asking;
@@ -107,20 +106,17 @@ public final class ClusterBootstrap {
         return state;
     }
 
-    /** Why this node is not in a cluster yet, as a text for users. */
-    public String waitingFor() {
+    /** Why this node is not in a cluster yet. */
+    public Diagnostic waitingFor() {
         if (state == MembershipState.UNFORMED) {
-            return "waits for an instruction to create or join a cluster (POST /v1/cluster)";
+            return Diagnostic.Awaits.INSTRUCTION;
         }
         if (state == MembershipState.FORMING) {
-            return "waits for a majority of the initial peers";
+            return Diagnostic.Awaits.INITIAL_PEERS;
         }
-        if (contacts.isEmpty()) {
-            return "is waiting briefly in case an existing cluster contacts it";
-        }
-        String asked = CommaList.of(contacts);
-        return (refused ? "was refused by the cluster at " + asked : "is asking " + asked + " for admission")
-                + (lastAnswer.isEmpty() ? "" : ". The " + LAST_ANSWER + lastAnswer);
+        return contacts.isEmpty()
+                ? Diagnostic.Awaits.CONTACT
+                : new Diagnostic.NotAdmitted(List.copyOf(contacts), refused, lastAnswer);
     }
 
     /** Takes part in founding a cluster together with others. */
@@ -171,10 +167,7 @@ public final class ClusterBootstrap {
             case Message.AskLevel ask ->
                 outbox.send(from, new Message.LevelReply(ask.clusterId(), 0, ask.level(), FeatureLevel.NEWEST, false));
             case Message.InCluster other -> heardCluster(List.of(from));
-            case Message.Join join ->
-                outbox.send(
-                        join.address(),
-                        JoinHandler.no(join, JoinVerdict.NOT_YET, "the contacted node is not in a cluster yet"));
+            case Message.Join join -> outbox.send(join.address(), new JoinAnswers(join).notInCluster());
         }
     }
 
@@ -198,8 +191,9 @@ public final class ClusterBootstrap {
             }
             return;
         }
-        boolean log = !reply.detail().equals(lastAnswer) || loop.now() - answerLoggedAt > LOG_AGAIN.toNanos();
-        lastAnswer = reply.detail();
+        boolean log =
+                !lastAnswer.equals(Optional.of(reply.detail())) || loop.now() - answerLoggedAt > LOG_AGAIN.toNanos();
+        lastAnswer = Optional.of(reply.detail());
         refused = reply.verdict() == JoinVerdict.REFUSED;
         if (log) {
             answerLoggedAt = loop.now();

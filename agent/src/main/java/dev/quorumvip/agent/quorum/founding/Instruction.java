@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.quorum.founding;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.finding.Denial;
 import java.net.Inet4Address;
 import java.util.List;
 import java.util.Optional;
@@ -41,21 +42,18 @@ public sealed interface Instruction {
     }
 
     /** Returns why this instruction is wrong for the node at {@code own}; empty if it is right. */
-    default Optional<String> problemFor(ClusterAddress own) {
+    default Optional<Denial> problemFor(ClusterAddress own) {
         Optional<ClusterAddress> otherFamily = addresses().stream()
                 .filter(address -> isIpv4(address) != isIpv4(own))
                 .findFirst();
         if (otherFamily.isPresent()) {
-            return Optional.of(otherFamily.get() + " and this node's own address " + own
-                    + " are of different families. All agents of a cluster must use the same address family");
+            return Optional.of(new Denial.OtherFamily(otherFamily.get(), own));
         }
         return switch (this) {
             case Found(List<ClusterAddress> peers)
-            when !peers.contains(own) ->
-                Optional.of("this node's own address " + own + " is not among the initial peers");
+            when !peers.contains(own) -> Optional.of(new Denial.NotAmongFounders(own));
             case Join(List<ClusterAddress> members)
-            when members.equals(List.of(own)) ->
-                Optional.of("the field 'join' contains only this node's own address: specify a member of the cluster");
+            when members.equals(List.of(own)) -> Optional.of(Denial.Plain.JOINS_ITSELF);
             default -> Optional.empty();
         };
     }

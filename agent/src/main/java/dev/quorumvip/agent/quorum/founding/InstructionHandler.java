@@ -1,8 +1,7 @@
 package dev.quorumvip.agent.quorum.founding;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
-import dev.quorumvip.agent.model.cluster.CommaList;
-import dev.quorumvip.api.ProblemReason;
+import dev.quorumvip.agent.model.finding.Denial;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -30,9 +29,6 @@ public final class InstructionHandler {
 
         void join(List<ClusterAddress> members);
     }
-
-    /** Why an instruction was refused. */
-    public record Refusal(ProblemReason reason, String message) {}
 
     /** This node's relation to a cluster, apart from instructions. */
     public sealed interface Standing {
@@ -71,7 +67,7 @@ public final class InstructionHandler {
     }
 
     /** Completes once the instruction is on disk and is being followed, or with the reason for a refusal. */
-    public CompletableFuture<Optional<Refusal>> instruct(Instruction now, Standing standing) {
+    public CompletableFuture<Optional<Denial>> instruct(Instruction now, Standing standing) {
         boolean again = told.filter(now::isPartOf).isPresent() && !(standing instanceof Standing.Removed);
         if (again && writing == 0) {
             return CompletableFuture.completedFuture(Optional.empty());
@@ -80,22 +76,22 @@ public final class InstructionHandler {
             // Writes it again to learn when the earlier writes are on disk, because they keep their order.
             return written(told.get());
         }
-        Optional<Refusal> refusal = refusal(now, standing);
+        Optional<Denial> refusal = refusal(now, standing);
         if (refusal.isPresent()) {
             LOG.atWarn()
                     .addKeyValue("told", now)
-                    .addKeyValue("reason", refusal.get().message())
+                    .addKeyValue("reason", refusal.get())
                     .log("an instruction was refused");
             return CompletableFuture.completedFuture(refusal);
         }
         Instruction next = told.flatMap(now::after).orElse(now);
         told = Optional.of(next);
-        CompletableFuture<Optional<Refusal>> written = written(next);
+        CompletableFuture<Optional<Denial>> written = written(next);
         return written.whenComplete((none, failure) -> follow(next));
     }
 
-    private CompletableFuture<Optional<Refusal>> written(Instruction instruction) {
-        CompletableFuture<Optional<Refusal>> written = new CompletableFuture<>();
+    private CompletableFuture<Optional<Denial>> written(Instruction instruction) {
+        CompletableFuture<Optional<Denial>> written = new CompletableFuture<>();
         writing++;
         store.instruction(instruction, () -> {
             writing--;
@@ -104,38 +100,17 @@ public final class InstructionHandler {
         return written;
     }
 
-    private Optional<Refusal> refusal(Instruction now, Standing standing) {
+    private Optional<Denial> refusal(Instruction now, Standing standing) {
         return switch (standing) {
-            case Standing.Member(UUID clusterId) ->
-                Optional.of(
-                        new Refusal(ProblemReason.ALREADY_MEMBER, "this node already belongs to cluster " + clusterId));
-            case Standing.Removed() ->
-                Optional.of(new Refusal(
-                        ProblemReason.CONFLICT,
-                        "this node was removed from its cluster. "
-                                + (awaits
-                                        ? "Restart the agent. It will then accept instructions as a new node"
-                                        : "To join as a new member, empty the node's data directory")));
-            case Standing.InNoCluster() -> outside(now);
+            case Standing.Member(UUID clusterId) -> Optional.of(new Denial.AlreadyMember(clusterId));
+            case Standing.Removed() -> Optional.of(new Denial.WasRemoved(awaits));
+            case Standing.InNoCluster() when !awaits -> Optional.of(Denial.Plain.NOT_AWAITING_FOUNDING);
+            case Standing.InNoCluster() ->
+                now.problemFor(address)
+                        .or(() -> told.filter(before -> now.after(before).isEmpty())
+                                .map(before -> new Denial.Instructed(
+                                        before instanceof Instruction.Found, before.addresses())));
         };
-    }
-
-    private Optional<Refusal> outside(Instruction now) {
-        if (!awaits) {
-            return Optional.of(new Refusal(
-                    ProblemReason.CONFLICT,
-                    "this node accepts no instructions, because it was not started with --await-founding"));
-        }
-        Optional<String> problem = now.problemFor(address);
-        if (problem.isPresent()) {
-            return Optional.of(new Refusal(ProblemReason.INVALID_VALUE, problem.get()));
-        }
-        return told.filter(before -> now.after(before).isEmpty())
-                .map(before -> new Refusal(
-                        ProblemReason.CONFLICT,
-                        "this node was already instructed to " + verb(before) + " "
-                                + CommaList.of(before.addresses())
-                                + ". To cancel that instruction, empty the node's data directory"));
     }
 
     private void follow(Instruction instruction) {

@@ -5,6 +5,8 @@ import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.protocol.JoinAnswers;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.JoinVerdict;
 import dev.quorumvip.agent.model.state.ClusterState;
@@ -131,7 +133,7 @@ public final class JoinHandler {
         }
         int times = since < FORGET_AFTER.toNanos() ? before.times() : 0;
         if (times >= MAX_LEVEL_REQUESTS) {
-            outbox.send(join.address(), no(join, JoinVerdict.REFUSED, tooOld(level, FeatureLevel.FIRST)));
+            outbox.send(join.address(), new JoinAnswers(join).tooOld(level, FeatureLevel.FIRST));
         }
         asked.put(join.node(), new Unanswered(join, times + 1, now));
         outbox.send(join.address(), new Message.AskLevel(clusterId, level));
@@ -145,15 +147,13 @@ public final class JoinHandler {
                 join.node(), new Answered(join, now, now), (before, next) -> new Answered(join, before.firstAt, now));
     }
 
-    /** A sentence for each node that keeps asking to join and does not react to the answers. */
-    public List<String> warnings() {
+    /** The nodes that keep asking to join and do not react to the answers. */
+    public List<Diagnostic> blocked() {
         long now = loop.now();
         return answered.values().stream()
                 .filter(node ->
                         node.lastAt - node.firstAt >= DEAF_AFTER.toNanos() && now - node.lastAt <= DEAF_AFTER.toNanos())
-                .map(node -> "node " + node.join.name() + " at " + node.join.address()
-                        + " asks to join but does not seem to receive the replies. Open UDP port "
-                        + node.join.address().port() + " in that node's firewall. If that node runs 0.1.0, upgrade it")
+                .<Diagnostic>map(node -> new Diagnostic.JoinBlocked(node.join.name(), node.join.address()))
                 .toList();
     }
 
@@ -168,13 +168,8 @@ public final class JoinHandler {
         if (readable.covers(level)) {
             admit(waits.join());
         } else {
-            outbox.send(waits.join().address(), no(waits.join(), JoinVerdict.REFUSED, tooOld(level, readable)));
+            outbox.send(waits.join().address(), new JoinAnswers(waits.join()).tooOld(level, readable));
         }
-    }
-
-    private static String tooOld(FeatureLevel level, FeatureLevel readable) {
-        return "the cluster has feature level " + level + ", but this agent supports only level " + readable
-                + ". Install the release of quorum-vip that the other members run";
     }
 
     /** Accepts the node. If it had an earlier identity that has ended, it replaces that member. */
@@ -189,15 +184,7 @@ public final class JoinHandler {
                                         new Command.SucceedMember(join.node(), join.name(), join.address(), former))
                                 .orElse(addition));
             case RUNS -> propose(join, addition);
-            case MAYBE_ENDED ->
-                outbox.send(
-                        join.address(),
-                        no(
-                                join,
-                                JoinVerdict.NOT_YET,
-                                "this machine recently ran an agent with node id "
-                                        + join.former().orElseThrow()
-                                        + ". The join waits until the cluster confirms that the old agent stopped"));
+            case MAYBE_ENDED -> outbox.send(join.address(), new JoinAnswers(join).formerMayRun());
             case UNKNOWN -> outbox.send(join.address(), new Message.Beacon(clusterId, voters.get()));
         }
     }
@@ -241,13 +228,11 @@ public final class JoinHandler {
             return true;
         }
         if (now.size() >= MOST_MEMBERS) {
-            String why = "the cluster has " + now.size() + " members, and the limit is " + MOST_MEMBERS
-                    + ". Remove members that no longer exist, or run agents on fewer machines. In Kubernetes, set agent.nodeSelector";
-            outbox.send(join.address(), no(join, JoinVerdict.REFUSED, why));
+            outbox.send(join.address(), new JoinAnswers(join).full(now.size(), MOST_MEMBERS));
             return false;
         }
         if (now.size() + underWay.size() >= MOST_MEMBERS) {
-            outbox.send(join.address(), no(join, JoinVerdict.NOT_YET, "other nodes are being admitted"));
+            outbox.send(join.address(), new JoinAnswers(join).busy());
             return false;
         }
         return true;
@@ -255,7 +240,7 @@ public final class JoinHandler {
 
     private void answer(Message.Join join, Optional<Outcome> outcome) {
         Message reply = outcome.isEmpty()
-                ? no(join, JoinVerdict.NOT_YET, "the cluster has no quorum now")
+                ? new JoinAnswers(join).noQuorum()
                 : switch (outcome.get()) {
                     case Outcome.Accepted accepted -> {
                         LOG.atInfo()
@@ -271,27 +256,8 @@ public final class JoinHandler {
                                 Optional.of(voters.get()),
                                 "");
                     }
-                    case Outcome.Refused(RefusalCause cause) -> no(join, JoinVerdict.REFUSED, explain(join, cause));
+                    case Outcome.Refused(RefusalCause cause) -> new JoinAnswers(join).refusedByLog(cause);
                 };
         outbox.send(join.address(), reply);
-    }
-
-    static Message no(Message.Join join, JoinVerdict verdict, String detail) {
-        return new Message.JoinReply(join.node(), verdict, Optional.empty(), Optional.empty(), detail);
-    }
-
-    private static String explain(Message.Join join, RefusalCause cause) {
-        return switch (cause) {
-            case MEMBER_REMOVED ->
-                "node " + join.node()
-                        + " was removed from the cluster. To join as a new member, empty its data directory";
-            case NAME_TAKEN ->
-                "another member is named '" + join.name()
-                        + "'. Give this node another --node-name, or remove that member";
-            case ADDRESS_CHANGED ->
-                "node " + join.node() + " is registered with an address other than " + join.address()
-                        + ". Its data directory was copied, or its address changed. Run 'quorumvip reset' to join as a new node";
-            default -> "the cluster refused: " + cause;
-        };
     }
 }

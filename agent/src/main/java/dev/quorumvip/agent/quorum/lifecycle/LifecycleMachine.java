@@ -2,7 +2,11 @@ package dev.quorumvip.agent.quorum.lifecycle;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.RecoveredCluster;
 import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.finding.Denial;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
@@ -12,7 +16,6 @@ import dev.quorumvip.agent.quorum.founding.FoundingMachine;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler.Standing;
-import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
 import dev.quorumvip.agent.quorum.recovery.RetirementNotices;
@@ -58,7 +61,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     private final NodeParts parts;
     private final NodeSettings config;
     private final NodeHost host;
-private final NodeWiring<M> wiring;
+    private final NodeWiring<M> wiring;
     private final RandomGenerator random;
     private final ClusterAddress address;
     private final AgentLoop loop;
@@ -75,11 +78,12 @@ private final NodeWiring<M> wiring;
     private boolean watchesOwnVote;
     private boolean warnedOfOtherCluster;
 
-    public LifecycleMachine(NodeParts parts, NodeSettings config, RandomGenerator random, NodeHost host, NodeWiring<M> wiring) {
+    public LifecycleMachine(
+            NodeParts parts, NodeSettings config, RandomGenerator random, NodeHost host, NodeWiring<M> wiring) {
         this.parts = parts;
         this.config = config;
         this.host = host;
-this.wiring = wiring;
+        this.wiring = wiring;
         this.random = random;
         this.address = parts.address();
         this.loop = parts.loop();
@@ -171,7 +175,7 @@ this.wiring = wiring;
         Membership known = membership;
         recovery.protocol().start();
         if (removed) {
-            recovery.advice().ifPresent(LOG::error);
+            logReplacement();
         } else if (known != null) {
             foundingDelay().ifPresent(delay -> loop.after(delay, () -> startRaft(Objects.requireNonNull(membership))));
             lookForVoters(contacts(known));
@@ -195,7 +199,7 @@ this.wiring = wiring;
     }
 
     /** See {@link InstructionHandler#instruct}. */
-    public CompletableFuture<Optional<InstructionHandler.Refusal>> instruct(Instruction instruction) {
+    public CompletableFuture<Optional<Denial>> instruct(Instruction instruction) {
         return instructions.instruct(instruction, standing());
     }
 
@@ -293,9 +297,12 @@ this.wiring = wiring;
         return recovery.protocol().outage();
     }
 
-    /** Why this node holds nothing and what to do, if a recovery has replaced its cluster. */
-    public Optional<String> recoveryAdvice() {
-        return recovery.advice();
+    private void logReplacement() {
+        recovery.protocol()
+                .replacedBy()
+                .ifPresent(by -> LOG.error(
+                        "this node's cluster was replaced by 'quorumvip recover' on {}, so this node holds no VIPs: run 'quorumvip recover --rejoin' here to join the new cluster",
+                        by.founder()));
     }
 
     /** A recovery has replaced this node's cluster: removes all VIPs, and stops voting. */
@@ -310,7 +317,7 @@ this.wiring = wiring;
         stopRaft();
         if (!config.awaitFounding()
                 && recovery.protocol().record().flatMap(RecoveryRecord::next).isEmpty()) {
-            recovery.advice().ifPresent(LOG::error);
+            logReplacement();
         }
     }
 
@@ -338,17 +345,17 @@ this.wiring = wiring;
                 : joining.state();
     }
 
-    /** Why this node is not in a cluster yet, as a text for users. */
-    public String waitingFor() {
-        return foundingDelay().isPresent()
-                ? "is completing 'quorumvip recover', and creates the new cluster when all leases of the old cluster "
-                        + "have expired"
-                : joining.waitingFor();
-    }
-
-    /** Whether this node only waits for time to pass before it creates a recovered cluster. */
-    public boolean awaitsOldLeases() {
-        return foundingDelay().isPresent();
+    /** Why this node does not act as a member; empty if it does. */
+    public Optional<Diagnostic> whyOutside() {
+        Optional<RecoveredCluster> successor = recovery.protocol().replacedBy();
+        if (successor.isPresent()) {
+            return Optional.of(new Diagnostic.ClusterReplaced(successor.get().founder()));
+        } else if (removed) {
+            return Optional.of(new Diagnostic.Removed());
+        } else if (cluster != null) {
+            return Optional.empty();
+        }
+        return Optional.of(foundingDelay().isPresent() ? Diagnostic.Awaits.OLD_LEASES : joining.waitingFor());
     }
 
     public Optional<M> cluster() {

@@ -55,16 +55,6 @@ public interface NodeHost {
     /** False if a running member's Raft port is known to be blocked. */
     boolean raftPortsAreOpen();
 
-
-
-
-
-
-
-
-
-
-
     /** The cluster has at least this level. */
     void levelSeen(FeatureLevel level);
 

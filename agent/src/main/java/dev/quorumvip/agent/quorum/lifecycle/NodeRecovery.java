@@ -86,14 +86,6 @@ public final class NodeRecovery implements RecoveryProtocol.Host {
                         .start());
     }
 
-    /** Why this node holds nothing and what to do, if its cluster was replaced. */
-    Optional<String> advice() {
-        return protocol.replacedBy()
-                .map(
-                        by -> "this node's cluster was replaced by 'quorumvip recover' on " + by.founder()
-                                + ", so this node holds no VIPs: run 'quorumvip recover --rejoin' here to join the new cluster");
-    }
-
     /** The newest definitions on disk, as they were a second ago at most. */
     public CompletableFuture<Optional<SavedDefinitions>> readDefinitions() {
         Optional<Membership> membership = node.membership();

@@ -19,5 +19,4 @@ public interface NodeWiring<M extends RunningMember> {
 
     /** A datagram of another cluster was dropped. */
     void otherClusterSeen();
-
 }

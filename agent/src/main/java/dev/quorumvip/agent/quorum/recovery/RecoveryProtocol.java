@@ -1,18 +1,18 @@
 package dev.quorumvip.agent.quorum.recovery;
-import dev.quorumvip.agent.model.finding.Outage;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.RecoveredCluster;
 import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.finding.Denial;
+import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.Recovery;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.Retired;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Outbox;
-import dev.quorumvip.api.ProblemReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,9 +93,6 @@ public final class RecoveryProtocol {
         /** Writes the record, after those before it. Runs {@code then} on the loop once it is on disk. */
         void write(RecoveryRecord record, Runnable then);
     }
-
-    /** Why a request cannot be carried out. */
-    public record Refusal(ProblemReason reason, String message) {}
 
     private final NodeId self;
     private final ClusterAddress address;
@@ -394,55 +391,37 @@ public final class RecoveryProtocol {
     }
 
     /** Why the surveyed cluster must not be replaced; empty if it may be. */
-    public Optional<Refusal> refusal(MemberSurvey survey) {
+    public Optional<Denial> refusal(MemberSurvey survey) {
         if (!target().equals(Optional.of(survey.clusterId()))) {
-            return refuse(
-                    ProblemReason.CONFLICT,
-                    "no recovery is needed, because the cluster has just been recovered: see 'quorumvip status'");
+            return Optional.of(Denial.Plain.JUST_RECOVERED);
         }
         if (replacedBy().isPresent()) {
-            return survey.anyReached()
-                    .flatMap(
-                            member -> refuse(
-                                    ProblemReason.CONFLICT,
-                                    "the cluster was recovered already, and " + member
-                                            + " answers as a member of the new cluster: join that cluster with 'quorumvip recover --rejoin'"));
+            return survey.anyReached().map(Denial.SuccessorAnswers::new);
         }
         if (host.wasRemoved()) {
-            return refuse(
-                    ProblemReason.CONFLICT, "this node was removed from the cluster: run the recovery on a member");
+            return Optional.of(Denial.Plain.RECOVERY_ON_REMOVED_NODE);
         }
         if (works()) {
-            return majority("this node has a quorum");
+            return Optional.of(Denial.Plain.HAS_QUORUM);
         }
         return switch (kindOf(survey)) {
             case QUORUM_ELSEWHERE ->
-                majority("the member at "
-                        + survey.anyWithQuorum(survey.members()).orElseThrow() + " has a quorum");
+                Optional.of(new Denial.QuorumElsewhere(
+                        survey.anyWithQuorum(survey.members()).orElseThrow()));
             case ELECTING ->
-                majority(survey.answeringVoters() + " of " + survey.voters().size() + " voters answer");
+                Optional.of(new Denial.VotersAnswer(
+                        survey.answeringVoters(), survey.voters().size()));
             case NO_MAJORITY, STALLED -> Optional.empty();
         };
-    }
-
-    private static Optional<Refusal> majority(String evidence) {
-        return refuse(
-                ProblemReason.MAJORITY_ANSWERS,
-                "a majority of the voters answers (" + evidence
-                        + "), so the cluster is not lost. Remove permanently lost machines with 'quorumvip members remove'");
-    }
-
-    private static Optional<Refusal> refuse(ProblemReason reason, String message) {
-        return Optional.of(new Refusal(reason, message));
     }
 
     /**
      * Replaces the surveyed cluster, unless {@link #refusal} forbids it. Once that is {@link #onDisk}, the agent has to
      * start again.
      */
-    public Optional<Refusal> recover(
+    public Optional<Denial> recover(
             MemberSurvey survey, SavedDefinitions definitions, UUID successor, long nowEpochMillis) {
-        Optional<Refusal> refusal = refusal(survey);
+        Optional<Denial> refusal = refusal(survey);
         if (refusal.isEmpty()) {
             supersede(
                     new RecoveredCluster(successor, NumberFloor.timeOfRecovery(nowEpochMillis, record), address),
@@ -454,22 +433,14 @@ public final class RecoveryProtocol {
     }
 
     /** Records that a new node joins the surveyed successor. Once that is {@link #onDisk}, the agent has to start again. */
-    public Optional<Refusal> rejoin(MemberSurvey survey, SavedDefinitions definitions) {
+    public Optional<Denial> rejoin(MemberSurvey survey, SavedDefinitions definitions) {
         RecoveryRecord known = record.orElseThrow();
         if (!known.successor().id().equals(survey.clusterId())
                 || known.next().filter(NextNode::founds).isPresent()) {
-            return refuse(
-                    ProblemReason.CONFLICT,
-                    "this node cannot rejoin, because another recovery has just replaced the cluster. "
-                            + "See 'quorumvip status'");
+            return Optional.of(Denial.Plain.RECOVERED_AGAIN);
         }
         if (!survey.reaches(known.successor().founder())) {
-            return refuse(
-                    ProblemReason.CONFLICT,
-                    "this node cannot rejoin, because the agent that ran the recovery does not answer at "
-                            + known.successor().founder()
-                            + ". Start that agent and try again. If that machine is lost, stop the agent on this "
-                            + "machine, run 'quorumvip reset', and join another member");
+            return Optional.of(new Denial.FounderSilent(known.successor().founder()));
         }
         write(known.withNext(Optional.of(new NextNode(self.value(), false, 0, definitions.forItsLevel()))));
         return Optional.empty();

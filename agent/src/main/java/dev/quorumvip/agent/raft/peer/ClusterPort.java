@@ -1,6 +1,8 @@
 package dev.quorumvip.agent.raft.peer;
 
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.raft.transport.PortSecurity;
 import dev.quorumvip.agent.storage.WholeFile;
 import dev.quorumvip.tls.SecretIdentity;
@@ -26,14 +28,6 @@ import org.slf4j.LoggerFactory;
  * <p>Safe for use by several threads.
  */
 public final class ClusterPort {
-    /** For the status and for {@code doctor}. */
-    public static final String OPEN =
-            "anyone who can connect to the cluster's TCP port can write to the Raft log in plaintext, "
-                    + "because the cluster is below feature level 3";
-
-    public static final String REMEDY =
-            "upgrade all members to 0.3.0 or later, and remove members that no longer exist. The cluster then "
-                    + "reaches level 3 after the delay set in 'downgrade-window'";
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterPort.class);
 
@@ -43,22 +37,18 @@ public final class ClusterPort {
     private static final Duration WARN_AFTER = Duration.ofSeconds(10);
 
     private final Path raftDirectory;
-    
+
     private final Optional<SecretIdentity> secretKeys;
     private final PortSecurity security;
     private final AtomicBoolean recorded = new AtomicBoolean();
     private volatile OptionalLong listensSince = OptionalLong.empty();
 
-    public ClusterPort(
-            Optional<byte[]> secret,
-            Optional<TlsIdentity> certificates,
-            
-            Path raftDirectory) {
+    public ClusterPort(Optional<byte[]> secret, Optional<TlsIdentity> certificates, Path raftDirectory) {
+
         this.raftDirectory = raftDirectory;
-        
-        this.secretKeys = secret.filter(_ -> certificates.isEmpty())
-                
-                .map(SecretIdentity::new);
+
+        this.secretKeys = secret.filter(_ -> certificates.isEmpty()).map(SecretIdentity::new);
+
         this.security = certificates
                 .map(PortSecurity::of)
                 .or(() -> secretKeys.map(PortSecurity::of))
@@ -70,20 +60,23 @@ public final class ClusterPort {
     }
 
     /** Whether the member in this data directory, which has a secret and no certificates, still accepts plaintext. */
-public static boolean acceptsPlaintext(Path dataDirectory) {
-Path raftDirectory = dataDirectory.resolve("raft");
-return Files.isDirectory(raftDirectory)
-                && Files.notExists(raftDirectory.resolve(MARKER));
+    public static boolean acceptsPlaintext(Path dataDirectory) {
+        Path raftDirectory = dataDirectory.resolve("raft");
+        return Files.isDirectory(raftDirectory) && Files.notExists(raftDirectory.resolve(MARKER));
     }
 
     PortSecurity security() {
         return security;
     }
 
-    Path raftDirectory() { return raftDirectory; }
+    Path raftDirectory() {
+        return raftDirectory;
+    }
 
-/** Accepts a second secret. */
-public void accept(byte[] second) { secretKeys.ifPresent(keys -> keys.accept(second)); }
+    /** Accepts a second secret. */
+    public void accept(byte[] second) {
+        secretKeys.ifPresent(keys -> keys.accept(second));
+    }
 
     /** The cluster has at least this level. */
     public void levelSeen(FeatureLevel level) {
@@ -125,13 +118,13 @@ public void accept(byte[] second) { secretKeys.ifPresent(keys -> keys.accept(sec
     }
 
     /** What is open, and which machines are refused. */
-    public List<String> warnings() {
-        List<String> warnings = new ArrayList<>(security.problems().warnings());
+    public List<Diagnostic> problems() {
+        List<Diagnostic> problems = new ArrayList<>(security.problems().recent());
         if (security.hasTls()
                 && security.acceptsPlaintext()
                 && listensSince.stream().anyMatch(since -> System.nanoTime() - since > WARN_AFTER.toNanos())) {
-            warnings.add(OPEN + ": " + REMEDY);
+            problems.add(MachineDiagnostic.Plain.PLAINTEXT_ACCEPTED);
         }
-        return warnings;
+        return problems;
     }
 }

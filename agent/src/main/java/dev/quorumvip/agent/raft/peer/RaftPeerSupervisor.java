@@ -1,8 +1,4 @@
 package dev.quorumvip.agent.raft.peer;
-import dev.quorumvip.agent.status.LeaderAnswers;
-import dev.quorumvip.agent.runtime.Waiter;
-import dev.quorumvip.agent.quorum.lifecycle.NodeParts;
-import dev.quorumvip.agent.raft.transport.PeerClient.SocketSource;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
@@ -11,15 +7,19 @@ import dev.quorumvip.agent.model.events.EventLog;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.quorum.lifecycle.Membership;
+import dev.quorumvip.agent.quorum.lifecycle.NodeParts;
 import dev.quorumvip.agent.raft.RatisConfig;
 import dev.quorumvip.agent.raft.RatisConsensus;
 import dev.quorumvip.agent.raft.SwitchedConsensus;
+import dev.quorumvip.agent.raft.transport.PeerClient.SocketSource;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.FaultHandler;
+import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.runtime.log.ConsensusFailure;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
+import dev.quorumvip.agent.status.LeaderAnswers;
 import dev.quorumvip.api.ClusterEvent;
 import java.io.IOException;
 import java.time.Duration;
@@ -49,14 +49,13 @@ public final class RaftPeerSupervisor {
 
     private final NodeParts parts;
     private final RatisConfig.Timing timing;
-private final SocketSource sockets;
+    private final SocketSource sockets;
     private final ClusterPort port;
     private final SwitchedConsensus consensus;
     private final AgentLoop loop;
     private final FaultHandler faults;
     private final EventLog events;
     private final Supplier<View> view;
-
 
     private final Runnable leftGroup;
     private final AgentLoop.Signal moved;
@@ -70,7 +69,8 @@ private final SocketSource sockets;
      */
     public RaftPeerSupervisor(
             NodeParts parts,
-            RatisConfig.Timing timing, SocketSource sockets,
+            RatisConfig.Timing timing,
+            SocketSource sockets,
             ClusterPort port,
             SwitchedConsensus consensus,
             FaultHandler faults,
@@ -80,7 +80,7 @@ private final SocketSource sockets;
             Runnable leftGroup) {
         this.parts = parts;
         this.timing = timing;
-this.sockets = sockets;
+        this.sockets = sockets;
         this.port = port;
         this.consensus = consensus;
         this.loop = parts.loop();
@@ -109,7 +109,8 @@ this.sockets = sockets;
         RatisConfig peerConfig = new RatisConfig(
                 parts.self(),
                 parts.address(),
-                membership.clusterId(), port.raftDirectory(),
+                membership.clusterId(),
+                port.raftDirectory(),
                 membership.raftIncarnation(),
                 founds ? RatisConfig.Start.FOUND : RatisConfig.Start.JOIN,
                 voters,
@@ -122,13 +123,13 @@ this.sockets = sockets;
                 peer -> use(peer, membership, started));
     }
 
-
-
     private View awaitView() {
-return Waiter.BLOCKING.orElse(loop.ask(view), () -> { throw new IllegalStateException("the leader cannot report the cluster's state"); });
-}
+        return Waiter.BLOCKING.orElse(loop.ask(view), () -> {
+            throw new IllegalStateException("the leader cannot report the cluster's state");
+        });
+    }
 
-private void use(RatisConsensus peer, Membership membership, Runnable started) {
+    private void use(RatisConsensus peer, Membership membership, Runnable started) {
         port.peerStarted();
         consensus.use(peer);
         consensus.useVoters(voters);

@@ -1,6 +1,9 @@
 package dev.quorumvip.agent.raft.transport;
 
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.runtime.PeerProblems;
+import dev.quorumvip.agent.status.catalogue.Catalogue;
 import dev.quorumvip.tls.SecretIdentity;
 import dev.quorumvip.tls.TlsIdentity;
 import dev.quorumvip.tls.TlsRole;
@@ -32,40 +35,33 @@ public final class PortSecurity {
     /** Creates the engine of a client (true) or of a server (false). */
     private final @Nullable Function<Boolean, SSLEngine> engines;
 
-    /** What to do after a failed handshake. */
-    private final String advice;
+    /** Whether the keys are from certificate files, and not from the secret. */
+    private final boolean certificates;
 
     private final PeerProblems problems = new PeerProblems(System::nanoTime);
     private volatile boolean acceptsPlaintext;
 
-    private PortSecurity(@Nullable Function<Boolean, SSLEngine> engines, boolean acceptsPlaintext, String advice) {
+    private PortSecurity(
+            @Nullable Function<Boolean, SSLEngine> engines, boolean acceptsPlaintext, boolean certificates) {
         this.engines = engines;
         this.acceptsPlaintext = acceptsPlaintext;
-        this.advice = advice;
+        this.certificates = certificates;
     }
 
     /** Plaintext only. */
     public static PortSecurity none() {
-        return new PortSecurity(null, true, "");
+        return new PortSecurity(null, true, false);
     }
 
     /** TLS only, between holders of an agent's certificate. */
     public static PortSecurity of(TlsIdentity identity) {
         SSLContext context = identity.context(identity.trusting(TlsRole.AGENT));
-        return new PortSecurity(
-                client -> context.createSSLEngine(),
-                false,
-                "every agent needs a valid agent certificate, and a tls-ca-file that contains the CAs of all "
-                        + "other agents");
+        return new PortSecurity(client -> context.createSSLEngine(), false, true);
     }
 
     /** TLS between holders of the cluster secret, and until {@link #requireTls} plaintext for older releases. */
     public static PortSecurity of(SecretIdentity identity) {
-        return new PortSecurity(
-                client -> client ? identity.clientEngine() : identity.serverEngine(),
-                true,
-                "the peer has another cluster secret, or uses certificate files while this agent does not. "
-                        + "Configure all agents with the same credentials");
+        return new PortSecurity(client -> client ? identity.clientEngine() : identity.serverEngine(), true, false);
     }
 
     /** Ends plaintext for good, also on open connections. Does nothing without keys. */
@@ -107,7 +103,9 @@ public final class PortSecurity {
     Optional<String> rejection(InetAddress peer, Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SSLHandshakeException) {
-                return Optional.of(report(peer, "the TLS handshake failed (" + cause.getMessage() + "): " + advice));
+                return Optional.of(report(
+                        peer,
+                        new MachineDiagnostic.HandshakeFailed(peer, certificates, String.valueOf(cause.getMessage()))));
             }
         }
         return Optional.empty();
@@ -115,14 +113,11 @@ public final class PortSecurity {
 
     /** Records for the status that only one side speaks TLS, and returns the reason. */
     String mismatch(InetAddress peer) {
-        return report(
-                peer,
-                (hasTls() ? "the peer does not speak TLS" : "the peer speaks TLS, and this agent does not")
-                        + ": give all agents the same release, cluster secret and TLS settings");
+        return report(peer, new MachineDiagnostic.TlsMismatch(peer, hasTls()));
     }
 
-    private String report(InetAddress peer, String reason) {
-        problems.report(peer, "no Raft connection with " + peer.getHostAddress() + ": " + reason);
-        return reason;
+    private String report(InetAddress peer, Diagnostic problem) {
+        problems.report(peer, problem);
+        return Catalogue.describe(problem).sentence();
     }
 }

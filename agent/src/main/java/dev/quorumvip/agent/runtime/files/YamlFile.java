@@ -1,15 +1,15 @@
 package dev.quorumvip.agent.runtime.files;
 
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.quorumvip.agent.model.definition.ScalarText;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.quorumvip.agent.model.definition.ScalarText;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
@@ -41,7 +41,7 @@ public final class YamlFile {
 
     private static final Pattern NO_BREAK_SPACE = Pattern.compile("(?m)^[^#\\n]*\\u00a0");
 
-        private static final YAMLMapper YAML = new YAMLMapper(YAMLFactory.builder()
+    private static final YAMLMapper YAML = new YAMLMapper(YAMLFactory.builder()
             .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
             .disable(YAMLGenerator.Feature.SPLIT_LINES)
             .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
@@ -49,7 +49,7 @@ public final class YamlFile {
             .enable(YAMLGenerator.Feature.LITERAL_BLOCK_STYLE)
             .build());
 
-private final Merges merges = new Merges();
+    private final Merges merges = new Merges();
     private int values;
 
     private YamlFile() {}
@@ -215,6 +215,4 @@ private final Merges merges = new Merges();
             throw new IllegalStateException("cannot write the document as YAML", e);
         }
     }
-
-
 }

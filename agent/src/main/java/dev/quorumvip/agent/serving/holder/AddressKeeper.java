@@ -3,6 +3,7 @@ package dev.quorumvip.agent.serving.holder;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic.WrongReturnPath;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
 import dev.quorumvip.agent.serving.Advertiser;
@@ -283,7 +284,7 @@ public final class AddressKeeper {
     }
 
     /** Warnings, in sentences, about VIPs whose replies leave by another way than they should. */
-    public List<String> answersAstray() {
+    public List<WrongReturnPath> answersAstray() {
         return routes.astray();
     }
 

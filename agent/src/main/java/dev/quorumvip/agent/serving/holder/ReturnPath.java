@@ -8,7 +8,6 @@ import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.NextHop;
 import dev.quorumvip.agent.serving.address.RouteTable;
 import dev.quorumvip.agent.serving.address.VipRoute;
-import dev.quorumvip.api.IpText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -83,13 +82,5 @@ record ReturnPath(
                 && addresses.list().stream()
                         .filter(own -> !own.ours() && own.interfaceIndex() == index)
                         .anyMatch(own -> new Subnet(subnet, prefixLength).contains(own.ip()));
-    }
-
-    /** @param way the way by which replies leave instead */
-    String insteadOf(String way) {
-        return "the replies from virtual IP " + vip + (gateway.isPresent() ? "" : " to its subnet")
-                + " should leave through " + link.name()
-                + gateway.map(ip -> " (via gateway " + IpText.of(ip) + ")").orElse("")
-                + ", but leave through " + way;
     }
 }

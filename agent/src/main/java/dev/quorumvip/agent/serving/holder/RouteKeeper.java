@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic.WrongReturnPath;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.BoundAddress;
@@ -52,7 +53,7 @@ final class RouteKeeper {
 
     private List<HeldVip> held = List.of();
     private Collection<ReturnPath> ways = List.of();
-    private List<String> astray = List.of();
+    private List<WrongReturnPath> astray = List.of();
     private long lookedAt;
     private long restoredAt;
     private boolean changed;
@@ -77,8 +78,8 @@ final class RouteKeeper {
         rulesChanged = true;
     }
 
-    /** Warnings about VIPs whose replies leave by another way in spite of the routes. */
-    List<String> astray() {
+    /** VIPs whose replies leave by another way in spite of the routes. */
+    List<WrongReturnPath> astray() {
         return astray;
     }
 
@@ -109,7 +110,7 @@ final class RouteKeeper {
         if (restore) {
             restoredAt = clock.nanos();
         }
-        List<String> news = new ArrayList<>();
+        List<WrongReturnPath> news = new ArrayList<>();
         for (ReturnPath way : ways) {
             Optional<NextHop> hop = table.nextHop(way.from(), way.to());
             boolean leads = way.leadsBy(hop);
@@ -122,16 +123,21 @@ final class RouteKeeper {
                 there.addAll(way.routes());
                 hop = table.nextHop(way.from(), way.to());
                 if (!way.leadsBy(hop)) {
-                    news.add(way.insteadOf(nameOf(hop))
-                            + refused.values().stream()
-                                    .findFirst()
-                                    .map(e -> ": " + e.getMessage())
-                                    .orElse(""));
+                    news.add(new WrongReturnPath(
+                            way.vip(),
+                            way.link().name(),
+                            way.gateway(),
+                            nameOf(hop),
+                            refused.values().stream().findFirst().map(IOException::getMessage)));
                 }
             }
         }
         if (!news.equals(astray)) {
-            news.forEach(LOG::warn);
+            news.forEach(wrong -> LOG.atWarn()
+                    .addKeyValue("vip", wrong.vip())
+                    .addKeyValue("interface", wrong.iface())
+                    .addKeyValue("actual", wrong.actual())
+                    .log("the replies from a VIP leave by the wrong route"));
             astray = List.copyOf(news);
         }
     }

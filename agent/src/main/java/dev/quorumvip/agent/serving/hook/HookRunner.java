@@ -2,10 +2,9 @@ package dev.quorumvip.agent.serving.hook;
 
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.serving.ProgramRunner;
-import dev.quorumvip.api.Finding;
-import dev.quorumvip.api.Severity;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -195,16 +194,10 @@ public final class HookRunner implements AutoCloseable {
                 .addKeyValue("reason", reason)
                 .log(well ? "a hook has run" : "a hook has failed");
         if (!well) {
-            String cause = "a hook of " + call.vip() + " has failed: " + command.getFirst() + " for state "
-                    + call.state() + ": " + reason;
             findings.raise(
                     key(call.vip()),
-                    Finding.of(
-                                    Severity.WARNING,
-                                    "HOOK_FAILED",
-                                    cause,
-                                    "fix the hook program. The program's output is in the agent's log")
-                            .forVips(List.of(call.vip())));
+                    new MachineDiagnostic.HookFailed(
+                            call.vip(), command.getFirst(), call.state().toString(), reason));
         }
         return well;
     }

@@ -67,7 +67,7 @@ public final class BindingLog {
     }
 
     /** Takes the VIPs in the leader's view. Any thread may call it. */
- public synchronized void observe(List<VipStatus> vips) {
+    public synchronized void observe(List<VipStatus> vips) {
         Map<String, Origin> origins = new HashMap<>();
         for (VipStatus vip : vips) {
             HolderStatus holder = vip.holder();

@@ -1,9 +1,4 @@
 package dev.quorumvip.agent.serving.local;
-import java.util.function.Function;
-import dev.quorumvip.agent.serving.holder.StaleAddresses;
-import java.util.Optional;
-import dev.quorumvip.agent.quorum.session.SessionClient;
-import java.util.function.Supplier;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
@@ -15,6 +10,7 @@ import dev.quorumvip.agent.model.protocol.Clients.Neighbor;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.quorum.lease.SessionLease;
+import dev.quorumvip.agent.quorum.session.SessionClient;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Alarm;
 import dev.quorumvip.agent.serving.HeldVip;
@@ -23,6 +19,7 @@ import dev.quorumvip.agent.serving.connection.AddressPolicy;
 import dev.quorumvip.agent.serving.connection.ConnectionKeeper;
 import dev.quorumvip.agent.serving.connection.ConnectionTable;
 import dev.quorumvip.agent.serving.connection.ServedAddress;
+import dev.quorumvip.agent.serving.holder.StaleAddresses;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourPacket;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,9 +30,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +44,6 @@ import org.jspecify.annotations.Nullable;
  * waits for the other. Before {@link #start} it does nothing.
  */
 public final class ClientConnections {
-
 
     /** Listing connections keeps a CPU in the kernel for milliseconds, so it waits until a handover is likely to be over. */
     private static final Duration AFTER_MOVE = Duration.ofMillis(50);
@@ -60,36 +59,41 @@ public final class ClientConnections {
     private static final int MOST_WAITING = 2_048;
 
     /**
- * What the agent's host provides for it.
- *
- * @param before what the agent's former run had bound when it ended
- * @param loop the keeper's own
- * @param startLoop lets that loop run
- */
-public record Ports(ConnectionTable kernel, List<StaleAddresses.Recorded> before, AgentLoop loop, Runnable startLoop) {}
+     * What the agent's host provides for it.
+     *
+     * @param before what the agent's former run had bound when it ended
+     * @param loop the keeper's own
+     * @param startLoop lets that loop run
+     */
+    public record Ports(
+            ConnectionTable kernel, List<StaleAddresses.Recorded> before, AgentLoop loop, Runnable startLoop) {}
 
-private final HolderParts parts;
-private final SessionClient session;
-private final Supplier<FeatureLevel> level;
-private final Function<GrantNumber, Optional<HeldVip>> served;
+    private final HolderParts parts;
+    private final SessionClient session;
+    private final Supplier<FeatureLevel> level;
+    private final Function<GrantNumber, Optional<HeldVip>> served;
     private final Set<GrantNumber> advertised = new HashSet<>();
     private Collection<HeldVip> held = List.of();
     private volatile @Nullable Map<String, VipDefinition> definitions;
     private @Nullable Worker worker;
 
     /** @param served the VIP that is advertised under a grant, while the lease is valid */
-ClientConnections(HolderParts parts, SessionClient session, Supplier<FeatureLevel> level, Function<GrantNumber, Optional<HeldVip>> served) {
-this.parts = parts;
-this.session = session;
-this.level = level;
-this.served = served;
-}
+    ClientConnections(
+            HolderParts parts,
+            SessionClient session,
+            Supplier<FeatureLevel> level,
+            Function<GrantNumber, Optional<HeldVip>> served) {
+        this.parts = parts;
+        this.session = session;
+        this.level = level;
+        this.served = served;
+    }
 
-/** Begins to end connections when VIPs move; from the loop's thread. */
-public void start(UUID clusterId, Ports ports) {
-worker = new Worker(clusterId, ports);
-worker.start(ports);
-}
+    /** Begins to end connections when VIPs move; from the loop's thread. */
+    public void start(UUID clusterId, Ports ports) {
+        worker = new Worker(clusterId, ports);
+        worker.start(ports);
+    }
 
     void holds(Collection<HeldVip> now) {
         held = now;
@@ -147,7 +151,7 @@ worker.start(ports);
 
     private final class Worker implements ConnectionKeeper.Member {
         private final UUID clusterId;
-        
+
         private final AgentLoop loop;
         private final ConnectionKeeper keeper;
 
@@ -165,9 +169,9 @@ worker.start(ports);
         private @Nullable Map<String, VipDefinition> passed;
 
         Worker(UUID clusterId, Ports ports) {
-this.clusterId = clusterId;
-this.loop = ports.loop();
-this.keeper = new ConnectionKeeper(parts.address(), loop, ports.kernel(), this);
+            this.clusterId = clusterId;
+            this.loop = ports.loop();
+            this.keeper = new ConnectionKeeper(parts.address(), loop, ports.kernel(), this);
             this.heldChanged = parts.loop().signal(this::passHeld);
             Alarm afterMove = new Alarm(loop, this::takeHeld);
             this.addressesChanged = loop.signal(() -> afterMove.within(AFTER_MOVE));

@@ -1,17 +1,14 @@
 package dev.quorumvip.agent.serving.local;
 
-import dev.quorumvip.api.Severity;
-import dev.quorumvip.api.Finding;
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.runtime.FindingBoard;
 import java.time.Duration;
 
 /** Tells a lease that expired because the agent got no CPU from one that the voters did not confirm. For the loop's thread. */
-public final class CpuStarvation {
-    /** The code of the finding. */
-public static final String CODE = "CPU_STARVED";
+final class CpuStarvation {
 
-/** Long enough for a user to see it after an alert. */
+    /** Long enough for a user to see it after an alert. */
     static final Duration REPORTED_FOR = Duration.ofMinutes(2);
 
     private static final String KEY = "cpu";
@@ -61,22 +58,11 @@ public static final String CODE = "CPU_STARVED";
         reported = true;
         starvedAt = clock.nanos();
         waitedAtReport = clock.cpuWaitNanos();
-        findings.raise(KEY, finding());
+        findings.raise(KEY, MachineDiagnostic.Plain.CPU_STARVED);
     }
 
     private void clear() {
         reported = false;
         findings.clear(KEY);
     }
-
-    /** A lease has expired lately because the agent waited for a CPU. */
-    public static Finding finding() {
-        return Finding.of(
-                Severity.WARNING,
-                CODE,
-                "this node's agent gets too little CPU time: its lease expired while it waited for a CPU",
-                "raise the agent's CPU request or weight, and remove any CPU limit. Or set 'rt-priority', or use a slower failover profile");
-    }
-
-
 }

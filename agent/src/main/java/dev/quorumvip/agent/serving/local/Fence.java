@@ -17,7 +17,6 @@ import java.util.Optional;
  */
 public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) implements AutoCloseable {
 
-
     /** A fence without the packet filter. Failover takes longer, and what this machine translates is not fenced. */
     public static Fence byAddressLifetime(LeaseTiming timing, String why) {
         return new Fence(new NoKernelFence(), FencePlan.byAddressLifetime(timing), Optional.of(why));
@@ -26,14 +25,6 @@ public record Fence(KernelFence gates, FencePlan plan, Optional<String> gap) imp
     public static Fence byKernelFence(KernelFence gates, LeaseTiming timing) {
         return new Fence(gates, FencePlan.byKernelFence(timing), Optional.empty());
     }
-
-
-
-
-
-
-
-
 
     /** The layers of the fence; the fastest comes first. */
     public List<FenceLayer> layers() {

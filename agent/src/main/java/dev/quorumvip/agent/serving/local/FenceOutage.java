@@ -1,20 +1,23 @@
 package dev.quorumvip.agent.serving.local;
 
-import dev.quorumvip.api.Finding;
-import dev.quorumvip.api.Severity;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import java.util.OptionalLong;
 
 /** Notices that the kernel fence is not armed, and reports a finding if that lasts. */
 final class FenceOutage {
-private static final String FENCE_FINDING = "fence";
+    private static final String FENCE_FINDING = "fence";
 
-private final HolderParts parts;
-private OptionalLong unarmedSince = OptionalLong.empty();
+    private final HolderParts parts;
+    private OptionalLong unarmedSince = OptionalLong.empty();
 
-FenceOutage(HolderParts parts) { this.parts = parts; }
+    FenceOutage(HolderParts parts) {
+        this.parts = parts;
+    }
 
-/** Whether the fence was unarmed at the last call of {@link #staysUnarmed}. */
-boolean wasUnarmed() { return unarmedSince.isPresent(); }
+    /** Whether the fence was unarmed at the last call of {@link #staysUnarmed}. */
+    boolean wasUnarmed() {
+        return unarmedSince.isPresent();
+    }
 
     /** Whether no gate could be opened for so long that another node should get the VIPs. */
     boolean staysUnarmed() {
@@ -30,15 +33,7 @@ boolean wasUnarmed() { return unarmedSince.isPresent(); }
         if (now - unarmedSince.getAsLong() < parts.fence().plan().bindWindow().toNanos()) {
             return false;
         }
-        parts.findings()
-                .raise(
-                        FENCE_FINDING,
-                        Finding.of(
-                                Severity.WARNING,
-                                "FENCE_NOT_ARMED",
-                                "this node cannot take virtual IPs: its kernel fence is not restored yet",
-                                "wait until other programs have loaded their nftables rules. Check that the interface lo is up, and read the agent's log"));
+        parts.findings().raise(FENCE_FINDING, MachineDiagnostic.Plain.FENCE_NOT_ARMED);
         return true;
     }
-
 }

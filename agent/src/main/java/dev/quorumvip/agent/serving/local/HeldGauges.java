@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.serving.local;
 
-import dev.quorumvip.agent.runtime.HolderMetrics;
 import dev.quorumvip.agent.model.state.VipChanges.Changed;
+import dev.quorumvip.agent.runtime.HolderMetrics;
 import dev.quorumvip.agent.serving.HeldVip;
 import java.util.Collection;
 import java.util.HashSet;

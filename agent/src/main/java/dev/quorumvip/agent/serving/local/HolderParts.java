@@ -1,12 +1,12 @@
 package dev.quorumvip.agent.serving.local;
 
-import dev.quorumvip.agent.runtime.HolderMetrics;
 import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
 import dev.quorumvip.agent.quorum.lease.LeaseTiming;
 import dev.quorumvip.agent.quorum.lifecycle.NodeParts;
 import dev.quorumvip.agent.runtime.FindingBoard;
+import dev.quorumvip.agent.runtime.HolderMetrics;
 import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.address.AddressTable;
 import dev.quorumvip.agent.serving.address.DefaultInterface;

@@ -1,7 +1,4 @@
 package dev.quorumvip.agent.serving.local;
-import dev.quorumvip.agent.serving.address.KernelRefusal;
-import java.util.function.Supplier;
-import dev.quorumvip.agent.placement.MemberMessenger;
 
 import dev.quorumvip.agent.model.ClockSlew;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
@@ -18,6 +15,7 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.ConflictKind;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.VipChanges.Changed;
+import dev.quorumvip.agent.placement.MemberMessenger;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter;
 import dev.quorumvip.agent.placement.eligibility.EligibilityReporter.Defined;
 import dev.quorumvip.agent.placement.health.CheckScheduler.VipChange;
@@ -34,6 +32,7 @@ import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.Advertisers;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.BoundAddress;
+import dev.quorumvip.agent.serving.address.KernelRefusal;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
 import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.serving.holder.AddressKeeper;
@@ -52,6 +51,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -72,8 +72,6 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
     /** How long a node that stops goes on serving after it has said so. */
     private static final Duration ANNOUNCES_STOP = Duration.ofMillis(25);
 
-
-
     private final HolderParts parts;
     private final SessionClient session;
     private final MemberMessenger messenger;
@@ -92,14 +90,14 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
     private final BindingLog bindings;
     private final LateRounds lateRounds;
     private final LeaseLog leaseLog;
-private final FenceOutage fenceOutage;
+    private final FenceOutage fenceOutage;
     private final Alarm deadline;
     private final Alarm announcements;
     private final Alarm interfaces;
     private final Alarm retry;
     private final HoldingPages holdings = new HoldingPages();
     private Map<String, Defined> definitions = Map.of();
-private Optional<KnownVips> knownVips = Optional.empty();
+    private Optional<KnownVips> knownVips = Optional.empty();
 
     /** Completes when all releases that wait for a withdrawal have been proposed. */
     private CompletableFuture<Void> withdrawals = CompletableFuture.completedFuture(null);
@@ -108,11 +106,13 @@ private Optional<KnownVips> knownVips = Optional.empty();
     private boolean givesBackAll;
     private boolean usable;
 
-
-
-
     /** @param level the feature level that all members support */
-public LocalHolder(HolderParts parts, SessionClient session, MemberMessenger messenger, Supplier<FeatureLevel> level, RunningMember.Owner owner) {
+    public LocalHolder(
+            HolderParts parts,
+            SessionClient session,
+            MemberMessenger messenger,
+            Supplier<FeatureLevel> level,
+            RunningMember.Owner owner) {
         this.parts = parts;
         this.session = session;
         this.messenger = messenger;
@@ -135,13 +135,14 @@ public LocalHolder(HolderParts parts, SessionClient session, MemberMessenger mes
                 parts.self(), parts.loop(), parts.addresses(), parts.links(), parts.announcer(), keeper, this);
         this.bindings = new BindingLog(parts);
         this.heldGauges = new HeldGauges(parts.metrics());
-        this.connections = new ClientConnections(parts, session, level, grant -> advertised(grant).filter(any -> mayHold()));
+        this.connections = new ClientConnections(
+                parts, session, level, grant -> advertised(grant).filter(any -> mayHold()));
         this.releases = new ReleaseProposer(parts.loop(), parts.consensus(), messenger::tellOfReleases);
         this.takeovers = new TakeoverReport(parts.loop(), parts.consensus(), messenger::tellTimings);
         this.amendments = new AmendmentConfirmer(parts.loop(), parts.consensus(), keeper::held);
         this.lateRounds = new LateRounds(parts.fence().plan().bindWindow());
         this.leaseLog = new LeaseLog(parts, session);
-this.fenceOutage = new FenceOutage(parts);
+        this.fenceOutage = new FenceOutage(parts);
         this.deadline = new Alarm(parts.loop(), this::watchDeadline);
         // As a signal: a timer that is always due again would keep renewals waiting.
         this.announcements = new Alarm(parts.loop(), parts.loop().signal(this::announce)::raise);
@@ -174,14 +175,20 @@ this.fenceOutage = new FenceOutage(parts);
     }
 
     /** The VIP of this name, if this node holds it under a valid lease or keeps it without a quorum. */
-public Optional<HeldVip> served(String name) {
-return (mayHold() ? keeper.held() : keeper.kept()).stream().filter(held -> held.vip().vip().equals(name)).findFirst().flatMap(held -> advertised(held.vip().grant()));
-}
+    public Optional<HeldVip> served(String name) {
+        return (mayHold() ? keeper.held() : keeper.kept())
+                .stream()
+                        .filter(held -> held.vip().vip().equals(name))
+                        .findFirst()
+                        .flatMap(held -> advertised(held.vip().grant()));
+    }
 
-/** The definitions of all VIPs; empty until this node has learned them. */
-public Optional<KnownVips> knownVips() { return knownVips; }
+    /** The definitions of all VIPs; empty until this node has learned them. */
+    public Optional<KnownVips> knownVips() {
+        return knownVips;
+    }
 
-public ClientConnections connections() {
+    public ClientConnections connections() {
         return connections;
     }
 
@@ -359,8 +366,6 @@ public ClientConnections connections() {
         return rules.of(vip.vip()).filter(VipDefinition::paused).isPresent();
     }
 
-
-
     /** A paused VIP stays, because no node would get it again. */
     private void giveBackUnbound(List<AssignedVip> wanted) {
         for (AssignedVip vip : wanted) {
@@ -372,7 +377,7 @@ public ClientConnections connections() {
 
     public void confirmed(Duration roundTrip, Duration marginLeft) {
         lateRounds.confirmed(roundTrip, parts.loop().now());
-        
+
         if (followsLog()) {
             parts.fence().gates().coverageIsCurrent();
         }
@@ -396,10 +401,7 @@ public ClientConnections connections() {
     }
 
     private List<Holding> confirmed(Collection<HeldVip> held) {
-        return held.stream()
-                .filter(advertiser::confirmed)
-                .map(HeldVip::holding)
-                .toList();
+        return held.stream().filter(advertiser::confirmed).map(HeldVip::holding).toList();
     }
 
     @Override
@@ -497,7 +499,7 @@ public ClientConnections connections() {
 
     public void defined(SortedMap<String, Defined> known, SortedMap<String, VipDefinition> all, long upTo) {
         knownVips = Optional.of(new KnownVips(all, known.keySet()));
-rules.learn(known);
+        rules.learn(known);
         parts.hooks().defined(all);
         advertiser.defined(known.values().stream().map(Defined::definition).toList(), all);
         definitions = known;
@@ -586,8 +588,6 @@ rules.learn(known);
     public void observeLease() {
         leaseLog.observe(mayHold(), stopping);
     }
-
-
 
     private void countHeld() {
         List<HeldVip> kept = keeper.kept();

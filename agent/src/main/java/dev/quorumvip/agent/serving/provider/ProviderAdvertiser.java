@@ -4,6 +4,8 @@ import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.Alarm;
@@ -13,8 +15,6 @@ import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.ProgramRunner.Ended;
 import dev.quorumvip.agent.serving.provider.ProviderCall.Action;
 import dev.quorumvip.agent.serving.provider.ProviderCall.Answer;
-import dev.quorumvip.api.Finding;
-import dev.quorumvip.api.Severity;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Collection;
@@ -251,30 +251,11 @@ public final class ProviderAdvertiser implements Advertiser {
             }
         }
 
-        /** Without the program's output, which clients that may only read must not see. */
-        private Finding finding(boolean served) {
+        private Diagnostic finding(boolean served) {
             String vip = held.vip().vip();
-            Severity severity = served ? Severity.WARNING : Severity.CRITICAL;
-            if (attachment.contested()) {
-                return Finding.of(
-                                severity,
-                                "PROVIDER_CONTESTED",
-                                "something keeps attaching virtual IP " + vip + " to another machine in the provider's"
-                                        + " network. The agent waits longer each time before it attaches it again",
-                                "stop other programs that move the address. Put addresses that the provider moves"
-                                        + " together into one virtual IP")
-                        .forVips(List.of(vip));
-            }
-            return Finding.of(
-                            severity,
-                            served ? "PROVIDER_CHECK_FAILING" : "PROVIDER_NOT_ATTACHED",
-                            served
-                                    ? "the provider program cannot check whether virtual IP " + vip
-                                            + " is still attached to this node"
-                                    : "the provider program has not yet attached virtual IP " + vip
-                                            + " to this node in the provider's network. The agent is retrying",
-                            "look for 'the provider program failed' in the agent's log on the machine that holds the VIP")
-                    .forVips(List.of(vip));
+            return attachment.contested()
+                    ? new MachineDiagnostic.ProviderContested(vip, served)
+                    : new MachineDiagnostic.ProviderFails(vip, served);
         }
 
         private String findingKey() {

@@ -19,9 +19,10 @@ final class ClusterSection {
         return switch (diagnostic) {
             case Diagnostic.NoQuorum(var node, var outage) ->
                 outage.map(known -> noQuorum(node, known))
-                        .orElseGet(() -> FindingCode.NO_QUORUM.of(
-                                node + " has no quorum: its lease is not confirmed by a majority of the voters",
-                                "if this persists, check that the voters' agents are running and their cluster ports are open. Then read the agent's log"))
+                        .orElseGet(
+                                () -> FindingCode.NO_QUORUM.of(
+                                        node + " has no quorum: its lease is not confirmed by a majority of the voters",
+                                        "if this persists, check that the voters' agents are running and their cluster ports are open. Then read the agent's log"))
                         .about(node);
             case Diagnostic.NoFailureTolerance(var tolerance) ->
                 FindingCode.NO_FAILURE_TOLERANCE
@@ -31,7 +32,8 @@ final class ClusterSection {
                 noCluster(
                         "waits for an instruction to create or join a cluster (POST /v1/cluster)",
                         "send the instruction. In Kubernetes, the operator sends it, so read the operator's log");
-            case Diagnostic.Awaits.INITIAL_PEERS -> noCluster("waits for a majority of the initial peers", CHECK_OTHERS);
+            case Diagnostic.Awaits.INITIAL_PEERS ->
+                noCluster("waits for a majority of the initial peers", CHECK_OTHERS);
             case Diagnostic.Awaits.CONTACT ->
                 noCluster("is waiting briefly in case an existing cluster contacts it", CHECK_OTHERS);
             case Diagnostic.Awaits.OLD_LEASES ->
@@ -43,23 +45,28 @@ final class ClusterSection {
                         (refused
                                         ? "was refused by the cluster at " + CommaList.of(contacts)
                                         : "is asking " + CommaList.of(contacts) + " for admission")
-                                + answer.map(text -> ". The last answer: " + text).orElse(""),
+                                + answer.map(text -> ". The last answer: " + text)
+                                        .orElse(""),
                         answer.isPresent()
                                 ? "if this persists, fix what the last answer reports. The agent keeps asking"
                                 : CHECK_OTHERS);
             case Diagnostic.OutsideCluster(var node, var state) ->
                 FindingCode.NO_CLUSTER
-                        .of(node + " is in no cluster: its state is '" + state.name().toLowerCase(Locale.ROOT) + "'",
+                        .of(
+                                node + " is in no cluster: its state is '"
+                                        + state.name().toLowerCase(Locale.ROOT) + "'",
                                 "read the agent's log")
                         .about(node);
             case Diagnostic.AgentWarning(var text) -> FindingCode.AGENT_WARNING.of(text, "");
             case Diagnostic.ClusterReplaced(var founder) ->
                 FindingCode.CLUSTER_REPLACED.of(
-                        "this node's cluster was replaced by 'quorumvip recover' on " + founder + ", so this node holds no VIPs",
+                        "this node's cluster was replaced by 'quorumvip recover' on " + founder
+                                + ", so this node holds no VIPs",
                         "run 'quorumvip recover --rejoin' here to join the new cluster");
             case Diagnostic.Removed() ->
                 FindingCode.REMOVED.of(
-                        "this node was removed from its cluster", "to join again, stop the agent and run 'quorumvip reset'");
+                        "this node was removed from its cluster",
+                        "to join again, stop the agent and run 'quorumvip reset'");
             case Diagnostic.NameNotChanged(var name, var wanted) ->
                 FindingCode.NAME_NOT_CHANGED.of(
                         "this node cannot be renamed from '" + name + "' to '" + wanted
@@ -67,12 +74,14 @@ final class ClusterSection {
                         "choose another node-name, or remove or upgrade that member");
             case Diagnostic.MemberSilent(var member, var address) ->
                 FindingCode.MEMBER_SILENT
-                        .of("member " + member + " at " + address + " does not answer",
+                        .of(
+                                "member " + member + " at " + address + " does not answer",
                                 "start it again, or remove it with 'quorumvip members remove " + member + "'")
                         .about(member);
             case Diagnostic.MemberDrained(var member) ->
                 FindingCode.MEMBER_DRAINED
-                        .of(member + " is drained: no virtual IPs are assigned to it",
+                        .of(
+                                member + " is drained: no virtual IPs are assigned to it",
                                 "after the maintenance, run 'quorumvip node undrain " + member + "'")
                         .about(member);
             case Diagnostic.OlderRelease(var member) ->
@@ -81,13 +90,17 @@ final class ClusterSection {
                         .about(member);
             case Diagnostic.PortBlocked(var from, var to, var address, var protocol) ->
                 FindingCode.PORT_BLOCKED
-                        .of(String.join(", ", from) + " cannot reach " + to + " at " + address + " over " + protocol,
-                                "open " + protocol + " port " + address.port() + " in the firewalls between these machines")
+                        .of(
+                                String.join(", ", from) + " cannot reach " + to + " at " + address + " over "
+                                        + protocol,
+                                "open " + protocol + " port " + address.port()
+                                        + " in the firewalls between these machines")
                         .about(to);
             case Diagnostic.JoinBlocked(var node, var address) ->
                 FindingCode.JOIN_BLOCKED.of(
                         "node " + node + " at " + address + " asks to join but does not seem to receive the replies",
-                        "open UDP port " + address.port() + " in that node's firewall. If that node runs 0.1.0, upgrade it");
+                        "open UDP port " + address.port()
+                                + " in that node's firewall. If that node runs 0.1.0, upgrade it");
         };
     }
 

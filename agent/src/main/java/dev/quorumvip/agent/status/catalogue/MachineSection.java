@@ -30,13 +30,18 @@ final class MachineSection {
                 FindingCode.NO_KERNEL_FENCE.of(
                         intended ? Severity.INFO : Severity.WARNING,
                         "the kernel fence is not armed, so failover takes longer: " + error,
-                        intended ? "remove kernel-fence from the configuration" : "run 'quorumvip doctor' on this node");
+                        intended
+                                ? "remove kernel-fence from the configuration"
+                                : "run 'quorumvip doctor' on this node");
             case MachineDiagnostic.PortsNotLimited(var error) ->
                 FindingCode.PORTS_NOT_LIMITED.of(
-                        "the port filter could not be set up, so all ports of this node's virtual IPs are exposed: " + error, READ_LOG);
+                        "the port filter could not be set up, so all ports of this node's virtual IPs are exposed: "
+                                + error,
+                        READ_LOG);
             case MachineDiagnostic.NoEgress(var error) ->
                 FindingCode.NO_EGRESS.of(
-                        "source NAT could not be set up, so outgoing connections do not use virtual IPs as their source address: " + error,
+                        "source NAT could not be set up, so outgoing connections do not use virtual IPs as their source address: "
+                                + error,
                         READ_LOG);
             case MachineDiagnostic.InterfaceDown(var iface) ->
                 FindingCode.INTERFACE_DOWN.of(
@@ -44,7 +49,8 @@ final class MachineSection {
                         "check the interface with 'ip link', then check its cable and switch port");
             case MachineDiagnostic.NoIpv6(var iface, var vips) ->
                 FindingCode.SYSCTL_BLOCKS_VIP
-                        .of(iface + " has no IPv6: this node cannot bind the IPv6 addresses of " + Names.vips(vips),
+                        .of(
+                                iface + " has no IPv6: this node cannot bind the IPv6 addresses of " + Names.vips(vips),
                                 "boot without ipv6.disable=1. Also check the interface's MTU, because IPv6 needs 1280 or more")
                         .forVips(vips);
             case MachineDiagnostic.HarmfulSysctl sysctl -> harm(sysctl).forVips(sysctl.vips());
@@ -52,13 +58,17 @@ final class MachineSection {
                 FindingCode.ADDRESS_NOT_ADDED.of(
                         "the new address " + IpText.of(ip) + " of virtual IP " + vip + " is not served yet: "
                                 + user.map(mac -> "the address is in use by " + mac)
-                                        .orElse("this node has no usable interface for the address, or cannot bind it (see the agent's log)"),
+                                        .orElse(
+                                                "this node has no usable interface for the address, or cannot bind it (see the agent's log)"),
                         "if another host uses the address, remove it there. Otherwise, repair the interface. The agent retries automatically");
             case MachineDiagnostic.WrongReturnPath(var vip, var iface, var gateway, var actual, var error) ->
                 FindingCode.WRONG_RETURN_PATH.of(
-                        "the replies from virtual IP " + vip + (gateway.isPresent() ? "" : " to its subnet") + " should leave through " + iface
-                                + gateway.map(ip -> " (via gateway " + IpText.of(ip) + ")").orElse("")
-                                + ", but leave through " + actual + error.map(text -> ": " + text).orElse(""),
+                        "the replies from virtual IP " + vip + (gateway.isPresent() ? "" : " to its subnet")
+                                + " should leave through " + iface
+                                + gateway.map(ip -> " (via gateway " + IpText.of(ip) + ")")
+                                        .orElse("")
+                                + ", but leave through " + actual
+                                + error.map(text -> ": " + text).orElse(""),
                         "find the conflicting route with 'ip rule' and 'ip route', and remove it");
             case MachineDiagnostic.ForeignSubnet(var subnet, var vips) ->
                 FindingCode.FOREIGN_SUBNET.of(
@@ -70,7 +80,8 @@ final class MachineSection {
                         "upgrade all members to 0.3.0 or later, and remove members that no longer exist. The cluster then reaches level 3 after the delay set in 'downgrade-window'");
             case MachineDiagnostic.OtherSecret(var peer) ->
                 FindingCode.CLUSTER_PORT.of(
-                        "the agent at " + peer.getHostAddress() + " has another cluster secret, so its messages are ignored",
+                        "the agent at " + peer.getHostAddress()
+                                + " has another cluster secret, so its messages are ignored",
                         "configure the same secret on all agents with cluster-secret-file");
             case MachineDiagnostic.HandshakeFailed(var peer, var certificates, var error) ->
                 noRaft(
@@ -86,26 +97,32 @@ final class MachineSection {
                         "give all agents the same release, cluster secret and TLS settings");
             case MachineDiagnostic.CheckFails(var check, var vips, var result, var decisive) ->
                 FindingCode.HEALTH_CHECK_FAILS
-                        .of("health check '" + check + "' of " + Names.vips(vips) + " fails: " + result.orElse(CheckPolicy.NOT_ALLOWED),
+                        .of(
+                                "health check '" + check + "' of " + Names.vips(vips) + " fails: "
+                                        + result.orElse(CheckPolicy.NOT_ALLOWED),
                                 (result.isPresent()
                                                 ? "repair the service, or correct the check"
-                                                : "add the command to '" + AllowedCommands.KEY + "' in the configuration file, and reload the agent")
+                                                : "add the command to '" + AllowedCommands.KEY
+                                                        + "' in the configuration file, and reload the agent")
                                         + ". Until then, this node "
                                         + (decisive ? "is unhealthy and cannot take over" : "has a lower priority"))
                         .forVips(vips);
             case MachineDiagnostic.HookFailed(var vip, var program, var state, var error) ->
                 FindingCode.HOOK_FAILED
-                        .of("a hook of " + vip + " has failed: " + program + " for state " + state + ": " + error,
+                        .of(
+                                "a hook of " + vip + " has failed: " + program + " for state " + state + ": " + error,
                                 "fix the hook program. The program's output is in the agent's log")
                         .forVips(List.of(vip));
             case MachineDiagnostic.HooksOfUnknownVips(var names) ->
                 FindingCode.UNKNOWN_VIP.of(
                         "a hook refers to a virtual IP that does not exist: " + Names.listed(names),
                         "check the names with 'quorumvip vip list', and correct 'hooks' in the configuration file");
-            case MachineDiagnostic.ProviderFails(var vip, var served) -> providerFails(vip, served).forVips(List.of(vip));
+            case MachineDiagnostic.ProviderFails(var vip, var served) ->
+                providerFails(vip, served).forVips(List.of(vip));
             case MachineDiagnostic.ProviderContested(var vip, var served) ->
                 FindingCode.PROVIDER_CONTESTED
-                        .of(served ? Severity.WARNING : Severity.CRITICAL,
+                        .of(
+                                served ? Severity.WARNING : Severity.CRITICAL,
                                 "something keeps attaching virtual IP " + vip
                                         + " to another machine in the provider's network. The agent waits longer each time before it attaches it again",
                                 "stop other programs that move the address. Put addresses that the provider moves together into one virtual IP")
@@ -131,12 +148,15 @@ final class MachineSection {
                         "'vips:' has changed in the configuration file, but is read only when a cluster is created",
                         "use 'quorumvip apply -f FILE' to apply the change. This warning clears when the agent restarts");
             case MachineDiagnostic.ReloadInvalid(var problems) ->
-                notReloaded(String.join("; ", problems), "correct the file and reload again. The agent cannot start with this file");
+                notReloaded(
+                        String.join("; ", problems),
+                        "correct the file and reload again. The agent cannot start with this file");
             case MachineDiagnostic.ReloadUnchecked(var error) -> notReloaded(error, "reload again");
             case MachineDiagnostic.ReloadLosesVip(var vip, var check) ->
                 notReloaded(
                         "this node holds virtual IP " + vip + ", "
-                                + check.map(name -> "and '" + AllowedCommands.KEY + "' no longer allows its health check '" + name + "'")
+                                + check.map(name -> "and '" + AllowedCommands.KEY
+                                                + "' no longer allows its health check '" + name + "'")
                                         .orElse("whose nodeSelector does not match the new labels"),
                         "move the virtual IP or drain this node first, and reload again");
         };
@@ -155,7 +175,9 @@ final class MachineSection {
         String advice = "look for 'the provider program failed' in the agent's log on the machine that holds the VIP";
         return served
                 ? FindingCode.PROVIDER_CHECK_FAILING.of(
-                        "the provider program cannot check whether virtual IP " + vip + " is still attached to this node", advice)
+                        "the provider program cannot check whether virtual IP " + vip
+                                + " is still attached to this node",
+                        advice)
                 : FindingCode.PROVIDER_NOT_ATTACHED.of(
                         "the provider program has not yet attached virtual IP " + vip
                                 + " to this node in the provider's network. The agent is retrying",
@@ -170,7 +192,8 @@ final class MachineSection {
                 + " even when it is not the holder. This happens if the node forwards traffic for that address";
         String silent = is + "this node does not answer ARP requests while it holds " + vips;
         return switch (sysctl.harm()) {
-            case PROXY_ARP -> FindingCode.SYSCTL_ANSWERS_FOR_VIP.of(answers + " through another interface", set(sysctl, 0));
+            case PROXY_ARP ->
+                FindingCode.SYSCTL_ANSWERS_FOR_VIP.of(answers + " through another interface", set(sysctl, 0));
             case PROXY_ARP_PVLAN -> FindingCode.SYSCTL_ANSWERS_FOR_VIP.of(answers, set(sysctl, 0));
             case PROXY_NDP ->
                 FindingCode.SYSCTL_ANSWERS_FOR_VIP.of(
@@ -179,26 +202,32 @@ final class MachineSection {
                         set(sysctl, 0));
             case NO_ARP -> FindingCode.SYSCTL_BLOCKS_VIP.of(silent, set(sysctl, 1));
             case NO_ARP_OUTSIDE_SUBNET ->
-                FindingCode.SYSCTL_BLOCKS_VIP.of(silent + ", because " + iface + " has no other address in the VIP's subnet", set(sysctl, 1));
+                FindingCode.SYSCTL_BLOCKS_VIP.of(
+                        silent + ", because " + iface + " has no other address in the VIP's subnet", set(sysctl, 1));
             case IPV6_DISABLED ->
-                FindingCode.SYSCTL_BLOCKS_VIP.of(is + "this node cannot bind the IPv6 addresses of " + vips, set(sysctl, 0));
+                FindingCode.SYSCTL_BLOCKS_VIP.of(
+                        is + "this node cannot bind the IPv6 addresses of " + vips, set(sysctl, 0));
             case ARP_FILTER ->
                 FindingCode.SYSCTL_LIMITS_VIP.of(
                         is + "this node has a second interface in the subnet of " + vips
-                                + ". If the route to a client uses the second interface, " + iface + " does not answer that client's ARP requests",
+                                + ". If the route to a client uses the second interface, " + iface
+                                + " does not answer that client's ARP requests",
                         set(sysctl, 0));
             case STRICT_REVERSE_PATH ->
                 FindingCode.SYSCTL_LIMITS_VIP.of(
-                        is + "the default route does not use " + iface + ", so packets to " + vips + " from other subnets are dropped",
+                        is + "the default route does not use " + iface + ", so packets to " + vips
+                                + " from other subnets are dropped",
                         set(sysctl, 2));
             case ANNOUNCEMENTS_IGNORED ->
                 FindingCode.SYSCTL_LIMITS_VIP.of(
                         Severity.INFO,
-                        is + "this node ignores announcements (gratuitous ARP or unsolicited neighbor advertisements), so it is slow to reach "
+                        is
+                                + "this node ignores announcements (gratuitous ARP or unsolicited neighbor advertisements), so it is slow to reach "
                                 + vips + " after a move",
                         set(sysctl, 0));
             case PING_IGNORED ->
-                FindingCode.SYSCTL_LIMITS_VIP.of(Severity.INFO, is + "this node does not answer ping while it holds " + vips, set(sysctl, 0));
+                FindingCode.SYSCTL_LIMITS_VIP.of(
+                        Severity.INFO, is + "this node does not answer ping while it holds " + vips, set(sysctl, 0));
         };
     }
 

@@ -28,7 +28,7 @@ public final class Names {
     }
 
     /** Such as {@code virtual IP web} or {@code virtual IPs db, web}. Without names it stands for any. */
-    public static String vips(Collection<String> names) {
+    static String vips(Collection<String> names) {
         return names.isEmpty() ? "a virtual IP" : (names.size() == 1 ? "virtual IP " : "virtual IPs ") + listed(names);
     }
 

@@ -19,7 +19,8 @@ public final class ObstacleText {
 
     static String causes(Map<Obstacle, List<String>> obstacles) {
         return obstacles.entrySet().stream()
-                .map(entry -> Names.nodes(entry.getValue()) + " " + predicate(entry.getKey(), entry.getValue().size()))
+                .map(entry -> Names.nodes(entry.getValue()) + " "
+                        + predicate(entry.getKey(), entry.getValue().size()))
                 .reduce((before, next) -> before + ". " + Names.capitalized(next))
                 .orElse("");
     }
@@ -40,14 +41,16 @@ public final class ObstacleText {
         return switch (obstacle) {
             case Obstacle.Plain.SILENT -> does + " not answer";
             case Obstacle.Plain.DRAINED -> is + " drained";
-            case Obstacle.NotListed(var listed) -> is + " not in the virtual IP's list of nodes (" + String.join(", ", listed) + ")";
+            case Obstacle.NotListed(var listed) ->
+                is + " not in the virtual IP's list of nodes (" + String.join(", ", listed) + ")";
             case Obstacle.Plain.NOT_SELECTED -> does + " not match the nodeSelector";
             case Obstacle.Plain.INELIGIBLE ->
                 "cannot take virtual IPs (possible causes: witness role, shutdown, slow network, no usable interface)";
             case Obstacle.Plain.UNCHECKED -> has + " no health check result yet";
             case Obstacle.Plain.UNHEALTHY -> "fail" + s + " a health check";
             case Obstacle.Plain.OTHER_TIMING -> "run" + s + " with a different failover profile";
-            case Obstacle.Plain.NO_INTERFACE -> has + " no usable interface for the virtual IP (missing, down or without carrier)";
+            case Obstacle.Plain.NO_INTERFACE ->
+                has + " no usable interface for the virtual IP (missing, down or without carrier)";
             case Obstacle.Plain.CUT_OFF -> "cannot reach any other machine on the network segment";
             case Obstacle.Plain.BIND_FAILED -> "could not bind the address";
             case Obstacle.Plain.NO_BGP_SESSION -> has + " no established BGP session";
@@ -68,7 +71,9 @@ public final class ObstacleText {
             case Obstacle.Plain.SILENT -> "start the agent on " + nodes;
             case Obstacle.Plain.DRAINED ->
                 "run 'quorumvip node undrain " + names.getFirst() + "'"
-                        + (names.size() == 1 ? "" : ", and the same for " + Names.listed(names.subList(1, names.size())));
+                        + (names.size() == 1
+                                ? ""
+                                : ", and the same for " + Names.listed(names.subList(1, names.size())));
             case Obstacle.NotListed _ -> "change the definition with " + edit;
             case Obstacle.Plain.NOT_SELECTED -> "change the definition with " + edit;
             case Obstacle.Plain.INELIGIBLE -> "run 'quorumvip doctor' on " + nodes;
@@ -78,9 +83,12 @@ public final class ObstacleText {
             case Obstacle.Plain.NO_INTERFACE ->
                 "repair the interface on " + nodes + ", or exclude " + nodes + " from the virtual IP's nodes";
             case Obstacle.Plain.CUT_OFF -> "check the switch port of " + nodes;
-            case Obstacle.Plain.NO_BGP_SESSION -> "run 'birdc show protocols' or 'vtysh -c \"show bgp summary\"' on " + nodes;
-            case Obstacle.Plain.NO_PROVIDER -> "set 'provider' in the configuration file on " + nodes + ", and restart the agent";
-            case Obstacle.Plain.PROVIDER_FAILING -> "look for 'the provider program failed' in the agent's log on " + nodes;
+            case Obstacle.Plain.NO_BGP_SESSION ->
+                "run 'birdc show protocols' or 'vtysh -c \"show bgp summary\"' on " + nodes;
+            case Obstacle.Plain.NO_PROVIDER ->
+                "set 'provider' in the configuration file on " + nodes + ", and restart the agent";
+            case Obstacle.Plain.PROVIDER_FAILING ->
+                "look for 'the provider program failed' in the agent's log on " + nodes;
             case Obstacle.Plain.SUBNET_ELSEWHERE -> "put all addresses of the /64 into one virtual IP with " + edit;
             case Obstacle.Plain.BIND_FAILED, Obstacle.Plain.ADVERTISE_FAILED -> "read the agent's log on " + nodes;
             case Obstacle.Unrecognised _ -> "read the agent's log on " + nodes;

@@ -21,8 +21,8 @@ final class VipSection {
         return switch (trouble) {
             case VipTrouble.Conflict(var conflict) ->
                 FindingCode.ADDRESS_CONFLICT.of(
-                        subject(vips, "has", "have") + " an address conflict: node " + conflict.node() + " noticed that "
-                                + conflict.address() + " is also in use by " + conflict.claimant(),
+                        subject(vips, "has", "have") + " an address conflict: node " + conflict.node()
+                                + " noticed that " + conflict.address() + " is also in use by " + conflict.claimant(),
                         conflict.remedy() == null
                                 ? "remove the address from that machine, or choose another address"
                                 : "on node " + conflict.member() + ", run '" + conflict.remedy() + "'");
@@ -45,25 +45,32 @@ final class VipSection {
             case VipTrouble.Stays stays ->
                 FindingCode.VIP_STAYS.of(
                         stays.own().isPresent() ? Severity.CRITICAL : Severity.WARNING,
-                        subject(vips, "stays", "stay") + " on node " + stays.holder() + " although " + StayText.reasons(stays.stay())
-                                + (stays.others().isEmpty() ? "" : ". " + Names.capitalized(ObstacleText.causes(stays.others()))),
+                        subject(vips, "stays", "stay") + " on node " + stays.holder() + " although "
+                                + StayText.reasons(stays.stay())
+                                + (stays.others().isEmpty()
+                                        ? ""
+                                        : ". " + Names.capitalized(ObstacleText.causes(stays.others()))),
                         advice(stays, name));
             case VipTrouble.NoStandby(var holder) ->
                 FindingCode.NO_STANDBY.of(
-                        subject(vips, "has", "have") + " no standby: the definition excludes every member except node " + holder,
+                        subject(vips, "has", "have") + " no standby: the definition excludes every member except node "
+                                + holder,
                         "to allow failover, change 'nodes' or 'nodeSelector' with 'quorumvip vip edit " + name + "'");
             case VipTrouble.StandbyUnable(var node, var obstacle) ->
                 FindingCode.STANDBY_UNABLE.of(
-                        Names.vips(vips) + " cannot fail over to node " + node + ": the node " + ObstacleText.predicate(obstacle, 1),
+                        Names.vips(vips) + " cannot fail over to node " + node + ": the node "
+                                + ObstacleText.predicate(obstacle, 1),
                         ObstacleText.remedy(obstacle, List.of(node), name));
             case VipTrouble.UnknownMembers(var list, var names) ->
                 FindingCode.UNKNOWN_MEMBER.of(
-                        subject(vips, "refers", "refer") + " to a node that is not a member: " + Names.with(names, "is", "are")
-                                + " listed in " + field(list),
-                        "check the names with 'quorumvip members list', and correct the definition with 'quorumvip vip edit " + name + "'");
+                        subject(vips, "refers", "refer") + " to a node that is not a member: "
+                                + Names.with(names, "is", "are") + " listed in " + field(list),
+                        "check the names with 'quorumvip members list', and correct the definition with 'quorumvip vip edit "
+                                + name + "'");
             case VipTrouble.KeptWithoutQuorum() ->
                 FindingCode.KEPT_WITHOUT_QUORUM.of(
-                        are + " kept without a quorum (onQuorumLoss: keep): another node may also hold it", "restore the quorum");
+                        are + " kept without a quorum (onQuorumLoss: keep): another node may also hold it",
+                        "restore the quorum");
         };
     }
 
@@ -88,9 +95,13 @@ final class VipSection {
         if (stay.reason() == Stay.Reason.PAUSED) {
             steps.add("run 'quorumvip vip resume " + name + "' to allow the move");
         } else if (stay.despite() == TransitionReason.MOVED) {
-            steps.add("wait, or keep the virtual IP where it is with 'quorumvip vip move " + name + " --to " + stays.holder() + "'");
+            steps.add("wait, or keep the virtual IP where it is with 'quorumvip vip move " + name + " --to "
+                    + stays.holder() + "'");
         } else if (steps.isEmpty()) {
-            steps.add(stays.others().isEmpty() ? "add a member that can hold the virtual IP" : ObstacleText.remedies(stays.others(), name));
+            steps.add(
+                    stays.others().isEmpty()
+                            ? "add a member that can hold the virtual IP"
+                            : ObstacleText.remedies(stays.others(), name));
         }
         return String.join(ObstacleText.OR, steps);
     }

@@ -1,8 +1,4 @@
 package dev.quorumvip.agent.storage.definition;
-import dev.quorumvip.agent.runtime.files.YamlValue;
-import dev.quorumvip.agent.runtime.files.YamlFile;
-import dev.quorumvip.agent.runtime.files.UnreadableTextException;
-import dev.quorumvip.agent.runtime.files.SavedText;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,6 +11,10 @@ import dev.quorumvip.agent.model.definition.Subnets;
 import dev.quorumvip.agent.model.definition.VipAddressText;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipName;
+import dev.quorumvip.agent.runtime.files.SavedText;
+import dev.quorumvip.agent.runtime.files.UnreadableTextException;
+import dev.quorumvip.agent.runtime.files.YamlFile;
+import dev.quorumvip.agent.runtime.files.YamlValue;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipSpec;

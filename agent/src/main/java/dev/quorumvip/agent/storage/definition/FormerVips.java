@@ -21,14 +21,12 @@ public final class FormerVips {
 
     private FormerVips() {}
 
-
-
     /**
- * Writes them into the data directory as a file for {@code quorumvip apply}. The caller holds the directory's lock.
- *
- * @return empty if there are no VIPs
- */
-public static Optional<SavedVips> save(Path directory, NodeId node, SavedDefinitions definitions) {
+     * Writes them into the data directory as a file for {@code quorumvip apply}. The caller holds the directory's lock.
+     *
+     * @return empty if there are no VIPs
+     */
+    public static Optional<SavedVips> save(Path directory, NodeId node, SavedDefinitions definitions) {
         Optional<SavedVips> saved = describe(directory, node, definitions);
         if (saved.isPresent()) {
             SortedMap<String, VipSpec> specs = new TreeMap<>();

@@ -1,5 +1,4 @@
 package dev.quorumvip.agent.app.config;
-import dev.quorumvip.agent.storage.definition.DefinitionFiles;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +11,7 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.Subnets;
 import dev.quorumvip.agent.model.definition.VipAddressText;
+import dev.quorumvip.agent.storage.definition.DefinitionFiles;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipSpec;
 import java.io.IOException;

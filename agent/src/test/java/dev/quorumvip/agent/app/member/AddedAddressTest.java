@@ -10,6 +10,7 @@ import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.state.Assignment;
 import dev.quorumvip.agent.model.state.Command;
@@ -68,9 +69,9 @@ class AddedAddressTest {
                             new NeighbourClaim(TWO.ip(), new MacAddress(9), NeighbourClaim.Kind.ANSWER)));
         }
         assertThat(bound()).containsExactly(ONE.ip(), THREE.ip());
-        assertThat(bench.loop.ask(bench.cluster().segment()::warnings))
+        assertThat(bench.loop.ask(bench.cluster().segment()::notAdded))
                 .containsExactly(
-                        "the new address 192.0.2.101 of virtual IP web is not served yet: the address is in use by 00:00:00:00:00:09");
+                        new MachineDiagnostic.AddressNotAdded("web", TWO.ip(), Optional.of(new MacAddress(9))));
         assertThat(web().added()).contains(List.of(TWO.ip()));
 
         bench.confirmedFor(Duration.ofSeconds(10));
@@ -89,10 +90,8 @@ class AddedAddressTest {
 
         assertThat(bound()).containsExactly(ONE.ip());
         assertThat(web().added()).contains(List.of(TWO.ip()));
-        assertThat(bench.loop.ask(bench.cluster().segment()::warnings))
-                .singleElement()
-                .asString()
-                .contains("web", "192.0.2.101", "cannot bind it");
+        assertThat(bench.loop.ask(bench.cluster().segment()::notAdded))
+                .containsExactly(new MachineDiagnostic.AddressNotAdded("web", TWO.ip(), Optional.empty()));
         assertThat(bench.ports.takeSent())
                 .filteredOn(sent -> sent.packet() instanceof ArpPacket arp && arp.isProbe())
                 .as("two attempts of three probes")

@@ -1,5 +1,4 @@
 package dev.quorumvip.agent.app.member;
-import dev.quorumvip.agent.serving.local.LocalHolder;
 
 import static dev.quorumvip.agent.testkit.Sample.A;
 import static dev.quorumvip.agent.testkit.Sample.session;
@@ -16,6 +15,7 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
+import dev.quorumvip.agent.serving.local.LocalHolder;
 import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
@@ -106,7 +106,9 @@ class KeptVipTest {
         VipStatus db = vip("db");
         assertThat(db.state()).isEqualTo(VipState.UNKNOWN);
         assertThat(db.holder()).as("another may have it").isNull();
-        assertThat(bench.cluster().holder().keeper().kept()).extracting(held -> held.vip().vip()).containsExactly("db");
+        assertThat(bench.cluster().holder().keeper().kept())
+                .extracting(held -> held.vip().vip())
+                .containsExactly("db");
     }
 
     @Test

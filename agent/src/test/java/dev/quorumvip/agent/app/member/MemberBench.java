@@ -1,5 +1,4 @@
 package dev.quorumvip.agent.app.member;
-import dev.quorumvip.agent.serving.local.Fence;
 
 import static dev.quorumvip.agent.testkit.Sample.A;
 import static dev.quorumvip.agent.testkit.Sample.B;
@@ -25,6 +24,7 @@ import dev.quorumvip.agent.serving.address.SimulatedAddressTable;
 import dev.quorumvip.agent.serving.address.SimulatedLinkTable;
 import dev.quorumvip.agent.serving.address.SimulatedRouteTable;
 import dev.quorumvip.agent.serving.layer2.announcement.SimulatedFramePorts;
+import dev.quorumvip.agent.serving.local.Fence;
 import dev.quorumvip.agent.testkit.LoopBench;
 import dev.quorumvip.agent.testkit.Outgoing;
 import dev.quorumvip.agent.testkit.Sample;
@@ -67,9 +67,24 @@ final class MemberBench implements AutoCloseable {
         log.commitAtOnce();
         journal.writeAtOnce();
         links.put(SimulatedLinkTable.up(ETH0, "eth0"));
-        Host.Kernel kernel = new Host.Kernel(addresses, links, new SimulatedRouteTable(ETH0), ports, Fence.byAddressLifetime(TIMING, "a test"));
-Host host = new Host(A, address(A), loop.loop, loop.clock, InstantSource.fixed(Instant.EPOCH), outbox, log, journal, new VoterTable(PromisedRecord.blank(), loop.clock.nanos()), kernel, Host.Programs.none(), Optional.empty(), new AgentMetrics(metrics, "test"));
-cluster = new Assembly(host, new MemberSettings(TIMING, DefaultInterface.named("eth0"))).newMember(CLUSTER, log.state().voters().orElseThrow(), new Surroundings());
+        Host.Kernel kernel = new Host.Kernel(
+                addresses, links, new SimulatedRouteTable(ETH0), ports, Fence.byAddressLifetime(TIMING, "a test"));
+        Host host = new Host(
+                A,
+                address(A),
+                loop.loop,
+                loop.clock,
+                InstantSource.fixed(Instant.EPOCH),
+                outbox,
+                log,
+                journal,
+                new VoterTable(PromisedRecord.blank(), loop.clock.nanos()),
+                kernel,
+                Host.Programs.none(),
+                Optional.empty(),
+                new AgentMetrics(metrics, "test"));
+        cluster = new Assembly(host, new MemberSettings(TIMING, DefaultInterface.named("eth0")))
+                .newMember(CLUSTER, log.state().voters().orElseThrow(), new Surroundings());
     }
 
     ClusterMember cluster() {

@@ -1,5 +1,4 @@
 package dev.quorumvip.agent.app.member;
-import dev.quorumvip.agent.serving.local.Fence;
 
 import dev.quorumvip.agent.app.warmup.WarmUpLog;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
@@ -28,6 +27,7 @@ import dev.quorumvip.agent.serving.address.SimulatedLinkTable;
 import dev.quorumvip.agent.serving.address.SimulatedRouteTable;
 import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.serving.layer2.announcement.SimulatedFramePorts;
+import dev.quorumvip.agent.serving.local.Fence;
 import dev.quorumvip.agent.testkit.ScriptedJournal;
 import java.lang.reflect.Proxy;
 import java.net.InetAddress;
@@ -283,19 +283,36 @@ final class TranscribedCluster {
 
         void start() {
             AgentLoop mine = new AgentLoop("never started", () -> now, e -> fault("the loop failed", e));
-            AgentLoop.Signal moved =
-                    mine.signal(() -> member().ifPresent(ClusterMember::consensusMoved));
+            AgentLoop.Signal moved = mine.signal(() -> member().ifPresent(ClusterMember::consensusMoved));
             SimulatedLinkTable links = new SimulatedLinkTable();
             links.put(SimulatedLinkTable.up(ETH0, "eth0"));
             ScriptedJournal journal = new ScriptedJournal();
             journal.writeAtOnce();
             Consensus shared = log.openedBy(id, moved::raise);
             replica = shared;
-            Host.Kernel kernel = new Host.Kernel(addresses, links, new SimulatedRouteTable(ETH0), new SimulatedFramePorts(), Fence.byKernelFence(gates, TIMING));
-Host host = new Host(id, address, mine, () -> now, () -> Instant.ofEpochSecond(0, now), (to, message) -> send(this, to, message), transcribed(shared), journal, new VoterTable(PromisedRecord.blank(), now), kernel, Host.Programs.none(), Optional.empty(), metrics);
-Assembly made = new Assembly(host, new MemberSettings(TIMING, DefaultInterface.named("eth0")));
-assembly = made;
-mine.turn(() -> made.startMember(CLUSTER, voters(), this));
+            Host.Kernel kernel = new Host.Kernel(
+                    addresses,
+                    links,
+                    new SimulatedRouteTable(ETH0),
+                    new SimulatedFramePorts(),
+                    Fence.byKernelFence(gates, TIMING));
+            Host host = new Host(
+                    id,
+                    address,
+                    mine,
+                    () -> now,
+                    () -> Instant.ofEpochSecond(0, now),
+                    (to, message) -> send(this, to, message),
+                    transcribed(shared),
+                    journal,
+                    new VoterTable(PromisedRecord.blank(), now),
+                    kernel,
+                    Host.Programs.none(),
+                    Optional.empty(),
+                    metrics);
+            Assembly made = new Assembly(host, new MemberSettings(TIMING, DefaultInterface.named("eth0")));
+            assembly = made;
+            mine.turn(() -> made.startMember(CLUSTER, voters(), this));
             moved.raise();
         }
 
@@ -338,19 +355,27 @@ mine.turn(() -> made.startMember(CLUSTER, voters(), this));
             }
         }
 
-        private Optional<ClusterMember> member() { return Optional.ofNullable(assembly).flatMap(Assembly::member); }
+        private Optional<ClusterMember> member() {
+            return Optional.ofNullable(assembly).flatMap(Assembly::member);
+        }
 
-boolean hasLease() { return member().filter(in -> in.holder().mayHold()).isPresent(); }
+        boolean hasLease() {
+            return member().filter(in -> in.holder().mayHold()).isPresent();
+        }
 
-void turn() { if (assembly != null) { assembly.parts().loop().turn(null); } }
+        void turn() {
+            if (assembly != null) {
+                assembly.parts().loop().turn(null);
+            }
+        }
 
-void received(Machine from, Message message) {
-Assembly running = assembly;
-if (running != null) {
-running.received(from.id, from.address, message);
-running.parts().loop().turnQueued();
-}
-}
+        void received(Machine from, Message message) {
+            Assembly running = assembly;
+            if (running != null) {
+                running.received(from.id, from.address, message);
+                running.parts().loop().turnQueued();
+            }
+        }
 
         /** As when the process is killed: nobody takes anything off. */
         void kill() {
@@ -365,7 +390,7 @@ running.parts().loop().turnQueued();
         void stop() {
             tell(name + " is told to stop");
             if (assembly != null) {
-assembly.parts().loop().turn(() -> {
+                assembly.parts().loop().turn(() -> {
                     var unused = member().orElseThrow().stop().thenRun(() -> {
                         tell(name + " has stopped");
                         assembly = null;

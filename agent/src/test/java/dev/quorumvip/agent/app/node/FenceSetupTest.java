@@ -1,5 +1,4 @@
 package dev.quorumvip.agent.app.node;
-import dev.quorumvip.agent.serving.local.Fence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,6 +10,7 @@ import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.linux.nftables.AgentTables;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.serving.fence.FencePlan;
+import dev.quorumvip.agent.serving.local.Fence;
 import dev.quorumvip.agent.testkit.VethPair;
 import dev.quorumvip.api.FenceLayer;
 import java.net.InetAddress;

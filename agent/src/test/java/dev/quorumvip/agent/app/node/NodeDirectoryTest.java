@@ -3,12 +3,10 @@ package dev.quorumvip.agent.app.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.quorumvip.agent.raft.NewestDefinitions;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.ConfigFlags;
 import dev.quorumvip.agent.app.config.ConfigKey;
-import dev.quorumvip.agent.storage.definition.DefinitionFiles;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
@@ -19,11 +17,13 @@ import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.Retired;
 import dev.quorumvip.agent.quorum.recovery.SavedDefinitions;
+import dev.quorumvip.agent.raft.NewestDefinitions;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.agent.storage.FoundingPromise;
 import dev.quorumvip.agent.storage.MachineMarks;
 import dev.quorumvip.agent.storage.StoredInstruction;
+import dev.quorumvip.agent.storage.definition.DefinitionFiles;
 import dev.quorumvip.api.SavedVips;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,7 +156,8 @@ class NodeDirectoryTest {
         });
         NodeId moved = live(awaiting(A), data -> define(data, "db"));
         live(awaiting(B), data -> define(data, "mail"));
-        SavedVips reset = DataDirectory.reset(directory, NewestDefinitions::saveAsFormer).orElseThrow();
+        SavedVips reset =
+                DataDirectory.reset(directory, NewestDefinitions::saveAsFormer).orElseThrow();
         live(awaiting(B), data -> {});
 
         assertThat(DefinitionFiles.read(DataDirectory.formerVips(directory, replaced)))
@@ -167,7 +168,8 @@ class NodeDirectoryTest {
         assertThat(DefinitionFiles.complete(DefinitionFiles.readOne(Path.of(reset.file())))
                         .addresses())
                 .containsExactly("192.0.2.50/24");
-        assertThat(DataDirectory.reset(directory, NewestDefinitions::saveAsFormer)).isEmpty();
+        assertThat(DataDirectory.reset(directory, NewestDefinitions::saveAsFormer))
+                .isEmpty();
     }
 
     @Test

@@ -3,8 +3,8 @@ package dev.quorumvip.agent.cli.keepalived;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import dev.quorumvip.agent.storage.definition.DefinitionFiles;
 import dev.quorumvip.agent.cli.manifest.ManifestFile;
+import dev.quorumvip.agent.storage.definition.DefinitionFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.DefinitionWriter;
@@ -13,6 +12,7 @@ import dev.quorumvip.agent.model.definition.Owner;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.NamedTiming;
 import dev.quorumvip.agent.model.events.EventLog;
+import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.Command.ExpectVip;
 import dev.quorumvip.agent.model.state.RefusalCause;
@@ -23,8 +23,8 @@ import dev.quorumvip.agent.net.rest.InvalidRequestException;
 import dev.quorumvip.agent.net.rest.RecoveryPlane;
 import dev.quorumvip.agent.net.rest.UnknownNameException;
 import dev.quorumvip.agent.quorum.founding.Instruction;
-import dev.quorumvip.agent.quorum.founding.InstructionHandler.Refusal;
 import dev.quorumvip.agent.quorum.lease.FailoverProfile;
+import dev.quorumvip.agent.runtime.Waiter;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.agent.testkit.LoopBench;
 import dev.quorumvip.agent.testkit.Sample;
@@ -51,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert;
 import org.junit.jupiter.api.AfterEach;
@@ -61,7 +62,7 @@ class AgentControlPlaneTest {
     private static final MemberStatus MEMBER = new MemberStatus(
             2, "b", "192.0.2.2:8800", Role.VOTER, Map.of(), List.of(), false, SessionState.OPEN, true, false);
 
-    private Optional<Refusal> refusal = Optional.empty();
+    private Optional<Denial> refusal = Optional.empty();
     private final LoopBench bench = new LoopBench();
     private final ScriptedConsensus log = new ScriptedConsensus();
 
@@ -212,9 +213,9 @@ class AgentControlPlaneTest {
         AgentControlPlane plane = planeThatSees(Optional.empty());
         Instruction found = new Instruction.Found(List.of(Sample.address(Sample.A)));
         plane.instruct(found);
-        refusal = Optional.of(new Refusal(ProblemReason.ALREADY_MEMBER, "of c1"));
+        refusal = Optional.of(new Denial.AlreadyMember(new UUID(1, 2)));
         assertThat(conflict(() -> plane.instruct(found)).reason()).isEqualTo(ProblemReason.ALREADY_MEMBER);
-        refusal = Optional.of(new Refusal(ProblemReason.INVALID_VALUE, "not among them"));
+        refusal = Optional.of(new Denial.NotAmongFounders(Sample.address(Sample.B)));
         assertThatExceptionOfType(InvalidRequestException.class)
                 .isThrownBy(() -> plane.instruct(found))
                 .satisfies(e -> assertThat(e.field()).isEqualTo("initialPeers"));
@@ -242,7 +243,8 @@ class AgentControlPlaneTest {
 
     @Test
     void aLeaderThatNeverAnsweredGivesNoView() {
-        assertThat(new LeaderViews(1, log, bench.loop, Waiter.BLOCKING).fromLeader()).isEmpty();
+        assertThat(new LeaderViews(1, log, bench.loop, Waiter.BLOCKING).fromLeader())
+                .isEmpty();
     }
 
     /** A former voter that returns replaces its Raft peer some seconds after it is ready. */
@@ -251,7 +253,9 @@ class AgentControlPlaneTest {
         log.answer(Json.bytes(new View(List.of(), List.of(MEMBER), RebalanceStatus.OFF, null, 0)));
         log.starting();
 
-        assertThat(new LeaderViews(1, log, bench.loop, Waiter.BLOCKING).fromLeader().map(View::members))
+        assertThat(new LeaderViews(1, log, bench.loop, Waiter.BLOCKING)
+                        .fromLeader()
+                        .map(View::members))
                 .contains(List.of(MEMBER));
     }
 
@@ -339,7 +343,7 @@ class AgentControlPlaneTest {
             }
 
             @Override
-            Optional<Refusal> follow(Instruction instruction) {
+            Optional<Denial> follow(Instruction instruction) {
                 return refusal;
             }
 

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
+import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.JoinVerdict;
 import dev.quorumvip.agent.testkit.LoopBench;
@@ -81,7 +82,7 @@ class ClusterBootstrapTest {
         bench.run(() -> still.received(A, address(A), renewal(A, 1, true)));
         bench.advance(ClusterBootstrap.LISTEN.multipliedBy(3));
         assertThat(still.state()).isEqualTo(MembershipState.UNFORMED);
-        assertThat(still.waitingFor()).contains("POST /v1/cluster");
+        assertThat(still.waitingFor()).isEqualTo(Diagnostic.Awaits.INSTRUCTION);
         assertThat(outbox.take()).as("it asks nobody").isEmpty();
         assertThat(ended).as("and founds nothing").isEmpty();
         bench.run(() -> still.received(B, address(B), new Message.Join(B, "b", address(B))));
@@ -113,7 +114,7 @@ class ClusterBootstrapTest {
                 A,
                 new Message.JoinReply(D, JoinVerdict.REFUSED, Optional.empty(), Optional.empty(), "the name is taken"));
         assertThat(bootstrap.waitingFor())
-                .isEqualTo("was refused by the cluster at " + address(A) + ". The last answer: the name is taken");
+                .isEqualTo(new Diagnostic.NotAdmitted(List.of(address(A)), true, Optional.of("the name is taken")));
         bench.advance(ASK_AGAIN);
         assertThat(outbox.takeAddressees(Message.Join.class)).containsExactly(address(A));
         assertThat(ended).isEmpty();

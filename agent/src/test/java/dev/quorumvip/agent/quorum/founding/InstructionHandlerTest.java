@@ -3,10 +3,11 @@ package dev.quorumvip.agent.quorum.founding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.quorum.founding.Instruction.Found;
 import dev.quorumvip.agent.quorum.founding.Instruction.Join;
-import dev.quorumvip.agent.quorum.founding.InstructionHandler.Refusal;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler.Standing;
+import dev.quorumvip.agent.status.catalogue.DenialText;
 import dev.quorumvip.agent.testkit.ScriptedJournal;
 import dev.quorumvip.api.ProblemReason;
 import java.util.ArrayList;
@@ -47,13 +48,13 @@ class InstructionHandlerTest {
         return handler(true, Optional.empty());
     }
 
-    private static ProblemReason refusal(CompletableFuture<Optional<Refusal>> answer) {
-        return answer.join().orElseThrow().reason();
+    private static ProblemReason refusal(CompletableFuture<Optional<Denial>> answer) {
+        return DenialText.of(answer.join().orElseThrow()).reason();
     }
 
     @Test
     void isFollowedAndAnsweredOnceItIsOnDisk() {
-        CompletableFuture<Optional<Refusal>> answer = handler().instruct(FOUND, OUTSIDE);
+        CompletableFuture<Optional<Denial>> answer = handler().instruct(FOUND, OUTSIDE);
         assertThat(disk.instructions()).containsExactly(FOUND);
         assertThat(answer).isNotDone();
         assertThat(done).isEmpty();
@@ -65,8 +66,8 @@ class InstructionHandlerTest {
     @Test
     void theSameInstructionIsFollowedOnlyOnce() {
         InstructionHandler handler = handler();
-        CompletableFuture<Optional<Refusal>> first = handler.instruct(FOUND, OUTSIDE);
-        CompletableFuture<Optional<Refusal>> second = handler.instruct(new Found(List.of(C, B, A)), OUTSIDE);
+        CompletableFuture<Optional<Denial>> first = handler.instruct(FOUND, OUTSIDE);
+        CompletableFuture<Optional<Denial>> second = handler.instruct(new Found(List.of(C, B, A)), OUTSIDE);
         assertThat(second).as("not before the first is on disk").isNotDone();
         disk.confirm();
         assertThat(first).isCompletedWithValue(Optional.empty());
@@ -80,10 +81,8 @@ class InstructionHandlerTest {
     void refusesAnotherInstructionBeforeTheFirstIsOnDisk() {
         InstructionHandler handler = handler();
         var unused = handler.instruct(FOUND, OUTSIDE);
-        Refusal refusal =
-                handler.instruct(new Found(List.of(A, B)), OUTSIDE).join().orElseThrow();
-        assertThat(refusal.reason()).isEqualTo(ProblemReason.CONFLICT);
-        assertThat(refusal.message()).contains("was already instructed to", "192.0.2.3:8800");
+        assertThat(handler.instruct(new Found(List.of(A, B)), OUTSIDE).join())
+                .contains(new Denial.Instructed(true, FOUND.addresses()));
         assertThat(refusal(handler.instruct(JOIN, OUTSIDE))).isEqualTo(ProblemReason.CONFLICT);
         disk.confirm();
         assertThat(disk.instructions()).containsExactly(FOUND);
@@ -106,9 +105,7 @@ class InstructionHandlerTest {
         disk.writeAtOnce();
         InstructionHandler handler = handler();
         handler.instruct(JOIN, OUTSIDE).join();
-        Refusal refusal = handler.instruct(FOUND, MEMBER).join().orElseThrow();
-        assertThat(refusal.reason()).isEqualTo(ProblemReason.ALREADY_MEMBER);
-        assertThat(refusal.message()).contains(new UUID(1, 2).toString());
+        assertThat(handler.instruct(FOUND, MEMBER).join()).contains(new Denial.AlreadyMember(new UUID(1, 2)));
         assertThat(refusal(handler.instruct(new Join(List.of(C)), MEMBER))).isEqualTo(ProblemReason.ALREADY_MEMBER);
         assertThat(disk.instructions()).containsExactly(JOIN);
     }

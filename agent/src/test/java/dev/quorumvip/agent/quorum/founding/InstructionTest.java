@@ -3,6 +3,7 @@ package dev.quorumvip.agent.quorum.founding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.quorum.founding.Instruction.Found;
 import dev.quorumvip.agent.quorum.founding.Instruction.Join;
 import java.util.List;
@@ -61,14 +62,10 @@ class InstructionTest {
     void explainsWhyAnInstructionIsWrongForTheNode() {
         assertThat(new Found(addresses(1)).problemFor(SELF)).isEmpty();
         assertThat(new Join(addresses(1, 2)).problemFor(SELF)).isEmpty();
-        assertThat(new Found(addresses(2, 3)).problemFor(SELF))
-                .hasValueSatisfying(p -> assertThat(p).contains("192.0.2.1:8800 is not among the initial peers"));
-        assertThat(new Join(addresses(1)).problemFor(SELF))
-                .hasValueSatisfying(
-                        p -> assertThat(p).contains("the field 'join' contains only this node's own address"));
+        assertThat(new Found(addresses(2, 3)).problemFor(SELF)).contains(new Denial.NotAmongFounders(SELF));
+        assertThat(new Join(addresses(1)).problemFor(SELF)).contains(Denial.Plain.JOINS_ITSELF);
         List<ClusterAddress> mixed =
                 Stream.of(SELF, ClusterAddress.parse("[2001:db8::1]:8800")).toList();
-        assertThat(new Found(mixed).problemFor(SELF))
-                .hasValueSatisfying(p -> assertThat(p).contains("different families"));
+        assertThat(new Found(mixed).problemFor(SELF)).contains(new Denial.OtherFamily(mixed.getLast(), SELF));
     }
 }

@@ -13,6 +13,7 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
+import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.model.protocol.Message.JoinVerdict;
 import dev.quorumvip.agent.model.state.Command;
@@ -79,18 +80,15 @@ class JoinHandlerTest {
     @Test
     void warnsOfANodeThatKeepsAskingAfterItWasAccepted() {
         for (int second = 0; second <= 3; second++) {
-            assertThat(bench.ask(handler::warnings)).isEmpty();
+            assertThat(bench.ask(handler::blocked)).isEmpty();
             join(JOIN);
             log.commit();
             bench.advance(Duration.ofSeconds(1));
         }
-        assertThat(bench.ask(handler::warnings))
-                .singleElement()
-                .asString()
-                .contains("d at " + address(D), "Open UDP port " + address(D).port());
+        assertThat(bench.ask(handler::blocked)).containsExactly(new Diagnostic.JoinBlocked("d", address(D)));
 
         bench.advance(Duration.ofSeconds(3));
-        assertThat(bench.ask(handler::warnings)).isEmpty();
+        assertThat(bench.ask(handler::blocked)).isEmpty();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.testkit.Ports;
 import dev.quorumvip.tls.SecretIdentity;
 import java.io.IOException;
@@ -55,15 +56,14 @@ class SecretTlsTest {
         serve(server);
         PeerClient client = client(other);
 
-        while (server.problems().warnings().isEmpty()
-                || other.problems().warnings().isEmpty()) {
+        while (server.problems().recent().isEmpty() || other.problems().recent().isEmpty()) {
             assertThatThrownBy(() -> call(client)).isInstanceOf(IOException.class);
             Thread.sleep(50);
         }
 
         assertThat(answered).hasValue(0);
-        assertThat(server.problems().warnings()).singleElement().asString().contains("another cluster secret");
-        assertThat(other.problems().warnings()).singleElement().asString().contains("another cluster secret");
+        assertThat(server.problems().recent()).singleElement().isInstanceOf(MachineDiagnostic.HandshakeFailed.class);
+        assertThat(other.problems().recent()).singleElement().isInstanceOf(MachineDiagnostic.HandshakeFailed.class);
     }
 
     @Test
@@ -92,7 +92,8 @@ class SecretTlsTest {
         assertThatThrownBy(() -> call(older)).as("on its open connection").isInstanceOf(IOException.class);
         assertThatThrownBy(() -> call(older)).as("on a new one").isInstanceOf(IOException.class);
         assertThat(answered).hasValue(1);
-        assertThat(server.problems().warnings()).singleElement().asString().contains("does not speak TLS");
+        assertThat(server.problems().recent())
+                .containsExactly(new MachineDiagnostic.TlsMismatch(InetAddress.getLoopbackAddress(), true));
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
@@ -140,8 +141,8 @@ class RouteKeeperTest {
         bench.routes.connect(ETH1, "192.0.2.1/24");
         keep(WEB);
         assertThat(bench.keeper.answersAstray())
-                .containsExactly("the replies from virtual IP web to its subnet should leave through eth0, "
-                        + "but leave through eth1");
+                .containsExactly(new MachineDiagnostic.WrongReturnPath(
+                        "web", "eth0", Optional.empty(), "eth1", Optional.empty()));
         bench.routes.disconnect("192.0.2.1/24");
         bench.clock.advance(SECOND);
         keep(WEB);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.linux.process.Program;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.storage.DataDirectory;
 import java.io.IOException;
@@ -96,7 +97,11 @@ class HookRunnerTest {
         runToEnd(runner, HookState.MASTER);
         assertThat(findings.all())
                 .singleElement()
-                .satisfies(finding -> assertThat(finding.cause()).contains("a hook of web has failed", "MASTER", "3"));
+                .isInstanceOfSatisfying(MachineDiagnostic.HookFailed.class, failed -> {
+                    assertThat(failed.vip()).isEqualTo("web");
+                    assertThat(failed.state()).isEqualTo("MASTER");
+                    assertThat(failed.error()).contains("3");
+                });
         runToEnd(runner, HookState.BACKUP);
         assertThat(findings.all()).isEmpty();
 

@@ -3,8 +3,8 @@ package dev.quorumvip.agent.serving.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.runtime.FindingBoard;
-import dev.quorumvip.api.Finding;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -36,7 +36,7 @@ class CpuStarvationTest {
         now += CpuStarvation.REPORTED_FOR.toNanos();
         waited += CpuStarvation.REPORTED_FOR.toNanos() / 2;
         starvation.tick();
-        assertThat(findings.all()).extracting(Finding::code).containsExactly("CPU_STARVED");
+        assertThat(findings.all()).containsExactly(MachineDiagnostic.Plain.CPU_STARVED);
         now += CpuStarvation.REPORTED_FOR.toNanos();
         starvation.tick();
         assertThat(findings.all()).isEmpty();

@@ -14,6 +14,7 @@ import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.ProgramRunner.Ended;
+import dev.quorumvip.agent.status.catalogue.Catalogue;
 import dev.quorumvip.agent.testkit.LoopBench;
 import dev.quorumvip.api.Finding;
 import java.time.Duration;
@@ -75,7 +76,10 @@ class ProviderAdvertiserTest implements Advertiser.Listener {
             answer(CHECK, 1);
         }
         assertThat(told).isEmpty();
-        assertThat(findings.all()).extracting(Finding::code).containsExactly("PROVIDER_NOT_ATTACHED");
+        assertThat(findings.all())
+                .map(Catalogue::describe)
+                .extracting(Finding::code)
+                .containsExactly("PROVIDER_NOT_ATTACHED");
         answerAfter(2_000, ATTACH, 2);
         assertThat(told).containsExactly("failed");
     }
@@ -91,7 +95,10 @@ class ProviderAdvertiserTest implements Advertiser.Listener {
             answerAfter(1_000, CHECK, 1);
             answerAfter(truce, ATTACH, 0);
             answer(CHECK, 0);
-            assertThat(findings.all()).extracting(Finding::code).containsExactly("PROVIDER_CONTESTED");
+            assertThat(findings.all())
+                    .map(Catalogue::describe)
+                    .extracting(Finding::code)
+                    .containsExactly("PROVIDER_CONTESTED");
         }
         assertThat(told).doesNotContain("failed");
 
@@ -142,7 +149,10 @@ class ProviderAdvertiserTest implements Advertiser.Listener {
         }
         assertThat(advertiser.confirmed(WEB)).isTrue();
         assertThat(told).doesNotContain("failed");
-        assertThat(findings.all()).extracting(Finding::code).containsExactly("PROVIDER_CHECK_FAILING");
+        assertThat(findings.all())
+                .map(Catalogue::describe)
+                .extracting(Finding::code)
+                .containsExactly("PROVIDER_CHECK_FAILING");
         bench.run(() -> advertiser.advertiseAgain(WEB));
         answer(CHECK, 0);
         assertThat(findings.all()).isEmpty();

@@ -3,6 +3,8 @@ package dev.quorumvip.agent.serving.layer2.conflict;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition.ConflictPolicy;
+import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.address.LiveLink;
@@ -10,7 +12,6 @@ import dev.quorumvip.agent.serving.holder.StrayAddress;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourMessage.NeighbourClaim;
 import dev.quorumvip.agent.serving.layer2.announcement.NeighbourPacket;
-import dev.quorumvip.api.IpText;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -127,18 +128,14 @@ final class AddedAddresses {
         return additions.values().stream().filter(a -> !a.cleared).map(a -> a.ip);
     }
 
-    /** A sentence for each address that has failed at least once, and is not bound. */
-    List<String> warnings() {
+    /** The addresses that have failed at least once, and are not bound. */
+    List<Diagnostic> notAdded() {
         return additions.values().stream()
                 .filter(addition -> !addition.cleared && addition.pauseNanos > FIRST_PAUSE.toNanos())
-                .map(addition -> "the new address %s of virtual IP %s is not served yet: %s"
-                        .formatted(
-                                IpText.of(addition.ip),
-                                addition.vip.vip(),
-                                addition.conflict == null
-                                        ? "this node has no usable interface for the address, "
-                                                + "or cannot bind it (see the agent's log)"
-                                        : "the address is in use by " + addition.conflict.mac()))
+                .<Diagnostic>map(addition -> new MachineDiagnostic.AddressNotAdded(
+                        addition.vip.vip(),
+                        addition.ip,
+                        Optional.ofNullable(addition.conflict).map(NeighbourClaim::mac)))
                 .toList();
     }
 

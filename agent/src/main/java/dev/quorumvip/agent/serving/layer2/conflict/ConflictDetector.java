@@ -3,6 +3,7 @@ package dev.quorumvip.agent.serving.layer2.conflict;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition.ConflictPolicy;
+import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Claimant;
 import dev.quorumvip.agent.model.state.ConflictKind;
@@ -181,8 +182,8 @@ final class ConflictDetector {
         sift();
     }
 
-    List<String> warnings() {
-        return added.warnings();
+    List<Diagnostic> notAdded() {
+        return added.notAdded();
     }
 
     /** Added addresses could not be bound. They are left out, and tried again later. */

@@ -4,6 +4,7 @@ import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.MacAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.definition.VipDefinition;
+import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.protocol.Message.AssignedVip;
 import dev.quorumvip.agent.model.protocol.Message.Claimant;
 import dev.quorumvip.agent.model.protocol.Message.SegmentReach;
@@ -279,9 +280,9 @@ public final class SegmentMonitor implements ConflictDetector.Surroundings, Reac
         conflicts.notBound(grant, ips);
     }
 
-    /** Warnings, in sentences, about addresses that were added to held VIPs and cannot be served. */
-    public List<String> warnings() {
-        return conflicts.warnings();
+    /** The new addresses of held VIPs that are not served yet. */
+    public List<Diagnostic> notAdded() {
+        return conflicts.notAdded();
     }
 
     /** The session has ended. */

@@ -1,0 +1,29 @@
+package dev.quorumvip.agent.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.quorumvip.agent.model.finding.MachineDiagnostic.CheckFails;
+import dev.quorumvip.api.CheckStatus;
+import dev.quorumvip.api.HealthReport;
+import dev.quorumvip.api.VipHealthStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class FailingChecksTest {
+    @Test
+    void vipsWithTheSameFailureShareAFinding() {
+        Instant at = Instant.EPOCH;
+        CheckStatus forbidden = new CheckStatus("app", "exec", "FAILING", at, null, null, 0, 0);
+        CheckStatus refused = new CheckStatus("port", "tcp", "FAILING", at, "connection refused", at, 0, 3);
+        HealthReport report = new HealthReport(List.of(
+                new VipHealthStatus("db", "FAILING", at, "", List.of(refused)),
+                new VipHealthStatus("web", "FAILING", at, "", List.of(forbidden, refused))));
+
+        assertThat(FailingChecks.of(report))
+                .containsExactly(
+                        new CheckFails("port", List.of("db", "web"), Optional.of("connection refused"), true),
+                        new CheckFails("app", List.of("web"), Optional.empty(), true));
+    }
+}
