@@ -20,7 +20,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +30,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
-import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,28 +71,31 @@ public final class AgentClient implements AutoCloseable {
         if (present != null) {
             return present;
         }
-        // An agent is a machine next door: a proxy from the environment would only be in the way.
-        HttpClient.Builder client = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .proxy(HttpClient.Builder.NO_PROXY)
-                .connectTimeout(timeout);
-        tls.ifPresentOrElse(
-                identity -> client.sslContext(identity.context())
-                        .sslParameters(new SSLParameters(null, new String[] {TlsIdentity.PROTOCOL})),
-                () -> client.sslContext(unused()));
-        HttpClient made = client.build();
+        HttpClient made = newHttp(timeout, tls);
         http = made;
         return made;
     }
 
-    /** For a client that speaks no TLS: by default it would read all certificates that Java trusts, which takes 0.2 s. */
-    private static SSLContext unused() {
-        try {
-            SSLContext context = SSLContext.getInstance(TlsIdentity.PROTOCOL);
-            context.init(null, new TrustManager[0], null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has " + TlsIdentity.PROTOCOL, e);
+    /** Initializes the JDK's HTTP client, which otherwise delays the first call. It makes no connection. */
+    public static void preload() {
+        newHttp(Duration.ofSeconds(1), Optional.empty()).shutdownNow();
+    }
+
+    private static HttpClient newHttp(Duration timeout, Optional<ClientTls> tls) {
+        // An agent is a machine next door: a proxy from the environment would only be in the way.
+        return HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .connectTimeout(timeout)
+                .sslContext(tls.isPresent() ? tls.get().context() : new NoTls())
+                .sslParameters(new SSLParameters(null, new String[] {TlsIdentity.PROTOCOL}))
+                .build();
+    }
+
+    /** {@link HttpClient} requires a context even for plain HTTP, and never uses it. A real one takes 0.1 s to create. */
+    private static final class NoTls extends SSLContext {
+        NoTls() {
+            super(null, null, "none");
         }
     }
 

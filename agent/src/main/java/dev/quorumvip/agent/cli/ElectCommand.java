@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.ToIntFunction;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -47,7 +46,6 @@ import picocli.CommandLine.Spec;
             "2:The configuration is invalid. The output lists every problem."
         })
 public final class ElectCommand implements Callable<Integer> {
-    private static final Logger log = LoggerFactory.getLogger(ElectCommand.class);
 
     private final ToIntFunction<ElectConfig> runner;
     private final ElectConfigLoader loader;
@@ -89,7 +87,8 @@ public final class ElectCommand implements Callable<Integer> {
             return ExitCode.USAGE;
         }
         LogSetup.apply(loaded.config().logFormat(), loaded.config().logLevel());
-        ConfigReport.log(log, loaded.warnings());
+        // No static logger: every command loads this class, and most never log.
+        ConfigReport.log(LoggerFactory.getLogger(ElectCommand.class), loaded.warnings());
         try {
             return runner.applyAsInt(loaded.config());
         } finally {

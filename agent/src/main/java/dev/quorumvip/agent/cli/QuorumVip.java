@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.app.node.AgentLifecycle;
-import dev.quorumvip.agent.cli.completion.CompletionCommand;
 import dev.quorumvip.agent.elect.ElectLifecycle;
 import dev.quorumvip.agent.linux.JnaLibrary;
 import dev.quorumvip.agent.linux.process.CommandPriority;
@@ -11,7 +10,10 @@ import dev.quorumvip.agent.storage.StorageException;
 import dev.quorumvip.client.AgentCallException;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -38,6 +40,8 @@ public final class QuorumVip implements Runnable {
             .flatMap(group -> group.commands().stream())
             .toList();
 
+    private static final Set<String> HELP_AND_VERSION = Set.of("--help", "-h", "--version", "-V");
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -45,24 +49,58 @@ public final class QuorumVip implements Runnable {
     public static void main(String[] args) {
         JnaLibrary.locate();
         CommandPriority.yieldToAgent(args);
+        System.exit(execute(args));
+    }
+
+    /** Runs the command line, and returns its exit code. */
+    static int execute(String... args) {
+        Preload.start(List.of(args));
         CommandLine commandLine = commandLine(args);
-        System.exit(commandLine.execute(ElectCommand.withTwoDashes(commandLine, args)));
+        return commandLine.execute(ElectCommand.withTwoDashes(commandLine, args));
     }
 
     /**
      * The command line for these arguments; without any, the whole of it. It has only the command that they name, because picocli
-     * takes a third of a second to read the options of all. Completion describes all of them.
+     * takes a third of a second to read the options of all.
      */
     public static CommandLine commandLine(String... args) {
-        List<Class<?>> named = COMMANDS.stream()
-                .filter(type -> args.length > 0
-                        && type != CompletionCommand.class
-                        && type.getAnnotation(Command.class).name().equals(args[0]))
-                .toList();
+        // Otherwise picocli searches all jars for Groovy, and loads converters that no option uses.
+        System.setProperty("picocli.disable.closures", "true");
+        System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
         CommandLine program = new CommandLine(new QuorumVip());
-        (named.isEmpty() ? COMMANDS : named).forEach(type -> program.addSubcommand(new CommandLine(command(type))));
+        if (args.length == 1 && HELP_AND_VERSION.contains(args[0])) {
+            // The synopsis mentions commands only if there is one. CommandGroup lists them without picocli's model.
+            program.addSubcommand("placeholder", CommandSpec.create());
+        } else {
+            // Completion describes all commands.
+            List<String> words = args.length > 0 && args[0].equals("completion") ? List.of() : List.of(args);
+            for (Class<?> type : namedOrAll(COMMANDS, words, 0)) {
+                program.addSubcommand(subcommand(type, words));
+            }
+        }
         CommandGroup.listIn(program);
         return configured(program);
+    }
+
+    /** A command that disables {@code addMethodSubcommands} gets only the method that the second word names. */
+    private static CommandLine subcommand(Class<?> type, List<String> words) {
+        CommandLine command = new CommandLine(command(type));
+        if (!type.getAnnotation(Command.class).addMethodSubcommands()) {
+            for (Method method : namedOrAll(CommandLine.getCommandMethods(type, null), words, 1)) {
+                command.addSubcommand(new CommandLine(method));
+            }
+        }
+        return command;
+    }
+
+    private static <T extends AnnotatedElement> List<T> namedOrAll(List<T> commands, List<String> words, int position) {
+        for (T command : commands) {
+            if (position < words.size()
+                    && command.getAnnotation(Command.class).name().equals(words.get(position))) {
+                return List.of(command);
+            }
+        }
+        return commands;
     }
 
     /** An instance, or the class if picocli can create one. */
@@ -86,12 +124,12 @@ public final class QuorumVip implements Runnable {
     static CommandLine configured(CommandLine commandLine) {
         return Converters.register(commandLine)
                 .setCaseInsensitiveEnumValuesAllowed(true)
-                .setExecutionStrategy(QuorumVip::execute)
+                .setExecutionStrategy(QuorumVip::runAndClose)
                 .setExecutionExceptionHandler((failure, command, _) -> reportFailure(failure, command.getErr()))
                 .setParameterExceptionHandler((wrong, _) -> reportWrongUsage(wrong));
     }
 
-    private static int execute(ParseResult parsed) {
+    private static int runAndClose(ParseResult parsed) {
         try {
             return new RunLast().execute(parsed);
         } finally {

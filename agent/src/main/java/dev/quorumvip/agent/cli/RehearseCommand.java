@@ -26,10 +26,11 @@ final class RehearseCommand implements Runnable {
                     .toArray(String[]::new));
         }
         execute("--help");
+        execute("--version");
     }
 
     private static void execute(String... words) {
-        int exitCode = QuorumVip.commandLine(words).execute(words);
+        int exitCode = QuorumVip.execute(words);
         if (exitCode != ExitCode.OK) {
             throw new CommandFailedException("'quorumvip " + String.join(" ", words) + "' exited with " + exitCode);
         }

@@ -29,8 +29,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code quorumvip vip}. */
-@Command(name = "vip", description = "List, create, change, move, pause and delete virtual IPs.")
+/** {@code quorumvip vip}. {@link QuorumVip#commandLine} adds the subcommands. */
+@Command(
+        name = "vip",
+        addMethodSubcommands = false,
+        description = "List, create, change, move, pause and delete virtual IPs.")
 final class VipCommand extends PrintingCommand {
     /** Of all virtual IPs in the REST interface. */
     static final String PATH = "/v1/vips";

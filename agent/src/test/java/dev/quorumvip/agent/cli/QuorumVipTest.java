@@ -81,7 +81,14 @@ class QuorumVipTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "--help",
+                "-h",
+                "--version",
+                "-V",
+                "--help vip",
+                "vip",
                 "vip --help",
+                "vip -h list",
                 "vip sett",
                 "vip run",
                 "vip set --help",

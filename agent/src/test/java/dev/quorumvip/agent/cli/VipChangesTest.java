@@ -270,9 +270,11 @@ class VipChangesTest {
 
     private Execution edit(Editor editor) {
         return Execution.run(
-                QuorumVip.configured(
-                        new CommandLine(CommandLine.Model.CommandSpec.create().name("quorumvip"))
-                                .addSubcommand(new VipCommand(editor))),
+                QuorumVip.configured(new CommandLine(
+                                CommandLine.Model.CommandSpec.create().name("quorumvip"))
+                        .addSubcommand(new CommandLine(new VipCommand(editor))
+                                .addSubcommand(new CommandLine(CommandLine.getCommandMethods(VipCommand.class, "edit")
+                                        .getFirst())))),
                 "vip",
                 "edit",
                 "web",

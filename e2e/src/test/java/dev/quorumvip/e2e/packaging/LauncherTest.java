@@ -65,6 +65,14 @@ class LauncherTest {
         assertThat(call("elect")).as("with caches of an earlier build").contains("-XX:AOTCache=" + cache);
     }
 
+    @ParameterizedTest
+    @CsvSource({"start, agent.jvm", "elect, elector.jvm", "status, short-lived.jvm"})
+    void addsOneFileOfJvmOptionsToTheCommonOnes(String command, String file) {
+        assertThat(call(command).split(" "))
+                .filteredOn(word -> word.startsWith("@"))
+                .containsExactly("@" + installed.resolve("etc/command.jvm"), "@" + installed.resolve("etc/" + file));
+    }
+
     @Test
     void doesNotUseACacheThatIsOlderThanAJar() throws IOException {
         Files.setLastModifiedTime(cache, FileTime.from(BUILT.plusSeconds(60)));
