@@ -42,7 +42,7 @@ public final class AgentLoop implements AutoCloseable {
     /** After this many urgent pieces another one runs, so that a flood of them cannot hold up a lease's deadline. */
     static final int URGENT_IN_A_ROW = 64;
 
-    /** How long the loop sleeps at most. */
+    /** How long the loop sleeps at most while work waits {@linkplain #whenAwakeAfter for it to be awake}. */
     private static final Duration LONGEST_SLEEP = Duration.ofMillis(250);
 
     private final BlockingQueue<Runnable> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
@@ -361,7 +361,7 @@ public final class AgentLoop implements AutoCloseable {
 
     private long untilNextTimer() {
         @Nullable Timer next = timers.peek();
-        long longest = LONGEST_SLEEP.toNanos();
+        long longest = patient.isEmpty() ? Long.MAX_VALUE : LONGEST_SLEEP.toNanos();
         return next == null ? longest : Math.clamp(until(next), 0, longest);
     }
 

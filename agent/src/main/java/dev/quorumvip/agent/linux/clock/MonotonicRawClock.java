@@ -3,10 +3,12 @@ package dev.quorumvip.agent.linux.clock;
 import dev.quorumvip.agent.linux.Errno;
 import dev.quorumvip.agent.linux.Libc;
 import dev.quorumvip.agent.model.MonotonicClock;
+import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
@@ -25,7 +27,17 @@ public final class MonotonicRawClock implements MonotonicClock {
     /** If no program has slewed the clock this long after the boot, none will: they start to do so soon. */
     private static final long SETTLED_NANOS = Duration.ofMinutes(10).toNanos();
 
-    private static final Path SCHEDSTAT = Path.of("/proc/thread-self/schedstat");
+    /** Stays open, because it is read for each renewal. Empty on a kernel without CONFIG_SCHED_INFO. */
+    private static final ThreadLocal<Optional<RandomAccessFile>> SCHEDSTAT = ThreadLocal.withInitial(() -> {
+        try {
+            return Optional.of(new RandomAccessFile("/proc/thread-self/schedstat", "r"));
+        } catch (FileNotFoundException e) {
+            return Optional.empty();
+        }
+    });
+
+    /** Three 64-bit numbers. */
+    private static final int SCHEDSTAT_BYTES = 64;
 
     private final LongSupplier raw;
     private final LongSupplier boot;
@@ -73,10 +85,17 @@ public final class MonotonicRawClock implements MonotonicClock {
     /** The second of the three numbers in {@code schedstat}. A stopped process does not count as waiting. */
     @Override
     public long cpuWaitNanos() {
+        return SCHEDSTAT.get().map(MonotonicRawClock::secondNumber).orElse(0L);
+    }
+
+    private static long secondNumber(RandomAccessFile schedstat) {
+        byte[] line = new byte[SCHEDSTAT_BYTES];
         try {
-            return Long.parseLong(Files.readString(SCHEDSTAT).split(" ", -1)[1]);
+            schedstat.seek(0);
+            int length = schedstat.read(line);
+            return Long.parseLong(new String(line, 0, length, StandardCharsets.US_ASCII).split(" ", -1)[1]);
         } catch (IOException e) {
-            return 0; // a kernel without CONFIG_SCHED_INFO
+            return 0;
         }
     }
 

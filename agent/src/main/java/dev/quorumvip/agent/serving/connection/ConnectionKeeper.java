@@ -59,6 +59,12 @@ public final class ConnectionKeeper {
 
     private static final Duration TICK = Duration.ofMillis(250);
 
+    /** A node without addresses only has to forget old lists. */
+    private static final Duration IDLE_TICK = Duration.ofSeconds(5);
+
+    /** Longer than the clients of a released address stay listed. */
+    private static final Duration IDLE_AFTER = Duration.ofSeconds(30);
+
     /** The later questions are for a last list that was still on its way, and for lost datagrams. */
     private static final List<Duration> ASK_CLIENTS =
             Stream.of(0, 300, 1_500).map(Duration::ofMillis).toList();
@@ -99,12 +105,14 @@ public final class ConnectionKeeper {
     private final Takeovers takeovers;
     private final Leftovers leftovers;
     private final Alarm poll;
+    private final Alarm nextTick;
     private final Map<String, Long> warnedNanos = new HashMap<>();
     private Map<InetAddress, AddressPolicy> policies = new HashMap<>();
     private Map<InetAddress, ServedAddress> held = Map.of();
     private List<Released> listedLeftovers = List.of();
     private Duration pollPause = FIRST_POLL;
     private boolean definitionsKnown;
+    private long busyNanos;
 
     public ConnectionKeeper(ClusterAddress self, AgentLoop loop, ConnectionTable kernel, Member member) {
         this.self = self;
@@ -118,13 +126,15 @@ public final class ConnectionKeeper {
         this.takeovers = new Takeovers(loop, kernel, this::policyOf, member::solicit, this::failed);
         this.leftovers = new Leftovers(loop, kernel, this::policyOf, this::failed);
         this.poll = new Alarm(loop, this::askLocations);
+        this.nextTick = new Alarm(loop, this::tick);
+        this.busyNanos = loop.now();
     }
 
     /** @param before the addresses that the agent's former run held when it ended */
     public void start(Collection<ServedAddress> before) {
         own.holds(List.of(), loop.now());
         recordLeftovers(before);
-        loop.every(TICK, this::tick);
+        tick();
     }
 
     /** The addresses of all VIPs. */
@@ -153,6 +163,7 @@ public final class ConnectionKeeper {
         Map<InetAddress, ServedAddress> now = new LinkedHashMap<>();
         addresses.forEach(each -> now.put(each.ip(), each));
         held = now;
+        markBusy();
         takeovers.holds(now);
         addresses.forEach(leftovers::bound);
         forgetFormerHolders(now.keySet().stream().filter(ip -> !before.containsKey(ip)));
@@ -235,6 +246,15 @@ public final class ConnectionKeeper {
         publish();
         store.expire(loop.now());
         takeovers.expire();
+        if (!held.isEmpty() || !listedLeftovers.isEmpty()) {
+            busyNanos = loop.now();
+        }
+        nextTick.after(loop.now() - busyNanos < IDLE_AFTER.toNanos() ? TICK : IDLE_TICK);
+    }
+
+    private void markBusy() {
+        busyNanos = loop.now();
+        nextTick.within(TICK);
     }
 
     private void publish() {
@@ -300,6 +320,7 @@ public final class ConnectionKeeper {
             failed(e);
         }
         if (left.keySet().stream().anyMatch(leftovers::has)) {
+            markBusy();
             pollPause = FIRST_POLL;
             poll.within(Duration.ZERO);
         }

@@ -1,8 +1,13 @@
 package dev.quorumvip.agent.linux.clock;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 class MonotonicRawClockTest {
@@ -72,6 +77,20 @@ class MonotonicRawClockTest {
         }
         // NTP may adjust System.nanoTime on this machine.
         assertThat(real.nanos() - begun).isGreaterThan(Duration.ofMillis(17).toNanos());
+    }
+
+    @Test
+    void readsTheThreadsCurrentWaitForACpuEachTime() throws IOException {
+        Path schedstat = Path.of("/proc/thread-self/schedstat");
+        assumeTrue(Files.exists(schedstat), "this kernel keeps no scheduler statistics");
+        for (int reading = 0; reading < 100; reading++) {
+            // Each wake-up adds to the wait.
+            LockSupport.parkNanos(1_000);
+            long before = Long.parseLong(Files.readString(schedstat).split(" ", -1)[1]);
+            assertThat(clock.cpuWaitNanos())
+                    .isBetween(
+                            before, Long.parseLong(Files.readString(schedstat).split(" ", -1)[1]));
+        }
     }
 
     @Test

@@ -88,6 +88,20 @@ class ConnectionKeeperTest {
     }
 
     @Test
+    void aNodeThatWasIdleListsItsClientsAtOnce() {
+        pass(SECOND.multipliedBy(31));
+        node(3).take();
+        List<Connection> open = node(3).accept(3);
+        pass(SECOND.dividedBy(2));
+
+        node(3).fail();
+        node(4).take();
+        pass(SECOND);
+
+        assertThat(node(4).kernel.tickled).isEqualTo(Set.copyOf(open));
+    }
+
+    @Test
     void aReleaseIncludesConnectionsThatWereNeverListed() {
         node(3).take();
         pass(SECOND);

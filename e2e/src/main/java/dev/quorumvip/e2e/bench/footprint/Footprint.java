@@ -11,6 +11,7 @@ import java.util.List;
  * @param besideDeadPercent the same of two agents while the third is dead
  * @param startMillis from the start of the process until it said that it is ready, of one agent again and again
  * @param statusMillis of the command {@code quorumvip status}, from its start to its exit
+ * @param versionMillis the same of {@code quorumvip --version}
  * @param stopMillis each time that a JVM stopped all its threads, starts included
  */
 record Footprint(
@@ -21,4 +22,5 @@ record Footprint(
         List<Double> besideDeadPercent,
         List<Double> startMillis,
         List<Double> statusMillis,
+        List<Double> versionMillis,
         List<Double> stopMillis) {}

@@ -5,7 +5,6 @@ import dev.quorumvip.e2e.bench.report.MachineFacts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -22,7 +21,7 @@ public final class FootprintBench extends BenchProgram {
             names = "--variants",
             split = ",",
             paramLabel = "V",
-            description = "of the JVM's set-up, one after the other: shipped, no-cache, c2, g1, zgc, shenandoah;"
+            description = "of the JVM's set-up, side by side: shipped, no-cache, c2, g1, zgc, shenandoah;"
                     + " or release, the previous release as shipped; default: shipped,no-cache")
     private List<String> variants = List.of("shipped", "no-cache");
 
@@ -35,7 +34,14 @@ public final class FootprintBench extends BenchProgram {
     @Option(names = "--seconds", description = "idle, for the CPU time; default: ${DEFAULT-VALUE}")
     private int seconds = 60;
 
-    @Option(names = "--starts", description = "of the agent, and of 'quorumvip status'; default: ${DEFAULT-VALUE}")
+    @Option(
+            names = "--commands",
+            description = "runs of 'quorumvip status' and of '--version'; default: ${DEFAULT-VALUE}")
+    private int commands = 10;
+
+    @Option(
+            names = "--starts",
+            description = "of an agent; 0 also skips the CPU time with one agent dead; default: ${DEFAULT-VALUE}")
     private int starts = 10;
 
     @Option(names = "--directory", description = "for data and logs; default: a new one in the temporary directory")
@@ -57,15 +63,13 @@ public final class FootprintBench extends BenchProgram {
                 .map(word -> chosen("--variants", word, Variant.values(), Variant::word))
                 .distinct()
                 .toList();
-        if (warm < 0 || seconds < 1 || starts < 1) {
-            throw wrong("--warm: at least 0; --seconds and --starts: at least 1");
+        if (warm < 0 || starts < 0 || seconds < 1 || commands < 1) {
+            throw wrong("--warm and --starts: at least 0; --seconds and --commands: at least 1");
         }
         Path place = directory == null ? Files.createTempDirectory("quorumvip-footprint-") : directory;
-        FootprintRun run = new FootprintRun(Duration.ofSeconds(warm), Duration.ofSeconds(seconds), starts, System.out);
-        List<Footprint> measured = new ArrayList<>();
-        for (Variant variant : chosen) {
-            measured.add(run.of(variant, place.resolve(variant.word())));
-        }
+        FootprintRun run =
+                new FootprintRun(Duration.ofSeconds(warm), Duration.ofSeconds(seconds), commands, starts, System.out);
+        List<Footprint> measured = run.of(chosen, place);
         System.out.println();
         System.out.println(MachineFacts.here());
         System.out.println();

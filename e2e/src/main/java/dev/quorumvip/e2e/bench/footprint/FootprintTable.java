@@ -7,8 +7,8 @@ import java.util.Locale;
 /** The results as a table in Markdown. */
 final class FootprintTable {
     private static final String HEAD = """
-            | JVM | private MiB, median (max) of three | RSS MB, median (max) of three | idle CPU %, median (max) | one dead, median (max) | start to ready ms, median (max) | `status` ms, median (max) | JVM stops ms, p99 (max) |
-            | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
+            | JVM | private MiB, median (max) of three | RSS MB, median (max) of three | idle CPU %, median (max) | one dead, median (max) | start to ready ms, median (max) | `status` ms, median (max) | `--version` ms, median (max) | JVM stops ms, p99 (max) |
+            | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: |
             """;
 
     private final List<Footprint> measured;
@@ -28,13 +28,15 @@ final class FootprintTable {
                     .append(" | ")
                     .append(medianAndMax("%.0f", footprint.residentMegabytes()))
                     .append(" | ")
-                    .append(medianAndMax("%.1f", footprint.processorPercent()))
+                    .append(medianAndMax("%.2f", footprint.processorPercent()))
                     .append(" | ")
                     .append(medianAndMax("%.1f", footprint.besideDeadPercent()))
                     .append(" | ")
                     .append(medianAndMax("%.0f", footprint.startMillis()))
                     .append(" | ")
                     .append(medianAndMax("%.0f", footprint.statusMillis()))
+                    .append(" | ")
+                    .append(medianAndMax("%.0f", footprint.versionMillis()))
                     .append(" | ")
                     .append(stops(footprint.stopMillis()))
                     .append(" |\n");
@@ -43,6 +45,9 @@ final class FootprintTable {
     }
 
     private static String medianAndMax(String format, List<Double> sample) {
+        if (sample.isEmpty()) {
+            return "-";
+        }
         Statistics statistics = new Statistics(sample);
         return String.format(Locale.ROOT, format + " (" + format + ")", statistics.median(), statistics.max());
     }

@@ -37,25 +37,27 @@ class FootprintTest {
                         List.of(2.0, 3.0),
                         List.of(600.0, 500.0),
                         List.of(300.0),
+                        List.of(100.0),
                         List.of(1.25, 0.5)),
                 new Footprint(
                         Variant.ZGC,
                         List.of(90.0),
                         List.of(200.0),
                         List.of(4.0),
-                        List.of(5.0),
-                        List.of(900.0),
+                        List.of(),
+                        List.of(),
                         List.of(400.0),
+                        List.of(200.0),
                         List.of())));
         assertThat(table.toString())
                 .contains(
-                        "| as shipped | 49 (51) | 112 (118) | 1.5 (2.0) | 2.5 (3.0) | 550 (600) | 300 (300) | 1.3 (1.3) |")
-                .contains("| ZGC | 90 (90) | 200 (200) | 4.0 (4.0) | 5.0 (5.0) | 900 (900) | 400 (400) | none |");
+                        "| as shipped | 49 (51) | 112 (118) | 1.50 (2.00) | 2.5 (3.0) | 550 (600) | 300 (300) | 100 (100) | 1.3 (1.3) |")
+                .contains("| ZGC | 90 (90) | 200 (200) | 4.00 (4.00) | - | - | 400 (400) | 200 (200) | none |");
     }
 
     @Test
     void refusesVariantsThatThereAreNot() {
         assertThat(FootprintBench.execute("--variants", "shipped,epsilon")).isEqualTo(2);
-        assertThat(FootprintBench.execute("--starts", "0")).isEqualTo(2);
+        assertThat(FootprintBench.execute("--commands", "0")).isEqualTo(2);
     }
 }
