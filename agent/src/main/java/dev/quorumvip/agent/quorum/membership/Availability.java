@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.state.ClusterState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Which members can vote, now and in the near future.
@@ -18,19 +19,19 @@ import java.util.Set;
 public record Availability(
         Set<NodeId> live, Set<NodeId> lost, Set<NodeId> unfit, Set<NodeId> drained, Set<NodeId> stopping) {
 
-    /** Whether a node that is no voter may become one. */
-    boolean isSpare(ClusterState state, NodeId node) {
-        return live.contains(node)
-                && !unfit.contains(node)
-                && !state.isVoter(node)
-                && !VoterPlanner.isLeaving(state, node)
-                && ControlPlaneVotes.allow(state, node);
+    /** The members that are no voters, and may become ones. */
+    Set<NodeId> spares(ClusterState state) {
+        return live.stream()
+                .filter(node -> !unfit.contains(node) && !state.isVoter(node) && !VoterPlanner.isLeaving(state, node))
+                .filter(ControlPlaneVotes.allowed(state))
+                .collect(Collectors.toSet());
     }
 
     /** The members whose votes should go to others. A drained member is better than none, and so is a stopping one. */
     Set<NodeId> departing(ClusterState state) {
+        Set<NodeId> spares = spares(state);
         List<NodeId> running = live.stream()
-                .filter(n -> isSpare(state, n) || (state.isVoter(n) && !VoterPlanner.isLeaving(state, n)))
+                .filter(n -> spares.contains(n) || (state.isVoter(n) && !VoterPlanner.isLeaving(state, n)))
                 .filter(n -> !stopping.contains(n))
                 .toList();
         if (running.isEmpty()) {

@@ -4,6 +4,7 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.state.ClusterState;
 import dev.quorumvip.agent.model.state.Member;
 import dev.quorumvip.api.MemberLabels;
+import java.util.function.Predicate;
 
 /**
  * Restricts the votes to the members of a Kubernetes control plane, if there are any. The agents of other nodes start only when
@@ -17,9 +18,12 @@ final class ControlPlaneVotes {
         return state.members().values().stream().anyMatch(member -> isLabelled(member) && !member.leaving());
     }
 
-    /** Whether the node may vote. */
-    static boolean allow(ClusterState state, NodeId node) {
-        return state.member(node).filter(ControlPlaneVotes::isLabelled).isPresent() || !apply(state);
+    /** Which nodes may vote. */
+    static Predicate<NodeId> allowed(ClusterState state) {
+        return apply(state)
+                ? node ->
+                        state.member(node).filter(ControlPlaneVotes::isLabelled).isPresent()
+                : node -> true;
     }
 
     private static boolean isLabelled(Member member) {

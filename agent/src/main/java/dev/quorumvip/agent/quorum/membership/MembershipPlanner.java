@@ -168,8 +168,8 @@ public final class MembershipPlanner {
         Set<NodeId> then = new HashSet<>(voters.members().keySet());
         then.add(newcomer);
         Set<NodeId> departing = view.nodes.departing(view.state);
-        return view.state.members().keySet().stream()
-                .filter(n -> view.nodes.isSpare(view.state, n) && !then.contains(n) && !view.raft.containsKey(n))
+        return view.nodes.spares(view.state).stream()
+                .filter(n -> !then.contains(n) && !view.raft.containsKey(n))
                 .min(Comparator.<NodeId, Boolean>comparing(departing::contains)
                         .thenComparing(new Zones(view.state, view.rules, then).fewestFirst()));
     }
@@ -201,7 +201,8 @@ public final class MembershipPlanner {
      * nodes that were prepared for it stay in the group.
      */
     private static boolean mayVoteSoon(View view, NodeId node) {
-        return view.state.settling().isPresent() && view.nodes.isSpare(view.state, node);
+        return view.state.settling().isPresent()
+                && view.nodes.spares(view.state).contains(node);
     }
 
     /** Hands leadership to the first of these nodes that can lead. */

@@ -83,8 +83,7 @@ public final class VoterPlanner {
         if (!rules.drainOnStop()) {
             goingDown.retainAll(nodes.stopping());
         }
-        this.spares = state.members().keySet().stream()
-                .filter(n -> nodes.isSpare(state, n))
+        this.spares = nodes.spares(state).stream()
                 .sorted(Comparator.<NodeId, Boolean>comparing(departing::contains)
                         .thenComparing(n -> !preferred.contains(n))
                         .thenComparing(zones.fewestFirst()))
@@ -93,7 +92,8 @@ public final class VoterPlanner {
 
     /** Moves a vote that a member outside the control plane has. A silent member of the control plane keeps its own. */
     private Optional<Change> towardsControlPlane() {
-        List<NodeId> outside = inOrderOfRemoval(voters().filter(v -> !ControlPlaneVotes.allow(state, v)));
+        List<NodeId> outside = inOrderOfRemoval(
+                voters().filter(ControlPlaneVotes.allowed(state).negate()));
         if (outside.isEmpty()) {
             return Optional.empty();
         }
