@@ -44,6 +44,8 @@
     <junit.version>5.14.2</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
+    <!-- The last one for Jackson 2. -->
+    <victools.version>4.38.0</victools.version>
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.82</bouncycastle.version>
     <helm-java.version>0.0.15</helm-java.version>

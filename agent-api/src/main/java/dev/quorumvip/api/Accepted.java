@@ -5,14 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Body of a 202: the change is in the log; addresses follow within a few lease durations.
+ * The change is committed to the log. The addresses are updated within a few lease durations.
  *
- * @param message always {@code OK}, as in dqlite-vip
- * @param warnings sentences for people, about what was asked for; left out if there are none
+ * @param warnings Human-readable warnings about the request. Omitted if there are none.
  */
-public record Accepted(
-        String message,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<String> warnings) {
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Accepted(@Schema(values = {"OK"}) String message, @Nullable List<String> warnings) {
     /** With nothing to say. */
     public static final Accepted OK = new Accepted("OK", null);
 

@@ -7,31 +7,21 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Condition {@code AddressConflict}: a machine has an address of a virtual IP, and should not.
+ * An address conflict: a machine other than the holder has an address of the virtual IP.
  *
- * @param address which, without a prefix
- * @param mac the MAC address that claims it
- * @param occasion {@code BEFORE_CLAIM}: a machine had it before the cluster claimed it for the first time; {@code
- *     WHILE_HELD}: a stranger claims what a node holds; {@code SEEN_BY_WITNESS}: another machine than the holder answered a
- *     node that asked, or a member found it on an interface of its own
- * @param node name of the member that noticed it
- * @param since when the cluster took note of it
- * @param member name of the member whose MAC address that is; null for a machine that is none
- * @param interfaceName where that member has it, as it said itself; null while it has not
- * @param remedy the command that removes it, for root on that member; null while {@code interfaceName} is
+ * @param address The address, without a prefix.
+ * @param mac The MAC address that claims the address.
+ * @param occasion BEFORE_CLAIM: a machine had the address before the cluster first claimed it. WHILE_HELD: another machine
+ *     claims an address that a node holds. SEEN_BY_WITNESS: a machine other than the holder answered a probe, or a member
+ *     found the address on its own interface.
+ * @param node Name of the member that detected the conflict.
+ * @param since When the cluster recorded the conflict.
+ * @param member Name of the member with that MAC address. Omitted if the machine is not a member.
+ * @param interfaceName The member's interface that has the address. Omitted until the member has reported it.
+ * @param remedy The command that removes the address. Run the command as root on that member. Omitted while the interface is
+ *     unknown.
  */
-public record AddressConflictStatus(
-        String address,
-        String mac,
-        String occasion,
-        String node,
-        Instant since,
-        @JsonInclude(Include.NON_NULL) @Nullable String member,
-
-        @JsonInclude(Include.NON_NULL) @JsonProperty("interface") @Nullable
-        String interfaceName,
-
-        @JsonInclude(Include.NON_NULL) @Nullable String remedy) {
+public record AddressConflictStatus(String address, String mac, String occasion, String node, Instant since, @JsonInclude(Include.NON_NULL) @Nullable String member, @JsonInclude(Include.NON_NULL) @JsonProperty("interface") @Nullable String interfaceName, @JsonInclude(Include.NON_NULL) @Nullable String remedy) {
 
     /** One with a non-member. */
     public AddressConflictStatus(String address, String mac, String occasion, String node, Instant since) {

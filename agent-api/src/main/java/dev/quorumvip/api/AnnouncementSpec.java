@@ -5,14 +5,11 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the segment is told where a virtual IP is.
+ * How the holder announces a virtual IP on the network.
  *
- * @param count announcements in the first burst, 1 to 20
- * @param interval between two of the burst, 10 ms to 10 s
- * @param refresh between two afterwards, 1 s to 1 h
+ * @param count Number of announcements right after a move.
+ * @param interval Time between the announcements after a move, from 10ms to 10s.
+ * @param refresh Time between later, periodic announcements, from 1s to 1h.
  */
 @JsonInclude(Include.NON_NULL)
-public record AnnouncementSpec(
-        @Nullable Integer count,
-        @Nullable String interval,
-        @Nullable String refresh) {}
+public record AnnouncementSpec(@Nullable @Schema(min = 1, max = 20) Integer count, @Nullable @Schema(example = "1s") String interval, @Nullable @Schema(example = "1s") String refresh) {}

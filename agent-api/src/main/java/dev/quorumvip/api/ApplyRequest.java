@@ -6,19 +6,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The body of {@code POST /v1/apply}: changes that take effect together or not at all.
+ * Changes that take effect together or not at all.
  *
- * @param set the virtual IPs to create or replace, by name. A new one that has an address of a deleted one is a rename
- * @param delete the names of virtual IPs without an owner
- * @param dryRun whether to check the changes without making them; default: false
- * @param ifRevisions the revision that each named virtual IP must have, or 0 if it must not exist. Agents before 0.4.0
- *     refuse the field
+ * @param set The virtual IPs to create or replace, by name. If a new virtual IP uses an address of a virtual IP under
+ *     delete, the change is a rename.
+ * @param delete The names of the virtual IPs to delete. These virtual IPs must not have an owner.
+ * @param dryRun Whether to check the changes without making them. Default: false.
+ * @param ifRevisions The revision that each named virtual IP must have, or 0 if it must not exist. Agents before 0.4.0
+ *     refuse this field.
  */
-public record ApplyRequest(
-        Map<String, VipSpec> set,
-        List<String> delete,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean dryRun,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, Long> ifRevisions) {
+public record ApplyRequest(Map<String, VipSpec> set, List<String> delete, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean dryRun, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, @Schema(min = 0) Long> ifRevisions) {
     /** Without conditions. */
     public ApplyRequest(Map<String, VipSpec> set, List<String> delete, @Nullable Boolean dryRun) {
         this(set, delete, dryRun, null);

@@ -4,23 +4,15 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One health check on the answering node. One that several virtual IPs share has one count.
+ * One health check on the answering node. A check that several virtual IPs share is counted once.
  *
- * @param name as in the definition
- * @param kind {@code http}, {@code tcp}, {@code exec}, {@code listening} or {@code process}
- * @param state {@code PASSING}, {@code FAILING}, or {@code UNKNOWN} until it has said
- * @param since when it came to that
- * @param lastResult the latest answer, for people; null before the first
- * @param lastAt when that came; null before the first
- * @param passed how many runs passed
- * @param failed how many runs failed
+ * @param name The name in the definition.
+ * @param kind http, tcp, exec, listening or process
+ * @param state PASSING, FAILING, or UNKNOWN until the check has a result.
+ * @param since When the state began.
+ * @param lastResult The latest result, in human-readable form. Null before the first run.
+ * @param lastAt When the latest result arrived. Null before the first run.
+ * @param passed The number of runs that passed.
+ * @param failed The number of runs that failed.
  */
-public record CheckStatus(
-        String name,
-        String kind,
-        String state,
-        Instant since,
-        @Nullable String lastResult,
-        @Nullable Instant lastAt,
-        long passed,
-        long failed) {}
+public record CheckStatus(String name, String kind, String state, Instant since, @Nullable String lastResult, @Nullable Instant lastAt, @Schema(min = 0) long passed, @Schema(min = 0) long failed) {}

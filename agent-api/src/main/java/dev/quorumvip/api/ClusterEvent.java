@@ -4,27 +4,17 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that the cluster's log says has happened. Every node says the same of it, under the same id.
+ * Something that has happened in the cluster. Every node reports an event under the same ID.
  *
- * @param id {@code INDEX-NUMBER}: the log entry, and which event of that entry; later events have higher ones
- * @param at when the leader proposed the entry, by its wall clock; null where the log does not say
- * @param type what happened
- * @param vip name of the virtual IP; null for events that are about none
- * @param member name of the member; null for events that are about none
- * @param from name of the node that had the virtual IP; null when nobody did
- * @param to name of the node that got the virtual IP; null when nobody did
- * @param reason why, as a stable word such as {@code SESSION_EXPIRED}; null where there is none to tell
- * @param times how long the transition took; only in a {@link EventType#VIP_TIMING}
- * @param detail more, for people
+ * @param id The event ID, in the form INDEX-NUMBER. INDEX is the log entry, and NUMBER is the event's position in that
+ *     entry. Later events have higher IDs.
+ * @param at When the leader proposed the change, according to the leader's clock. Null if unknown.
+ * @param vip Null if the event is not about a virtual IP.
+ * @param member Null if the event is not about a member.
+ * @param from The previous holder. Null if the virtual IP was unassigned.
+ * @param to The new holder. Null if the virtual IP became unassigned.
+ * @param reason A stable identifier for the cause, such as SESSION_EXPIRED.
+ * @param times The steps of a move. Only events of the type vip-timing have them.
+ * @param detail Human-readable details.
  */
-public record ClusterEvent(
-        String id,
-        @Nullable Instant at,
-        EventType type,
-        @Nullable String vip,
-        @Nullable String member,
-        @Nullable String from,
-        @Nullable String to,
-        @Nullable String reason,
-        @Nullable TransitionTimes times,
-        @Nullable String detail) {}
+public record ClusterEvent(@Schema(pattern = Schema.EVENT_ID, example = "57-1") String id, @Nullable Instant at, EventType type, @Nullable String vip, @Nullable String member, @Nullable String from, @Nullable String to, @Nullable String reason, @Nullable TransitionTimes times, @Nullable String detail) {}

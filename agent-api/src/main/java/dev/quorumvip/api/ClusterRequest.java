@@ -6,16 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Body of {@code POST /v1/cluster}, which tells a node that waits for it how it gets into a cluster. Exactly one of the
- * two is given. Addresses are cluster ports, {@code 10.0.0.1:8800} or {@code [2001:db8::1]:8800}.
+ * Tells a waiting node to create or join a cluster. Specify either initialPeers or join.
  *
- * @param initialPeers those that found a new cluster together, 1 to 7, the node itself among them; the same for all of
- *     them, in any order
- * @param join members of a cluster that the node is to ask to be let in, 1 to 32; itself among them does not count
+ * @param initialPeers The cluster addresses of all initial members, including this node. Send the same list to every initial
+ *     member. The order does not matter.
+ * @param join Cluster addresses of members of the cluster to join. The node's own address does not count.
  */
 @JsonInclude(Include.NON_NULL)
-public record ClusterRequest(
-        @Nullable List<String> initialPeers, @Nullable List<String> join) {
+public record ClusterRequest(@Nullable @Schema(min = 1, max = 7, example = "['10.0.0.1:8800','10.0.0.2:8800','10.0.0.3:8800']") List<String> initialPeers, @Nullable @Schema(min = 1, max = 32, example = "['10.0.0.1:8800','10.0.0.2:8800','10.0.0.3:8800']") List<String> join) {
     public ClusterRequest {
         initialPeers = initialPeers == null ? null : List.copyOf(initialPeers);
         join = join == null ? null : List.copyOf(join);

@@ -4,19 +4,14 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
 
 /**
- * Body of {@code GET /status}, in dqlite-vip's shape. There the leader is who has the virtual IP, and scripts act on it: so
- * here it is the holder of {@value DqliteVip#NAME}, and the Raft leader only while there is no such virtual IP.
+ * dqlite-vip's status.
  *
- * @param id the answering member's number, below 2^53
- * @param leaderId the leader's number; 0 when nobody has the virtual IP, or no majority of the voters answers
- * @param isLeader whether the answering member is that one
- * @param clusterMembers every member
+ * @param id The ID of the answering member.
+ * @param leaderId The ID of the node that holds the virtual IP named default. If that virtual IP is not defined, the value
+ *     is the ID of the Raft leader. The value is 0 if the virtual IP is unassigned or there is no quorum.
+ * @param isLeader Whether leader_id is the ID of the answering member.
  */
-public record DqliteStatus(
-        long id,
-        @JsonProperty("leader_id") long leaderId,
-        @JsonProperty("is_leader") boolean isLeader,
-        @JsonProperty("cluster_members") List<Member> clusterMembers) {
+public record DqliteStatus(@Schema(min = 1, max = Schema.MAX_ID) long id, @JsonProperty("leader_id") @Schema(min = 0) long leaderId, @JsonProperty("is_leader") boolean isLeader, @JsonProperty("cluster_members") List<Member> clusterMembers) {
     public DqliteStatus {
         clusterMembers = List.copyOf(clusterMembers);
     }
@@ -43,11 +38,9 @@ public record DqliteStatus(
     }
 
     /**
-     * One of {@code cluster_members}.
+     * One of dqlite-vip's cluster members.
      *
-     * @param id its number, below 2^53
-     * @param address {@code host:port} it is reached by
-     * @param role its part in the quorum
+     * @param address host:port
      */
-    public record Member(long id, String address, Role role) {}
+    public record Member(@Schema(min = 1, max = Schema.MAX_ID) long id, String address, Role role) {}
 }

@@ -3,9 +3,9 @@ package dev.quorumvip.api;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * Body of {@code GET /vip} and {@code PUT /vip}, in dqlite-vip's shape. It is the virtual IP named {@value #NAME}.
+ * dqlite-vip's virtual IP: the one named default.
  *
- * @param vip an IPv4 address with its prefix; empty for none
+ * @param vip An address with its prefix length. Empty if the virtual IP is not set.
  */
 public record DqliteVip(@JsonProperty(required = true) String vip) {
     /** The name under {@code /v1/vips} of the one virtual IP that dqlite-vip knows. */

@@ -6,14 +6,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What leaves with a virtual IP as its source, of all that containers and other machines send through its holder.
+ * Source NAT for connections that the holder forwards. These connections use the virtual IP as their source address.
+ * Requires feature level 2.
  *
- * @param from the senders: addresses such as {@code 10.244.1.7}, and networks such as {@code 10.88.0.0/24}
- * @param except addresses and networks to which they keep their own source
+ * @param from The source addresses and networks to translate, such as 10.244.1.7 or 10.88.0.0/24.
+ * @param except Destination addresses and networks that are exempt from source NAT.
  */
-public record EgressSpec(
-        List<String> from,
-        @JsonInclude(Include.NON_NULL) @Nullable List<String> except) {
+@JsonInclude(Include.NON_NULL)
+public record EgressSpec(@Schema(min = 1, max = 1000) List<String> from, @Nullable @Schema(max = 1000) List<String> except) {
     public EgressSpec {
         from = List.copyOf(from);
         except = except == null ? null : List.copyOf(except);

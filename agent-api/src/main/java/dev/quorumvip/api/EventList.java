@@ -2,11 +2,7 @@ package dev.quorumvip.api;
 
 import java.util.List;
 
-/**
- * Body of {@code GET /v1/events?follow=false}.
- *
- * @param events what the answering node still keeps, oldest first
- */
+/** The events that the answering node has stored, oldest first. */
 public record EventList(List<ClusterEvent> events) {
     public EventList {
         events = List.copyOf(events);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
 
-/** What a {@link ClusterEvent} tells of. */
+/** The kind of event. The type gap means that this node does not have some earlier events. */
 public enum EventType {
     /** A virtual IP was set, or set anew. */
     @JsonProperty("vip-defined")

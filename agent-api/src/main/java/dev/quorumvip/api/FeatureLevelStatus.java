@@ -4,21 +4,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the cluster's agents can read of each other. The level rises by itself once all members can read the next one;
- * what needs a higher level is refused until then. Once it has risen, agents of older releases can be no part of it.
+ * The feature level determines which features the cluster can use. The level rises automatically when all members support
+ * the next level. Until then, requests that need a higher level are rejected. Omitted if the answering node does not know
+ * the level. After a rise, agents of older releases cannot take part.
  *
- * @param level what the cluster has
- * @param newest the highest that the answering agent can read
- * @param keptDownBy the members that keep the cluster from {@code newest}; once it has that, those that are too old for it,
- *     and are given nothing
- * @param risesInMillis how long it takes until the level rises, if no member restarts or falls silent; null when it is
- *     not going to
+ * @param level The cluster's current level.
+ * @param newest The highest level that the answering agent supports.
+ * @param keptDownBy Members that keep the cluster from reaching the newest level. At the newest level, the members that are
+ *     too old for it and receive no virtual IPs.
+ * @param risesInMillis Milliseconds until the level rises, provided that no member restarts or stops answering. Null if the
+ *     level will not rise.
  */
-public record FeatureLevelStatus(
-        int level,
-        int newest,
-        List<LaggingMember> keptDownBy,
-        @Nullable Long risesInMillis) {
+public record FeatureLevelStatus(@Schema(min = 1) int level, @Schema(min = 1) int newest, List<LaggingMember> keptDownBy, @Nullable @Schema(min = 0) Long risesInMillis) {
     public FeatureLevelStatus {
         keptDownBy = List.copyOf(keptDownBy);
     }

@@ -1,10 +1,10 @@
 package dev.quorumvip.api;
 
 /**
- * One of the means that take an address out of service at the lease's deadline.
+ * One of the mechanisms that stop serving an address when the lease ends.
  *
- * @param layer a short name, such as {@code timer}, {@code nftables} or {@code address-lifetime}
- * @param armed whether it would act now
- * @param detail one sentence for people: what it does, or why it is not armed
+ * @param layer A short name, such as timer, nftables or address-lifetime.
+ * @param armed Whether the mechanism would act now.
+ * @param detail A human-readable description of what the mechanism does, or why it is not armed.
  */
 public record FenceLayer(String layer, boolean armed, String detail) {}

@@ -1,10 +1,9 @@
 package dev.quorumvip.api;
 
 /**
- * One of several things wrong with a request.
+ * One of several problems in a request.
  *
- * @param field the part of the request, such as {@code addresses[1]} or {@code preemption.delay}
- * @param reason the kind of refusal
- * @param detail what was wrong and, where there is one, the mend
+ * @param field The invalid part of the request.
+ * @param detail What was wrong, and how to correct it if that is known.
  */
-public record FieldError(String field, ProblemReason reason, String detail) {}
+public record FieldError(@Schema(example = "addresses[1]") String field, ProblemReason reason, String detail) {}

@@ -3,16 +3,15 @@ package dev.quorumvip.api;
 import java.util.List;
 
 /**
- * Something that is wrong in the cluster, and what to do about it.
+ * A problem in the cluster, with a suggested action.
  *
- * @param code the kind, as a stable word for programs, such as {@code VIP_UNASSIGNED}
- * @param subject {@code cluster}, or the names of the virtual IPs or members that it concerns
- * @param vips the virtual IPs that it concerns; empty if it concerns none in particular
- * @param cause what is wrong, for people. Details follow the first colon
- * @param nextStep what to do, for people
+ * @param code A stable identifier for the kind of finding, such as VIP_UNASSIGNED.
+ * @param subject The names of the affected virtual IPs or members, or 'cluster'.
+ * @param vips The affected virtual IPs. Empty if the finding is not about specific virtual IPs.
+ * @param cause A human-readable description of the problem. Details follow the first colon.
+ * @param nextStep A human-readable suggested action.
  */
-public record Finding(
-        Severity severity, String code, String subject, List<String> vips, String cause, String nextStep) {
+public record Finding(Severity severity, String code, String subject, List<String> vips, String cause, String nextStep) {
     public Finding {
         vips = List.copyOf(vips);
     }

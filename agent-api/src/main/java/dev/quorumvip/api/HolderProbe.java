@@ -3,11 +3,11 @@ package dev.quorumvip.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Body of {@code GET /holder/NAME}: 200 on the node that holds the virtual IP, 503 on all others.
+ * Whether this node holds a virtual IP now.
  *
- * @param holder whether this node holds it now
- * @param grant the fencing token, as in {@link HolderStatus}; null unless this node holds it
+ * @param holder True with the status 200, and false with 503.
+ * @param grant The fencing token. Null unless this node holds the virtual IP.
  */
-public record HolderProbe(boolean holder, @Nullable Long grant) {
+public record HolderProbe(boolean holder, @Nullable @Schema(min = 1) Long grant) {
     public static final HolderProbe NO = new HolderProbe(false, null);
 }

@@ -6,24 +6,15 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node that has a virtual IP, or has been promised it.
+ * The node that holds the virtual IP or is about to hold it. Null if the answering node does not know the holder.
  *
- * @param id the member's number
- * @param name the member's name
- * @param interfaceName where the address is bound; null while that is not known here
- * @param mac the interface's MAC address, {@code aa:bb:cc:dd:ee:ff}; null while that is not known here
- * @param since when it was bound, by the holder's wall clock; null while it is not known to be bound
- * @param grant the number of this assignment, for use as a fencing token: each later holder has a higher one. Null if
- *     an agent before 0.3.0 reports it
+ * @param interfaceName The interface that has the addresses. Null if unknown.
+ * @param mac The interface's MAC address. Null if unknown.
+ * @param since When the addresses were bound, according to the holder's clock. Null until they are known to be bound.
+ * @param grant The number of this assignment. Each later assignment has a higher number, so the number can be used as a
+ *     fencing token. Agents before 0.3.0 omit this field.
  */
-public record HolderStatus(
-        long id,
-        String name,
-        @JsonProperty("interface") @Nullable String interfaceName,
-
-        @Nullable String mac,
-        @Nullable Instant since,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long grant) {
+public record HolderStatus(@Schema(min = 1, max = Schema.MAX_ID) long id, String name, @JsonProperty("interface") @Nullable String interfaceName, @Nullable @Schema(pattern = "^[0-9a-f]{2}(:[0-9a-f]{2}){5}$") String mac, @Nullable Instant since, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(min = 1, nullable = true) Long grant) {
     /** The constructor of 0.2.0. */
     public HolderStatus(
             long id, String name, @Nullable String interfaceName, @Nullable String mac, @Nullable Instant since) {

@@ -1,16 +1,16 @@
 package dev.quorumvip.api;
 
 /**
- * A node that could not serve a virtual IP now.
+ * A node that cannot serve a virtual IP now.
  *
- * @param node the member's name
- * @param reason {@code UNCHECKED}: no health check result yet; {@code UNHEALTHY}: one of them fails; {@code
- *     OTHER_TIMING}: its leases have another timing than the VIP needs; {@code NO_INTERFACE}: the interface that the VIP
- *     names, by name, pattern or subnet, is not there, not up, or without carrier; {@code CUT_OFF}: no other machine
- *     answers it on the VIP's segment, which other members reach; {@code
- *     BIND_FAILED}: it has just failed to put the VIP on its interface, and no other node has it; {@code
- *     ADVERTISE_FAILED}: the same for advertising it; {@code NO_BGP_SESSION}, {@code NO_PROVIDER}: it lacks what the VIP's
- *     {@code advertise} needs; {@code PROVIDER_FAILING}: its provider program keeps failing, so it is a last resort; {@code
- *     SUBNET_ELSEWHERE}: the VIP follows another one in the same /64, which this node does not hold
+ * @param node The member's name.
+ * @param reason UNCHECKED: the node's health checks have no result yet. UNHEALTHY: a health check fails. OTHER_TIMING: the
+ *     node's lease timing differs from the VIP's failover profile. NO_INTERFACE: the VIP's interface is missing, down, or
+ *     without carrier. CUT_OFF: the node cannot reach any machine on the VIP's segment, although other members can.
+ *     NO_BGP_SESSION: the VIP is routed, and the node has no established BGP session. NO_PROVIDER: the node has no provider
+ *     program. PROVIDER_FAILING: the node's provider program keeps failing, so the node is a last resort. SUBNET_ELSEWHERE:
+ *     the VIP follows another VIP in the same /64, which the node does not hold. ADVERTISE_FAILED: the node recently failed
+ *     to advertise the VIP. BIND_FAILED: the node recently failed to add the VIP to its interface, and the VIP is
+ *     unassigned.
  */
 public record InabilityStatus(String node, String reason) {}

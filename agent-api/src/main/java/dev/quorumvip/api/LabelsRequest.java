@@ -7,15 +7,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Body of {@code PUT /v1/members/{id}/labels}.
+ * The new labels of a member.
  *
- * @param labels all labels of the member, in Kubernetes' syntax, at most 128; those that it has and that are not here
- *     are taken away, also those of its own configuration, which counts for its labels no more
- * @param ifLabels all labels that the member must have now. Agents before 0.4.0 refuse the field
+ * @param labels All labels of the member, in Kubernetes syntax. The new labels replace the member's current labels. The
+ *     labels in its configuration no longer apply.
+ * @param ifLabels The request applies only if the member has exactly these labels. Agents before 0.4.0 refuse this field.
  */
-public record LabelsRequest(
-        Map<String, String> labels,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, String> ifLabels) {
+public record LabelsRequest(@Schema(max = 128) Map<String, String> labels, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(max = 128) Map<String, String> ifLabels) {
     public LabelsRequest {
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
     }

@@ -1,9 +1,9 @@
 package dev.quorumvip.api;
 
 /**
- * A member that keeps the cluster's feature level down.
+ * A member that prevents the cluster's feature level from rising.
  *
- * @param name the member's name
- * @param reason {@code SILENT}: it does not answer; {@code OLDER}: it runs an older release
+ * @param name The member's name.
+ * @param reason SILENT: the member does not answer. OLDER: the member runs an older release.
  */
 public record LaggingMember(String name, String reason) {}

@@ -1,10 +1,8 @@
 package dev.quorumvip.api;
 
 /**
- * The Raft leader as this node sees it. The leader is not the holder, and no safety rests on who it is.
+ * The Raft leader as this node sees it. The leader is not necessarily the holder of a virtual IP.
  *
- * @param id the member's number
- * @param name the member's name
- * @param term the Raft term this node is in
+ * @param term The Raft term of the answering node.
  */
-public record LeaderStatus(long id, String name, long term) {}
+public record LeaderStatus(@Schema(min = 1, max = Schema.MAX_ID) long id, String name, @Schema(min = 0) long term) {}

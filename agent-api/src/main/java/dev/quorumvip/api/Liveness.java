@@ -1,8 +1,8 @@
 package dev.quorumvip.api;
 
 /**
- * Body of {@code GET /livez}: 200 when live, 503 when the process should be restarted.
+ * Whether the agent's threads are responsive.
  *
- * @param live whether the agent's own threads make progress; the quorum plays no part
+ * @param live If false, the process should be restarted. The quorum does not affect this value.
  */
 public record Liveness(boolean live) {}

@@ -2,11 +2,7 @@ package dev.quorumvip.api;
 
 import java.util.List;
 
-/**
- * Body of {@code GET /v1/members}.
- *
- * @param members every member, by number
- */
+/** All members, sorted by ID. */
 public record MemberList(List<MemberStatus> members) {
     public MemberList {
         members = List.copyOf(members);

@@ -10,31 +10,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member of the cluster.
  *
- * @param id its number, 1 to 2^53 - 1
- * @param name its name
- * @param address {@code host:port} it is reached by
- * @param role its part in the quorum
- * @param labels what virtual IPs may ask of a node
- * @param macs the MAC addresses of its interfaces, as far as they matter
- * @param drained whether it hands over what it has and is given nothing
- * @param session whether it has an open session in the lease protocol
- * @param live whether it was heard of within the lease duration; null when the answering node cannot tell
- * @param self whether it is the answering node
- * @param eligible whether it reports that it can hold virtual IPs at all: it is no witness, its interface works, and it is
- *     not stopping; null unless it is live, and from agents before 0.3.0
+ * @param address host:port
+ * @param labels The labels that a virtual IP's nodeSelector is matched against.
+ * @param macs The MAC addresses of the member's interfaces. The list includes every interface that virtual IPs may use.
+ * @param drained Whether the member is drained. A drained member hands over its virtual IPs and is not assigned new ones.
+ * @param live Whether the member was heard from within the last two lease durations. Null if the answering node does not
+ *     know.
+ * @param self Whether the member is the answering node.
+ * @param eligible Whether the member reports that it can hold virtual IPs. An eligible member has a working interface, is
+ *     not a witness and is not stopping. Omitted if the member is not live. Agents before 0.3.0 omit this field.
  */
-public record MemberStatus(
-        long id,
-        String name,
-        String address,
-        Role role,
-        Map<String, String> labels,
-        List<String> macs,
-        boolean drained,
-        SessionState session,
-        @Nullable Boolean live,
-        boolean self,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean eligible) {
+public record MemberStatus(@Schema(min = 1, max = Schema.MAX_ID) long id, String name, String address, Role role, Map<String, String> labels, List<String> macs, boolean drained, SessionState session, @Nullable Boolean live, boolean self, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean eligible) {
     public MemberStatus {
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
         macs = List.copyOf(macs);

@@ -2,7 +2,7 @@ package dev.quorumvip.api;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 
-/** Where a node stands on its way into, and out of, a cluster. */
+/** Whether the node is in a cluster, is joining or creating a cluster, or was removed. */
 public enum MembershipState {
     /** Waits to be told, by {@code POST /v1/cluster}, with whom to found a cluster, or which to join. */
     UNFORMED,

@@ -3,8 +3,8 @@ package dev.quorumvip.api;
 import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
- * Body of {@code POST /v1/vips/{name}/move}.
+ * Where to move a virtual IP.
  *
- * @param to the name or number of the member that is to have it
+ * @param to The name or ID of the target member.
  */
 public record MoveRequest(@JsonProperty(required = true) String to) {}

@@ -3,13 +3,12 @@ package dev.quorumvip.api;
 import java.time.Instant;
 
 /**
- * Who answers.
+ * The identity of the answering node.
  *
- * @param id the member's number, 1 to 2^53 - 1, so that it survives a reader that keeps numbers as doubles; drawn with
- *     the data directory, so that a wiped node comes back with another one
- * @param name the node's name, a host name unless configured otherwise
- * @param clusterAddress {@code host:port} that other members reach it by
- * @param version the agent's version
- * @param startedAt when this process started, by this node's wall clock
+ * @param id A random ID that is generated when the data directory is created. A node whose data directory is erased receives
+ *     a new ID.
+ * @param name Default: the host name.
+ * @param clusterAddress host:port
+ * @param startedAt When the process started, according to this node's clock.
  */
-public record NodeIdentity(long id, String name, String clusterAddress, String version, Instant startedAt) {}
+public record NodeIdentity(@Schema(min = 1, max = Schema.MAX_ID) long id, String name, String clusterAddress, String version, Instant startedAt) {}

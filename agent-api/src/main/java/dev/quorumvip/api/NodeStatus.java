@@ -5,49 +5,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Body of {@code GET /v1/status}: all that one agent can vouch for.
+ * The status of a node and its cluster, as far as the answering agent can confirm it.
  *
- * @param node who answers
- * @param clusterId names the cluster; null before the node belongs to one
- * @param state where the node stands
- * @param quorum whether a majority of the voters answers it
- * @param leader the Raft leader; null when none is known
- * @param voterSetVersion the version of the voter set this node has applied; 0 before there is one
- * @param session this node's session; null when it has none
- * @param timing the failover timing
- * @param fence what takes an address out of service at the deadline, from fast to sure
- * @param rebalancing whether virtual IPs are moved to spread them evenly
- * @param vips every virtual IP
- * @param members every member
- * @param warnings some of the findings as sentences, for clients before 0.3.0
- * @param featureLevel what the cluster's agents can read of each other; null when the answering node cannot tell, and from
- *     agents of 0.1.0
- * @param failureTolerance how many failures the cluster survives; null when the answering node cannot tell, and from agents
- *     before 0.3.0
- * @param blockedPorts cluster ports that members cannot reach; null while a new member is being tested, when the
- *     answering node cannot tell, and from agents before 0.3.0
- * @param verdict the findings in two lines; null from agents before 0.3.0
- * @param findings all that is wrong on any member, worst first; null from agents before 0.3.0
+ * @param clusterId Null before the node belongs to a cluster.
+ * @param leader Null if no leader is known.
+ * @param voterSetVersion The version of the voter set, or 0 if no voter set exists yet.
+ * @param session Null if this node has no session.
+ * @param fence The mechanisms that stop serving an address when the lease ends, fastest first.
+ * @param warnings Some of the findings, for clients before 0.3.0. Each is a human-readable warning with a suggested action.
+ * @param featureLevel Agents of 0.1.0 omit this field.
+ * @param failureTolerance Agents before 0.3.0 omit this field.
+ * @param blockedPorts Cluster ports that members cannot reach. Omitted if the answering node does not know, or while a new
+ *     member is being tested. Agents before 0.3.0 omit this field.
+ * @param verdict Agents before 0.3.0 omit this field.
+ * @param findings The problems found on all members, most severe first. Agents before 0.3.0 omit this field.
  */
-public record NodeStatus(
-        NodeIdentity node,
-        @Nullable String clusterId,
-        MembershipState state,
-        QuorumStatus quorum,
-        @Nullable LeaderStatus leader,
-        long voterSetVersion,
-        @Nullable SessionStatus session,
-        TimingStatus timing,
-        List<FenceLayer> fence,
-        RebalanceStatus rebalancing,
-        List<VipStatus> vips,
-        List<MemberStatus> members,
-        List<String> warnings,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FeatureLevelStatus featureLevel,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FailureTolerance failureTolerance,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<BlockedPort> blockedPorts,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Verdict verdict,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Finding> findings) {
+public record NodeStatus(NodeIdentity node, @Nullable String clusterId, MembershipState state, QuorumStatus quorum, @Nullable LeaderStatus leader, @Schema(min = 0) long voterSetVersion, @Nullable SessionStatus session, TimingStatus timing, List<FenceLayer> fence, RebalanceStatus rebalancing, List<VipStatus> vips, List<MemberStatus> members, List<String> warnings, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FeatureLevelStatus featureLevel, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FailureTolerance failureTolerance, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<BlockedPort> blockedPorts, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Verdict verdict, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Finding> findings) {
     public NodeStatus {
         fence = List.copyOf(fence);
         vips = List.copyOf(vips);

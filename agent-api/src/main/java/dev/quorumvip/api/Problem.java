@@ -5,26 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Body of every refusal, {@code application/problem+json} after RFC 9457.
+ * An error response (RFC 9457).
  *
- * @param type {@code about:blank}: {@code reason} tells the kinds apart
- * @param title the HTTP status in words (RFC 9457 §4.2.1)
- * @param status the HTTP status
- * @param detail what was wrong and, where there is one, the mend
- * @param message the same as {@code detail}, where clients of dqlite-vip look for it
- * @param reason the kind of refusal
- * @param field the part of the request that was wrong; left out when no single one was
- * @param errors all that was wrong, when it was more than one thing; left out otherwise
+ * @param type Always about:blank. Use reason to tell errors apart.
+ * @param title The HTTP status in words.
+ * @param detail What was wrong, and how to correct it if that is known.
+ * @param message The same as detail, for clients of dqlite-vip.
+ * @param field The invalid field. Omitted if the error is not about exactly one field.
+ * @param errors All problems in the request. Omitted if there was only one problem.
  */
-public record Problem(
-        String type,
-        String title,
-        int status,
-        String detail,
-        String message,
-        ProblemReason reason,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String field,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<FieldError> errors) {
+public record Problem(String type, String title, @Schema(min = 400, max = 599) int status, String detail, String message, ProblemReason reason, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String field, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<FieldError> errors) {
     public Problem {
         errors = errors == null ? null : List.copyOf(errors);
     }

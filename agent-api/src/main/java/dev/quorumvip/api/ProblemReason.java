@@ -2,7 +2,7 @@ package dev.quorumvip.api;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 
-/** Why a request was refused: stable words for programs, where {@link Problem#detail()} is for people. */
+/** Why a request was refused. */
 public enum ProblemReason {
     /** 400: the body is not one JSON object. */
     MALFORMED_JSON,

@@ -2,7 +2,10 @@ package dev.quorumvip.api;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 
-/** Whether a majority of the voters has lately answered this node. */
+/**
+ * Whether a majority of the voters has recently answered this node. UNKNOWN if no majority has answered since the agent
+ * started.
+ */
 public enum QuorumState {
     /** A majority answered within the lease duration. */
     CONFIRMED,

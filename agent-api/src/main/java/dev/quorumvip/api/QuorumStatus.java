@@ -5,8 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What this node knows of the quorum.
  *
- * @param state whether a majority answers
- * @param lastConfirmedMillisAgo how long ago the last round that a majority answered was sent; null when none was
- *     in this life
+ * @param lastConfirmedMillisAgo Milliseconds since this node sent the last renewal that a majority acknowledged. Null if no
+ *     renewal was acknowledged since the agent started.
  */
-public record QuorumStatus(QuorumState state, @Nullable Long lastConfirmedMillisAgo) {}
+public record QuorumStatus(QuorumState state, @Nullable @Schema(min = 0) Long lastConfirmedMillisAgo) {}

@@ -3,10 +3,9 @@ package dev.quorumvip.api;
 import java.util.List;
 
 /**
- * Body of {@code GET /readyz}: 200 when ready, 503 when not.
+ * Whether the node can take over a virtual IP now, and if not, why.
  *
- * @param ready whether the node can take over a virtual IP now
- * @param reasons what is in the way, a sentence each; empty when ready
+ * @param reasons One sentence for each obstacle. Empty if the node is ready.
  */
 public record Readiness(boolean ready, List<String> reasons) {
     public Readiness {

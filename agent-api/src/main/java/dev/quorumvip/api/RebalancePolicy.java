@@ -2,7 +2,10 @@ package dev.quorumvip.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 
-/** When virtual IPs are moved to spread them evenly. */
+/**
+ * Once (the default) rebalances now. Always rebalances whenever the distribution becomes uneven. Never stops all
+ * rebalancing, including a run in progress.
+ */
 public enum RebalancePolicy {
     /** Now, until they are spread. */
     @JsonProperty("once")

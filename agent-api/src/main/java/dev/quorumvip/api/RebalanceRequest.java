@@ -4,11 +4,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Body of {@code POST /v1/rebalance}.
+ * How to spread virtual IPs.
  *
- * @param policy {@code once}, {@code always} or {@code never}; once when left out
- * @param together how many virtual IPs may be on the move at once, 1 to 100; 1 when left out
+ * @param together How many virtual IPs may move at the same time. Default: 1.
  */
-public record RebalanceRequest(
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RebalancePolicy policy,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer together) {}
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record RebalanceRequest(@Nullable RebalancePolicy policy, @Nullable @Schema(min = 1, max = 100) Integer together) {}

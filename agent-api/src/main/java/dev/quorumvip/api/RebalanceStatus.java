@@ -1,12 +1,12 @@
 package dev.quorumvip.api;
 
 /**
- * Whether virtual IPs are moved to spread them evenly, and how many may be on the move at once; 0 where they are not.
+ * How many virtual IPs may move at the same time during rebalancing. The value is 0 if rebalancing is off.
  *
- * @param once because a user requested it; ends by itself when they are spread
- * @param always by policy
+ * @param once The limit for a one-time rebalance, which ends when the virtual IPs are evenly spread.
+ * @param always The limit for continuous rebalancing.
  */
-public record RebalanceStatus(int once, int always) {
+public record RebalanceStatus(@Schema(min = 0) int once, @Schema(min = 0) int always) {
     /** They stay where they are. */
     public static final RebalanceStatus OFF = new RebalanceStatus(0, 0);
 }

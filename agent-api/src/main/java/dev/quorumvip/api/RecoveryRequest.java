@@ -1,8 +1,9 @@
 package dev.quorumvip.api;
 
 /**
- * Body of {@code POST /v1/cluster/recovery}.
+ * Which cluster to replace.
  *
- * @param clusterId the cluster to replace. A request that is repeated or late cannot replace the new cluster too
+ * @param clusterId The cluster ID from the recovery plan. The ID prevents a repeated or delayed request from replacing the
+ *     new cluster.
  */
 public record RecoveryRequest(String clusterId) {}

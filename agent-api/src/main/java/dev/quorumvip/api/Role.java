@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
 
-/** A member's part in the quorum, in dqlite's words. Each of them may hold virtual IPs. */
+/** A member's role in the quorum, using dqlite's terms. Members of every role may hold virtual IPs. */
 public enum Role {
     /** Counts for majorities. */
     @JsonProperty("voter")

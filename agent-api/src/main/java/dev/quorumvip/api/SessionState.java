@@ -2,7 +2,7 @@ package dev.quorumvip.api;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 
-/** Where a node's membership in the lease protocol stands. Only a node with an open session may hold a virtual IP. */
+/** Only a node with an open session may hold a virtual IP. UNKNOWN if nothing confirms the last known state. */
 public enum SessionState {
     /** Asked for, not yet committed. */
     OPENING,

@@ -3,9 +3,7 @@ package dev.quorumvip.api;
 /**
  * This node's session in the lease protocol.
  *
- * @param epoch the number the log gave it; 0 while it is being opened
- * @param state where it stands
- * @param leaseRemainingMillis time to the lease's deadline on this node's monotonic clock; 0 when it has passed or
- *     none was granted
+ * @param epoch The session's number in the log, or 0 while the session is being opened.
+ * @param leaseRemainingMillis Milliseconds until the lease expires. The value is 0 if the node has no valid lease.
  */
-public record SessionStatus(long epoch, SessionState state, long leaseRemainingMillis) {}
+public record SessionStatus(@Schema(min = 0) long epoch, SessionState state, @Schema(min = 0) long leaseRemainingMillis) {}

@@ -2,7 +2,10 @@ package dev.quorumvip.api;
 
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 
-/** How urgent a {@link Finding} or a {@link Verdict} is, from least to most. */
+/**
+ * CRITICAL: a virtual IP is not served, or the agent cannot confirm that it is served. WARNING: something is broken, or a
+ * failover is at risk. INFO: the condition may be intentional. OK: a verdict has this severity when there are no problems.
+ */
 public enum Severity {
     /** Nothing needs attention. Only a verdict has it. */
     OK,

@@ -4,16 +4,16 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Who answered the node that tells this when it last asked the segment for an address that another node holds.
+ * The result of this node's last probe for an address that another node holds.
  *
- * @param address without a prefix
- * @param macs the MAC addresses that answered
- * @param verdict {@code HOLDER}: the holder and nobody else; {@code ANOTHER}: one that is not known as the holder's;
- *     {@code SEVERAL}: two or more; {@code NOBODY}
- * @param since from when on it was always the same ones
- * @param asked when it was asked last
+ * @param address The address, without a prefix length.
+ * @param macs The MAC addresses that answered.
+ * @param verdict HOLDER: only the holder answered. ANOTHER: the answer came from a MAC address that is not known to belong
+ *     to the holder. SEVERAL: two or more MAC addresses answered.
+ * @param since When the current set of MAC addresses first answered.
+ * @param asked When the last probe was sent.
  */
-public record SightingStatus(String address, List<String> macs, String verdict, Instant since, Instant asked) {
+public record SightingStatus(String address, List<String> macs, @Schema(values = {"NOBODY", "HOLDER", "ANOTHER", "SEVERAL"}) String verdict, Instant since, Instant asked) {
     public SightingStatus {
         macs = List.copyOf(macs);
     }

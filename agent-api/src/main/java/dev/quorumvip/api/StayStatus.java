@@ -1,11 +1,11 @@
 package dev.quorumvip.api;
 
 /**
- * Why a virtual IP stays on a holder that it should leave.
+ * Why a virtual IP stays on a holder that it should leave. Reported from feature level 3.
  *
- * @param despite why it should leave, as the reason of a transition: {@code UNHEALTHY}, {@code DRAINED}, {@code
- *     ADVERTISE_FAILED}, {@code INTERFACE_LOST}, {@code NOT_SELECTED} or {@code MOVED}
- * @param reason {@code PAUSED}; {@code NO_SUCCESSOR}: no other node, or not the requested one, can have it. If only checks
- *     with a weight fail, also {@code NO_HIGHER_PRIORITY}, {@code NO_PREEMPTION} or {@code PREEMPTION_DELAYED}
+ * @param despite Why the virtual IP should move: UNHEALTHY, DRAINED, ADVERTISE_FAILED, INTERFACE_LOST, NOT_SELECTED or
+ *     MOVED.
+ * @param reason PAUSED: the virtual IP is paused. NO_SUCCESSOR: no other node can hold the virtual IP, or the requested node
+ *     cannot. If only weighted checks fail, the reason can also be NO_HIGHER_PRIORITY, NO_PREEMPTION or PREEMPTION_DELAYED.
  */
 public record StayStatus(String despite, String reason) {}

@@ -6,10 +6,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Body of {@code GET /v1/subnets}.
+ * The subnets in which this machine has an address of its own, by interface name.
  *
- * @param subnets the subnets in which the answering machine has an address of its own, such as {@code 192.0.2.0/24}, by
- *     interface name
+ * @param subnets Subnets such as 192.0.2.0/24.
  */
 public record SubnetList(Map<String, List<String>> subnets) {
     public SubnetList {

@@ -1,13 +1,11 @@
 package dev.quorumvip.api;
 
 /**
- * The failover timing this node runs with.
+ * The failover timing.
  *
- * @param profile {@code fast}, {@code balanced}, {@code conservative}, or {@code custom} when a number was set by
- *     itself
- * @param leaseMillis L: how long an acknowledged renewal lets the holder act
- * @param renewMillis H: the interval between renewals
- * @param promiseMillis how long a voter keeps its word not to close a session: L, the clocks' drift and the fence's
- *     lateness
+ * @param profile fast, balanced, conservative or custom
+ * @param leaseMillis How long an acknowledged renewal lets the holder serve.
+ * @param renewMillis The interval between renewals.
+ * @param promiseMillis How long a voter promises not to end this node's session.
  */
-public record TimingStatus(String profile, long leaseMillis, long renewMillis, long promiseMillis) {}
+public record TimingStatus(String profile, @Schema(min = 0) long leaseMillis, @Schema(min = 0) long renewMillis, @Schema(min = 0) long promiseMillis) {}

@@ -4,25 +4,19 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a virtual IP's move went, each step in milliseconds since the leader detected its cause, by the leader's clock.
+ * The steps of a move, each in milliseconds since the leader detected its cause.
  *
- * @param detectedMillis 0: where the steps count from
- * @param closedMillis when a majority of the voters had closed the old holder's session; null where none had to
- * @param committedMillis when the leader had applied the assignment
- * @param boundMillis when the new holder had put the address on its interface
- * @param announcedMillis when the new holder had announced it; null where no announcement could be sent
- * @param detectionMillis how long clients had been without service when the cause was detected, estimated from the last
- *     sign of life; null if that is not known, as below feature level 3
- * @param clientOutageMillis the sum of that and {@link #outageMillis}; null if that is null
+ * @param detectedMillis Always 0. The other steps are measured from this point.
+ * @param closedMillis When the voters closed the old holder's session. Null if the move did not require this step.
+ * @param committedMillis When the leader applied the assignment.
+ * @param boundMillis When the new holder added the address to its interface.
+ * @param announcedMillis When the new holder announced the address. Null if the announcement failed.
+ * @param detectionMillis How long clients had already been without service when the cause was detected. The time is
+ *     estimated from the old holder's last sign of life. Omitted if unknown, which is always the case below feature level 3.
+ * @param clientOutageMillis The outage as clients saw it, which is detectionMillis plus the time of the last step. Omitted
+ *     if detectionMillis is unknown.
  */
-public record TransitionTimes(
-        long detectedMillis,
-        @Nullable Long closedMillis,
-        long committedMillis,
-        long boundMillis,
-        @Nullable Long announcedMillis,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long detectionMillis,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Long clientOutageMillis) {
+public record TransitionTimes(@Schema(min = 0) long detectedMillis, @Nullable @Schema(min = 0) Long closedMillis, @Schema(min = 0) long committedMillis, @Schema(min = 0) long boundMillis, @Nullable @Schema(min = 0) Long announcedMillis, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(min = 0) Long detectionMillis, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(min = 0) Long clientOutageMillis) {
     /** The times that 0.2.0 knows. */
     public TransitionTimes(
             long detectedMillis,

@@ -1,10 +1,9 @@
 package dev.quorumvip.api;
 
 /**
- * The state of the cluster in two lines.
+ * A two-line summary of the cluster's state. The severity is that of the most severe finding, ignoring INFO findings.
  *
- * @param severity that of the worst finding; {@link Severity#OK} if none is above {@link Severity#INFO}
- * @param headline the worst finding in a few words, or that all is well
- * @param summary how many virtual IPs are served, how many members answer, and how many failures the cluster survives
+ * @param headline A short description of the most severe finding, or a statement that there are no problems.
+ * @param summary How many virtual IPs are served, and how many members answer.
  */
 public record Verdict(Severity severity, String headline, String summary) {}

@@ -4,15 +4,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Whether the answering node could serve a virtual IP, as far as its checks tell.
+ * Whether the answering node could serve a virtual IP, judged by its health checks.
  *
- * @param vip its name
- * @param health {@code PASSING}, {@code FAILING}, or {@code UNKNOWN} until the checks have said
- * @param since when it came to that
- * @param reason why, for people
- * @param checks in the order of the definition
+ * @param health PASSING, FAILING, or UNKNOWN until the checks have a result.
+ * @param since When the health state began.
+ * @param reason A human-readable explanation of the health state.
+ * @param checks In the order of the definition.
  */
-public record VipHealthStatus(String vip, String health, Instant since, String reason, List<CheckStatus> checks) {
+public record VipHealthStatus(@Schema(ref = Schema.VIP_NAME) String vip, String health, Instant since, String reason, List<CheckStatus> checks) {
     public VipHealthStatus {
         checks = List.copyOf(checks);
     }

@@ -5,14 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Body of {@code GET /v1/vips}.
+ * All defined virtual IPs, sorted by name.
  *
- * @param vips every virtual IP that is set, by name
- * @param confirmed whether a quorum confirms that the list is current and complete; null from agents before 0.4.0
+ * @param confirmed Whether a quorum confirms that the list is current and complete. Agents before 0.4.0 omit it.
  */
-public record VipList(
-        List<VipStatus> vips,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean confirmed) {
+public record VipList(List<VipStatus> vips, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean confirmed) {
     public VipList {
         vips = List.copyOf(vips);
     }

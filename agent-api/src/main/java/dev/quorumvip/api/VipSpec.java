@@ -10,68 +10,47 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is wanted of a virtual IP: the body of {@code PUT /v1/vips/{name}}, and {@code spec} in what is read back. What is
- * left out, or null, is the default; an agent always writes it out. Durations are texts such as {@code 250ms},
- * {@code 2s}, {@code 1m} or {@code 1h}.
+ * The definition of a virtual IP. Omitted and null fields take their default values. Durations are written as 250ms, 2s, 1m
+ * or 1h.
  *
- * @param address for a virtual IP of one address, in place of {@code addresses}; an agent never writes it
- * @param addresses each with its prefix, as {@link VipAddressSyntax} accepts it; all are on one holder
- * @param interfaceName the interface to bind them to, or a pattern with {@code *} and {@code ?}; default: each node's own
- * @param interfaceBySubnet true: for each address the interface that has one in its subnet
- * @param nodeSelector labels that a node must have to hold it
- * @param priorities by name of node, 0 to 1000, the highest first; 100 for nodes that are not named
- * @param preemption whether it moves to a node with a higher priority
- * @param healthChecks what a node asks of itself before it may hold it, all of which must pass: a list of objects
- *     {@code {"name":…, "http"|"tcp"|"exec":{…}, "interval":…, "timeout":…, "failures":…, "successes":…,
- *     "startDelay":…}}
- * @param ifNoneHealthy {@code release} or {@code stay}: what happens when they pass nowhere
- * @param announcement how the segment is told where it is
- * @param conflictPolicy {@code refuse} or {@code report}: what to do when a stranger has one of the addresses
- * @param failoverProfile {@code fast}, {@code balanced} or {@code conservative}: refused if the agent runs another timing,
- *     and given to no node that does
- * @param onQuorumLoss {@code release} or {@code keep}. With {@code keep} a holder that reaches no majority keeps the
- *     addresses, and they may be on two nodes at once
- * @param paused whether it stays where it is, and is given to nobody
- * @param lockDelay how long a node that failed it is passed over
- * @param owner the object elsewhere that this was made from, such as its uid: 1 to 128 printable characters of ASCII
- *     without blanks. Who sets or deletes a virtual IP that has an owner must name that one, or say that it takes over
- * @param ownerGeneration which version of that object this is, 0 or more: an older one is refused. Given with
- *     {@code owner}, and only then
- * @param gateway the router by which it answers clients beyond its subnet, such as {@code 192.0.2.1}, or one for each
- *     family: {@code 192.0.2.1,fe80::1}; default: the holder's own routes. Left out, not null, where there is none, so that
- *     agents of 0.1.0 can read the rest
- * @param ports the only ports that other machines reach, such as {@code 443/TCP}; default: all. Left out as the gateway is
- * @param egress what leaves with it as its source, of all that others send through its holder; default: nothing. Left out as the
- *     gateway is
- * @param nodes the names of the only nodes that may hold it; default: all. Left out as the gateway is
- * @param advertise {@code layer2}, {@code route} or {@code provider}: how traffic is drawn to the holder. Left out for {@code layer2}
- * @param connections {@code reset} or {@code keep}: what happens to open TCP connections when it moves. Left out for {@code reset}
+ * @param address A shorthand for addresses with a single entry. Responses never contain this field.
+ * @param addresses 1 to 64 addresses, which are always on the same node. More than 8 addresses require feature level 3. An
+ *     address without a prefix length takes the prefix length of the answering node's matching subnet. If no subnet matches,
+ *     the address becomes a /32 or /128.
+ * @param interfaceName An interface name, or a pattern with * and ?. By default, each node uses its own default interface.
+ * @param interfaceBySubnet If true, each address is added to the interface that already has an address in the same subnet.
+ * @param nodeSelector Labels that a node must have to hold the virtual IP.
+ * @param priorities Priorities by node name. The node with the highest priority is preferred. Nodes that are not listed have
+ *     priority 100. A node name is a lower-case DNS subdomain (RFC 1123).
+ * @param healthChecks Health checks that each node runs locally. A node may hold the virtual IP only if all checks without a
+ *     weight pass. Each check has a name and exactly one of http, tcp, exec, listening (port, protocol, address) or process
+ *     (name). The optional fields are interval, retryInterval, timeout, failures, successes, startDelay, weight and nodes.
+ * @param ifNoneHealthy What to do when the health checks fail on every node.
+ * @param conflictPolicy What to do when another machine already has one of the addresses.
+ * @param failoverProfile The failover profile that the virtual IP requires. A node with a different lease timing rejects the
+ *     definition and never holds the virtual IP.
+ * @param onQuorumLoss With keep, a holder that loses the quorum keeps the addresses. The addresses may then be on two nodes
+ *     at once. A request that sets keep returns a warning.
+ * @param paused If true, the virtual IP stays on its current node and does not fail over.
+ * @param lockDelay After a node fails to serve the virtual IP, the node is not chosen again for this long. The range is 0s
+ *     to 1h. Default: 1s.
+ * @param owner The ID of the object, such as a Kubernetes resource, that manages this virtual IP. To change or delete an
+ *     owned virtual IP, a request must specify the same owner or takeOver.
+ * @param ownerGeneration The generation of the owner object. A request with an older generation than the stored one is
+ *     rejected. This field must be set together with owner.
+ * @param gateway The router for replies to clients outside the virtual IP's subnet, such as 192.0.2.1. You can list one
+ *     router per address family, such as 192.0.2.1,fe80::1. By default, the holder's own routes apply. Requires feature
+ *     level 2.
+ * @param ports The ports that other machines can reach, such as 443/TCP or 53/UDP. Default: all ports. Requires feature
+ *     level 2.
+ * @param nodes The names of the nodes that may hold the virtual IP. Default: all nodes. Requires feature level 3.
+ * @param advertise How the holder advertises the virtual IP to the network. Responses omit the default, layer2. Other values
+ *     require feature level 3.
+ * @param connections What happens to open TCP connections when the virtual IP moves. Responses omit the default, reset. The
+ *     value keep requires feature level 3.
  */
 @JsonInclude(Include.NON_NULL)
-public record VipSpec(
-        @Nullable String address,
-        @Nullable List<String> addresses,
-        @JsonProperty("interface") @Nullable String interfaceName,
-        @Nullable Boolean interfaceBySubnet,
-        @Nullable Map<String, String> nodeSelector,
-        @Nullable Map<String, Integer> priorities,
-        @Nullable PreemptionSpec preemption,
-        @Nullable List<Object> healthChecks,
-        @Nullable String ifNoneHealthy,
-        @Nullable AnnouncementSpec announcement,
-        @Nullable String conflictPolicy,
-        @Nullable String failoverProfile,
-        @Nullable String onQuorumLoss,
-        @Nullable Boolean paused,
-        @Nullable String lockDelay,
-        @Nullable String owner,
-        @Nullable Long ownerGeneration,
-        @Nullable String gateway,
-        @Nullable List<String> ports,
-        @Nullable EgressSpec egress,
-        @Nullable List<String> nodes,
-        @Nullable String advertise,
-        @Nullable String connections) {
+public record VipSpec(@Nullable @Schema(example = "10.0.0.5/24") String address, @Nullable List<String> addresses, @JsonProperty("interface") @Nullable String interfaceName, @Nullable Boolean interfaceBySubnet, @Nullable Map<String, String> nodeSelector, @Nullable Map<String, @Schema(min = 0, max = 1000) Integer> priorities, @Nullable PreemptionSpec preemption, @Nullable @Schema(example = "[{'name':'primary','http':{'port':8008,'path':'/primary'},'interval':'1s','failures':3}]") List<Object> healthChecks, @Nullable @Schema(values = {"release", "stay"}) String ifNoneHealthy, @Nullable AnnouncementSpec announcement, @Nullable @Schema(values = {"refuse", "report"}) String conflictPolicy, @Nullable @Schema(values = {"fast", "balanced", "conservative"}) String failoverProfile, @Nullable @Schema(values = {"release", "keep"}) String onQuorumLoss, @Nullable Boolean paused, @Nullable @Schema(example = "1s") String lockDelay, @Nullable @Schema(min = 1, max = 128, pattern = "^[!-~]{1,128}$") String owner, @Nullable @Schema(min = 0) Long ownerGeneration, @Nullable String gateway, @Nullable @Schema(max = 256) List<@Schema(pattern = "^[1-9][0-9]{0,4}/(TCP|UDP|SCTP)$") String> ports, @Nullable EgressSpec egress, @Nullable List<String> nodes, @Nullable @Schema(values = {"layer2", "route", "provider"}) String advertise, @Nullable @Schema(values = {"reset", "keep"}) String connections) {
     public VipSpec {
         nodes = nodes == null ? null : List.copyOf(nodes);
         addresses = addresses == null ? null : List.copyOf(addresses);

@@ -3,11 +3,9 @@ package dev.quorumvip.api;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 
 /**
- * Where a virtual IP is.
- *
- * <p>After an assignment is committed, {@link #ASSIGNED}. After the holder has put the address on its interface, {@link
- * #HELD}. After the holder begins to give it up, {@link #RELEASING}. After the release, or the expiry of the holder's
- * session, {@link #UNASSIGNED}. At any time, when the answering node loses the quorum, {@link #UNKNOWN}.
+ * The state of a virtual IP. UNKNOWN if the answering node cannot confirm the current state. A virtual IP is ASSIGNED after
+ * the assignment is committed, HELD after the holder has bound it, RELEASING while the holder removes it, and UNASSIGNED
+ * after the release or the expiry of the session.
  */
 public enum VipState {
     /** The holder's address is on its interface and its lease is valid. */

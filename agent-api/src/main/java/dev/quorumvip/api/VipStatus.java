@@ -6,41 +6,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the answering node can vouch for about one virtual IP.
+ * What the answering node can confirm about one virtual IP. A holder is always named in the state HELD, and never in the
+ * states UNASSIGNED and UNKNOWN.
  *
- * <p>A holder is named only in a state that has one, and always when the address is {@link VipState#HELD}: with
- * {@link VipState#UNKNOWN} an earlier holder cannot be passed off as the present one.
- *
- * @param name a DNS label
- * @param revision grows each time that {@code spec} is changed
- * @param addresses each with its prefix, such as {@code 10.0.0.5/24}; all of them are on the holder
- * @param spec what is wanted of it
- * @param state where it is
- * @param holder who has it, or has been promised it
- * @param keptWithoutQuorum whether the answering node has it on its interface though no majority of the voters answers,
- *     as {@code onQuorumLoss: keep} asks; another node may have it too
- * @param unable nodes that could not serve it now, as far as the answering node knows; empty while it knows nothing
- * @param addressConflict who else has one of its addresses, as far as the cluster knows; null when nobody is known to
- * @param seen who answered when the answering node last asked the segment for it; empty on its holder, and elsewhere
- *     until it was asked
- * @param lastTransition the last change of holder that this node has applied; null when there was none
- * @param transitions how many assignments there have been
- * @param stay why it stays on a holder that it should leave; null if there is no such reason, and below feature level 3
+ * @param revision A number that increases with each change of spec.
+ * @param addresses The addresses with their prefix lengths. The holder has all of these addresses.
+ * @param keptWithoutQuorum True if the answering node keeps the virtual IP without a quorum, because of onQuorumLoss: keep.
+ *     Another node may also hold the virtual IP.
+ * @param unable Nodes that cannot serve the virtual IP now, as far as the answering node knows.
+ * @param addressConflict Null if no conflict is known.
+ * @param seen The MAC addresses that answered this node's last probe for the virtual IP. Empty on the holder.
+ * @param lastTransition Null if the holder has never changed.
+ * @param transitions The number of times the virtual IP has been assigned.
  */
-public record VipStatus(
-        String name,
-        long revision,
-        List<String> addresses,
-        VipSpec spec,
-        VipState state,
-        @Nullable HolderStatus holder,
-        boolean keptWithoutQuorum,
-        List<InabilityStatus> unable,
-        @Nullable AddressConflictStatus addressConflict,
-        List<SightingStatus> seen,
-        @Nullable VipTransition lastTransition,
-        long transitions,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StayStatus stay) {
+public record VipStatus(@Schema(ref = Schema.VIP_NAME) String name, @Schema(min = 1) long revision, List<String> addresses, VipSpec spec, VipState state, @Nullable HolderStatus holder, boolean keptWithoutQuorum, List<InabilityStatus> unable, @Nullable AddressConflictStatus addressConflict, List<SightingStatus> seen, @Nullable VipTransition lastTransition, @Schema(min = 0) long transitions, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StayStatus stay) {
 
     /**
      * Refuses contradictions.

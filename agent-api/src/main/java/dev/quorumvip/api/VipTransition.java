@@ -4,20 +4,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A virtual IP's last change of holder: a dated event, not a statement about now.
+ * The last change of holder. The virtual IP is not necessarily still on that holder.
  *
- * @param from name of the node that had it; null when nobody did
- * @param to name of the node that got it; null when nobody did
- * @param reason why, as a stable word such as {@code SESSION_EXPIRED}
- * @param at when the leader proposed it, by the leader's wall clock
- * @param durationMillis from the detection of the cause to the first announcement, or to the binding where none could
- *     be sent; null until the new holder has told
- * @param times the steps of that; null until the new holder has told
+ * @param from The previous holder. Null if the virtual IP was unassigned.
+ * @param to The new holder. Null if the virtual IP became unassigned.
+ * @param reason A stable identifier for the cause, such as SESSION_EXPIRED.
+ * @param at The time of the change, according to the leader's clock.
+ * @param durationMillis Milliseconds from the detection of the cause to the first announcement. Without an announcement, the
+ *     time ends when the address is bound. Null until the new holder has reported the time.
+ * @param times Null until the new holder has reported them.
  */
-public record VipTransition(
-        @Nullable String from,
-        @Nullable String to,
-        String reason,
-        Instant at,
-        @Nullable Long durationMillis,
-        @Nullable TransitionTimes times) {}
+public record VipTransition(@Nullable String from, @Nullable String to, String reason, Instant at, @Nullable @Schema(min = 0) Long durationMillis, @Nullable TransitionTimes times) {}

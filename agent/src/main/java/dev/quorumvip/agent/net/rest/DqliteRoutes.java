@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.net.rest;
 
+import dev.quorumvip.agent.net.rest.Operation.Body;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.quorumvip.api.Accepted;
 import dev.quorumvip.api.DqliteStatus;
@@ -14,8 +15,10 @@ record DqliteRoutes(ControlPlane plane, VipRequestValidator validator, SharedRea
     private static final String VIP = "vip";
 
     void addTo(Router router) {
-        shared.addTo(router, "/status", () -> DqliteStatus.of(plane.status()));
-        router.add("GET", "/vip", this::get).add("PUT", "/vip", this::put).add("DELETE", "/vip", this::delete);
+        shared.addTo(router, new Operation("GET", "/status", "dqliteStatus", "Get the members and the holder of the virtual IP named default (dqlite-vip format)").replies(200, DqliteStatus.class, "The status"), () -> DqliteStatus.of(plane.status()));
+router.add(new Operation("GET", "/vip", "dqliteVip", "Get the virtual IP named default (dqlite-vip format)").replies(200, DqliteVip.class, "The address, or an empty string"), this::get);
+router.add(new Operation("PUT", "/vip", "setDqliteVip", "Set the virtual IP named default (dqlite-vip format). An empty string deletes the virtual IP").body(new Body(DqliteVip.class, true, "As in dqlite-vip, field names are case-insensitive and unknown fields are ignored." + " The body {} deletes the virtual IP.")).commits().errors(409), this::put);
+router.add(new Operation("DELETE", "/vip", "unsetDqliteVip", "Delete the virtual IP named default, if it exists (dqlite-vip format)").commits().errors(409), this::delete);
     }
 
     private Response get(Request request) throws ControlPlaneException {

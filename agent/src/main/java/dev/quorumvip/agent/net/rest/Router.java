@@ -28,9 +28,9 @@ final class Router {
         record NoSuchPath() implements Match {}
     }
 
-    record Route(String method, String template, Handler handler) {
+    private record Route(Operation operation, Handler handler) {
         private Optional<Map<String, String>> parametersOf(List<String> path) {
-            List<String> segments = segments(template);
+            List<String> segments = segments(operation.template);
             if (segments.size() != path.size()) {
                 return Optional.empty();
             }
@@ -51,13 +51,12 @@ final class Router {
         }
     }
 
-    Router add(String method, String template, Handler handler) {
-        routes.add(new Route(method, template, handler));
-        return this;
+    void add(Operation operation, Handler handler) {
+        routes.add(new Route(operation, handler));
     }
 
-    List<Route> routes() {
-        return List.copyOf(routes);
+    List<Operation> operations() {
+        return routes.stream().map(Route::operation).toList();
     }
 
     /**
@@ -72,11 +71,11 @@ final class Router {
             if (parameters.isEmpty()) {
                 continue;
             }
-            boolean get = route.method().equals("GET");
-            if (route.method().equals(method) || (get && method.equals("HEAD"))) {
+            boolean get = route.operation().method.equals("GET");
+            if (route.operation().method.equals(method) || (get && method.equals("HEAD"))) {
                 return new Match.Found(route.handler(), parameters.get());
             }
-            allowed.add(route.method());
+            allowed.add(route.operation().method);
             if (get) {
                 allowed.add("HEAD");
             }

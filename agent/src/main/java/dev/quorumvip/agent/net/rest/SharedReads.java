@@ -8,10 +8,10 @@ final class SharedReads {
     private final SharedAnswers<Response> responses = new SharedAnswers<>();
 
     /** Adds a route whose JSON does not depend on the request. */
-    void addTo(Router router, String path, SharedAnswers.Source<?, ControlPlaneException> json) {
-        router.add("GET", path, request -> {
+    void addTo(Router router, Operation operation, SharedAnswers.Source<?, ControlPlaneException> json) {
+        router.add(operation, request -> {
             try {
-                return responses.get(path, () -> Response.json(200, json.answer()));
+                return responses.get(operation.template, () -> Response.json(200, json.answer()));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return Problems.unavailable(ProblemReason.BUSY, "the request was cancelled");

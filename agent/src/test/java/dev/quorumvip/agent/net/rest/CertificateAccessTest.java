@@ -172,10 +172,10 @@ class CertificateAccessTest {
     /** The paths of this method without parameters, probes first. */
     private static List<String> paths(String method) {
         return RestServer.routes(new FakeControlPlane(), AgentMetrics.newRegistry(), HttpLimits.HEARTBEAT)
-                .routes()
+                .operations()
                 .stream()
-                .filter(route -> route.method().equals(method))
-                .map(Router.Route::template)
+                .filter(route -> route.method.equals(method))
+                .map(route -> route.template)
                 .filter(template -> !template.contains("{"))
                 .sorted((a, b) -> Boolean.compare(PROBES.contains(b), PROBES.contains(a)))
                 .toList();

@@ -2,6 +2,9 @@ package dev.quorumvip.agent.net.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.nio.file.Files;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -35,29 +38,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** {@code openapi.json} describes every route and every field, and nothing else. */
+/**
+ * {@code openapi.json} is what the routes and records declare, and the server answers as it says. To regenerate the file, pass
+ * {@code -Dquorumvip.openapi=write}.
+ */
 class OpenApiTest {
-    private static final JsonNode DOCUMENT = document();
+    private static final Path FILE = Path.of("src/main/resources/dev/quorumvip/agent/net/rest/openapi.json");
+    private static final String GENERATED = generated();
+    private static final JsonNode DOCUMENT = ApiSchemas.json(GENERATED);
     private static final JsonNode SCHEMAS = DOCUMENT.at("/components/schemas");
-    private static final Set<String> METHODS = Set.of("get", "put", "post", "delete", "patch");
-    private static final List<Class<?>> CONTRACT = contract();
 
     @Test
-    void describesEveryRouteAndNoOther() {
-        Set<String> described = new TreeSet<>();
-        DOCUMENT.get("paths")
-                .properties()
-                .forEach(path -> path.getValue().fieldNames().forEachRemaining(key -> {
-                    if (METHODS.contains(key)) {
-                        described.add(key.toUpperCase(Locale.ROOT) + " " + path.getKey());
-                    }
-                }));
-        Set<String> served = new TreeSet<>();
-        RestServer.routes(new FakeControlPlane(), AgentMetrics.newRegistry(), HttpLimits.HEARTBEAT)
-                .routes()
-                .forEach(route -> served.add(route.method() + " " + route.template()));
+    void theServedFileIsUpToDate() throws IOException {
+        if ("write".equals(System.getProperty("quorumvip.openapi"))) {
+            Files.writeString(FILE, GENERATED);
+        }
 
-        assertThat(described).isEqualTo(served);
+        assertThat(FILE)
+                .as("to regenerate the file, run this test with -Dquorumvip.openapi=write")
+                .usingCharset(StandardCharsets.UTF_8)
+                .hasContent(GENERATED);
     }
 
     @Test
@@ -77,58 +77,17 @@ class OpenApiTest {
     }
 
     @Test
-    void hasASchemaForEveryTypeOfTheApiAndUsesEach() {
-        Set<String> types = new TreeSet<>();
-        CONTRACT.forEach(type -> types.add(schemaName(type)));
-        types.add("VipName");
-        Set<String> described = new TreeSet<>();
-        SCHEMAS.fieldNames().forEachRemaining(described::add);
-        assertThat(described).isEqualTo(types);
+    void hasADescribedSchemaForEveryTypeOfTheApi() {
+        List<String> types = new ClassFileImporter()
+                .withImportOption(new ImportOption.DoNotIncludeTests())
+                .importPackages(NodeStatus.class.getPackageName())
+                .stream()
+                .<Class<?>>map(JavaClass::reflect)
+                .filter(type -> (type.isRecord() || type.isEnum()) && !Modifier.isPrivate(type.getModifiers()))
+                .map(ApiSchemas::name)
+                .toList();
 
-        String text = DOCUMENT.toString();
-        assertThat(described).allSatisfy(name -> assertThat(text).contains("\"#/components/schemas/" + name + "\""));
-    }
-
-    @ParameterizedTest
-    @MethodSource("records")
-    void describesEveryPropertyOfARecord(Class<?> type) {
-        JsonNode schema = SCHEMAS.get(schemaName(type));
-        TreeMap<String, String> expected = new TreeMap<>();
-        Set<String> required = new TreeSet<>();
-        for (BeanPropertyDefinition property : properties(type)) {
-            boolean leftOut = property.findInclusion().getValueInclusion() == JsonInclude.Include.NON_NULL
-                    || type.isAnnotationPresent(JsonInclude.class);
-            if (!leftOut) {
-                required.add(property.getName());
-            }
-            expected.put(
-                    property.getName(), kind(property.getRawPrimaryType()) + (nullable(type, property) ? "?" : ""));
-        }
-        TreeMap<String, String> described = new TreeMap<>();
-        schema.get("properties").properties().forEach(property -> {
-            boolean leftOut = !contains(schema.path("required"), property.getKey());
-            described.put(property.getKey(), kind(property.getValue(), leftOut));
-        });
-
-        assertThat(described).isEqualTo(expected);
-        assertThat(words(schema.path("required"))).isEqualTo(required);
-        assertThat(schema.get("additionalProperties").asBoolean(true)).isFalse();
-    }
-
-    @ParameterizedTest
-    @MethodSource("enums")
-    void describesEveryWordOfAnEnum(Class<?> type) throws Exception {
-        Set<String> words = new TreeSet<>();
-        for (Object constant : Objects.requireNonNull(type.getEnumConstants())) {
-            String name = ((Enum<?>) constant).name();
-            boolean forClientsOnly =
-                    name.equals("UNRECOGNISED") && type.getField(name).isAnnotationPresent(JsonEnumDefaultValue.class);
-            if (!forClientsOnly) {
-                words.add(Json.mapper().valueToTree(constant).asText());
-            }
-        }
-
-        assertThat(words(SCHEMAS.get(schemaName(type)).get("enum"))).isEqualTo(words);
+        assertThat(types).isNotEmpty().allSatisfy(name -> assertThat(SCHEMAS.path(name).path("description").asText()).as(name).isNotBlank());
     }
 
     @Test
@@ -231,81 +190,9 @@ class OpenApiTest {
         assertThat(new JsonSchema(DOCUMENT).violations(schema, body)).as(label).isEmpty();
     }
 
-    private static List<Class<?>> contract() {
-        return new ClassFileImporter()
-                        .withImportOption(new ImportOption.DoNotIncludeTests())
-                        .importPackages(NodeStatus.class.getPackageName())
-                        .stream()
-                        .<Class<?>>map(JavaClass::reflect)
-                        .filter(type -> type.isRecord() || type.isEnum())
-                        .filter(type -> !Modifier.isPrivate(type.getModifiers()))
-                        .toList();
-    }
-
-    static Stream<Class<?>> records() {
-        return CONTRACT.stream().filter(Class::isRecord);
-    }
-
-    static Stream<Class<?>> enums() {
-        return CONTRACT.stream().filter(Class::isEnum);
-    }
-
-    private static String schemaName(Class<?> type) {
-        return type == DqliteStatus.Member.class ? "DqliteMember" : type.getSimpleName();
-    }
-
-    private static List<BeanPropertyDefinition> properties(Class<?> type) {
-        var config = Json.mapper().getSerializationConfig();
-        return config.introspect(config.constructType(type)).findProperties();
-    }
-
-    private static boolean nullable(Class<?> type, BeanPropertyDefinition property) {
-        return Stream.of(type.getRecordComponents())
-                .filter(component -> component.getName().equals(property.getInternalName()))
-                .anyMatch(component -> component.getAnnotatedType().isAnnotationPresent(Nullable.class));
-    }
-
-    private static String kind(Class<?> type) {
-        if (type == long.class || type == int.class || type == Long.class || type == Integer.class) {
-            return "integer";
-        } else if (type == boolean.class || type == Boolean.class) {
-            return "boolean";
-        } else if (type == List.class) {
-            return "array";
-        } else if (type == Map.class) {
-            return "object";
-        } else if (type == String.class || type == Instant.class) {
-            return "string";
-        }
-        return schemaName(type);
-    }
-
-    /** The same for a schema. A property that may be missing counts as nullable. */
-    private static String kind(JsonNode schema, boolean leftOut) {
-        if (schema.has("$ref")) {
-            String name = schema.get("$ref").asText().replaceFirst(".*/", "");
-            return (name.equals("VipName") ? "string" : name) + (leftOut ? "?" : "");
-        }
-        if (schema.has("anyOf")) {
-            return kind(schema.get("anyOf").get(0), true);
-        }
-        JsonNode type = schema.get("type");
-        return type.isArray() ? type.get(0).asText() + "?" : type.asText() + (leftOut ? "?" : "");
-    }
-
-    private static boolean contains(JsonNode array, String word) {
-        return words(array).contains(word);
-    }
-
-    private static Set<String> words(JsonNode array) {
-        Set<String> words = new TreeSet<>();
-        array.forEach(word -> words.add(word.asText()));
-        return words;
-    }
-
-    private static JsonNode document() {
-        try (InputStream in = OpenApiTest.class.getResourceAsStream("openapi.json")) {
-            return Json.mapper().readTree(in);
+    private static String generated() {
+        try {
+            return OpenApiDocument.of(RestServer.routes(new FakeControlPlane(), AgentMetrics.newRegistry(), HttpLimits.HEARTBEAT).operations());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

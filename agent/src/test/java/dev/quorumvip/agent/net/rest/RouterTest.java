@@ -13,10 +13,13 @@ class RouterTest {
     private final Handler list = request -> Response.json(200, Map.of());
     private final Handler one = request -> Response.json(200, Map.of());
     private final Handler put = request -> Response.json(202, Map.of());
-    private final Router router = new Router()
-            .add("GET", "/things", list)
-            .add("GET", "/things/{name}", one)
-            .add("PUT", "/things/{name}", put);
+    private final Router router = new Router();
+
+    RouterTest() {
+        router.add(new Operation("GET", "/things", "things", "List things"), list);
+        router.add(new Operation("GET", "/things/{name}", "thing", "Get a thing"), one);
+        router.add(new Operation("PUT", "/things/{name}", "setThing", "Set a thing"), put);
+    }
 
     @Test
     void findsByMethodAndPath() {
