@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param warnings Human-readable warnings about the request. Omitted if there are none.
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record Accepted(@Schema(values = {"OK"}) String message, @Nullable List<String> warnings) {
+public record Accepted(
+        @Schema(values = {"OK"}) String message, @Nullable List<String> warnings) {
     /** With nothing to say. */
     public static final Accepted OK = new Accepted("OK", null);
 

@@ -21,7 +21,18 @@ import org.jspecify.annotations.Nullable;
  * @param remedy The command that removes the address. Run the command as root on that member. Omitted while the interface is
  *     unknown.
  */
-public record AddressConflictStatus(String address, String mac, String occasion, String node, Instant since, @JsonInclude(Include.NON_NULL) @Nullable String member, @JsonInclude(Include.NON_NULL) @JsonProperty("interface") @Nullable String interfaceName, @JsonInclude(Include.NON_NULL) @Nullable String remedy) {
+public record AddressConflictStatus(
+        String address,
+        String mac,
+        String occasion,
+        String node,
+        Instant since,
+        @JsonInclude(Include.NON_NULL) @Nullable String member,
+
+        @JsonInclude(Include.NON_NULL) @JsonProperty("interface") @Nullable
+        String interfaceName,
+
+        @JsonInclude(Include.NON_NULL) @Nullable String remedy) {
 
     /** One with a non-member. */
     public AddressConflictStatus(String address, String mac, String occasion, String node, Instant since) {

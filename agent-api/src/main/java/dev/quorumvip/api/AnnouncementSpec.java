@@ -12,4 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param refresh Time between later, periodic announcements, from 1s to 1h.
  */
 @JsonInclude(Include.NON_NULL)
-public record AnnouncementSpec(@Nullable @Schema(min = 1, max = 20) Integer count, @Nullable @Schema(example = "1s") String interval, @Nullable @Schema(example = "1s") String refresh) {}
+public record AnnouncementSpec(
+        @Nullable @Schema(min = 1, max = 20) Integer count,
+        @Nullable @Schema(example = "1s") String interval,
+        @Nullable @Schema(example = "1s") String refresh) {}

@@ -15,7 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param ifRevisions The revision that each named virtual IP must have, or 0 if it must not exist. Agents before 0.4.0
  *     refuse this field.
  */
-public record ApplyRequest(Map<String, VipSpec> set, List<String> delete, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean dryRun, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, @Schema(min = 0) Long> ifRevisions) {
+public record ApplyRequest(
+        Map<String, VipSpec> set,
+        List<String> delete,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean dryRun,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Map<String, @Schema(min = 0) Long> ifRevisions) {
     /** Without conditions. */
     public ApplyRequest(Map<String, VipSpec> set, List<String> delete, @Nullable Boolean dryRun) {
         this(set, delete, dryRun, null);

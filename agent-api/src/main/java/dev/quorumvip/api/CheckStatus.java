@@ -15,4 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param passed The number of runs that passed.
  * @param failed The number of runs that failed.
  */
-public record CheckStatus(String name, String kind, String state, Instant since, @Nullable String lastResult, @Nullable Instant lastAt, @Schema(min = 0) long passed, @Schema(min = 0) long failed) {}
+public record CheckStatus(
+        String name,
+        String kind,
+        String state,
+        Instant since,
+        @Nullable String lastResult,
+        @Nullable Instant lastAt,
+        @Schema(min = 0) long passed,
+        @Schema(min = 0) long failed) {}

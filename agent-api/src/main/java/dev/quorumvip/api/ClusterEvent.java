@@ -17,4 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param times The steps of a move. Only events of the type vip-timing have them.
  * @param detail Human-readable details.
  */
-public record ClusterEvent(@Schema(pattern = Schema.EVENT_ID, example = "57-1") String id, @Nullable Instant at, EventType type, @Nullable String vip, @Nullable String member, @Nullable String from, @Nullable String to, @Nullable String reason, @Nullable TransitionTimes times, @Nullable String detail) {}
+public record ClusterEvent(
+        @Schema(pattern = Schema.EVENT_ID, example = "57-1") String id,
+        @Nullable Instant at,
+        EventType type,
+        @Nullable String vip,
+        @Nullable String member,
+        @Nullable String from,
+        @Nullable String to,
+        @Nullable String reason,
+        @Nullable TransitionTimes times,
+        @Nullable String detail) {}

@@ -13,7 +13,12 @@ import org.jspecify.annotations.Nullable;
  * @param join Cluster addresses of members of the cluster to join. The node's own address does not count.
  */
 @JsonInclude(Include.NON_NULL)
-public record ClusterRequest(@Nullable @Schema(min = 1, max = 7, example = "['10.0.0.1:8800','10.0.0.2:8800','10.0.0.3:8800']") List<String> initialPeers, @Nullable @Schema(min = 1, max = 32, example = "['10.0.0.1:8800','10.0.0.2:8800','10.0.0.3:8800']") List<String> join) {
+public record ClusterRequest(
+        @Nullable @Schema(min = 1, max = 7, example = "['10.0.0.1:8800','10.0.0.2:8800','10.0.0.3:8800']")
+        List<String> initialPeers,
+
+        @Nullable @Schema(min = 1, max = 32, example = "['10.0.0.1:8800','10.0.0.2:8800','10.0.0.3:8800']")
+        List<String> join) {
     public ClusterRequest {
         initialPeers = initialPeers == null ? null : List.copyOf(initialPeers);
         join = join == null ? null : List.copyOf(join);

@@ -12,7 +12,18 @@ import org.jspecify.annotations.Nullable;
  *     field.
  * @param failureTolerance Agents before 0.3.0 omit this field.
  */
-public record ClusterStanding(NodeIdentity node, @Nullable String clusterId, MembershipState state, QuorumStatus quorum, @Nullable LeaderStatus leader, TimingStatus timing, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(nullable = true) Integer featureLevel, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FailureTolerance failureTolerance) {
+public record ClusterStanding(
+        NodeIdentity node,
+        @Nullable String clusterId,
+        MembershipState state,
+        QuorumStatus quorum,
+        @Nullable LeaderStatus leader,
+        TimingStatus timing,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(nullable = true)
+        Integer featureLevel,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FailureTolerance failureTolerance) {
     /** As in 0.2.0. */
     public ClusterStanding(
             NodeIdentity node,

@@ -11,7 +11,11 @@ import java.util.List;
  *     is the ID of the Raft leader. The value is 0 if the virtual IP is unassigned or there is no quorum.
  * @param isLeader Whether leader_id is the ID of the answering member.
  */
-public record DqliteStatus(@Schema(min = 1, max = Schema.MAX_ID) long id, @JsonProperty("leader_id") @Schema(min = 0) long leaderId, @JsonProperty("is_leader") boolean isLeader, @JsonProperty("cluster_members") List<Member> clusterMembers) {
+public record DqliteStatus(
+        @Schema(min = 1, max = Schema.MAX_ID) long id,
+        @JsonProperty("leader_id") @Schema(min = 0) long leaderId,
+        @JsonProperty("is_leader") boolean isLeader,
+        @JsonProperty("cluster_members") List<Member> clusterMembers) {
     public DqliteStatus {
         clusterMembers = List.copyOf(clusterMembers);
     }
@@ -42,5 +46,6 @@ public record DqliteStatus(@Schema(min = 1, max = Schema.MAX_ID) long id, @JsonP
      *
      * @param address host:port
      */
-    public record Member(@Schema(min = 1, max = Schema.MAX_ID) long id, String address, Role role) {}
+    public record Member(
+            @Schema(min = 1, max = Schema.MAX_ID) long id, String address, Role role) {}
 }

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param except Destination addresses and networks that are exempt from source NAT.
  */
 @JsonInclude(Include.NON_NULL)
-public record EgressSpec(@Schema(min = 1, max = 1000) List<String> from, @Nullable @Schema(max = 1000) List<String> except) {
+public record EgressSpec(
+        @Schema(min = 1, max = 1000) List<String> from,
+        @Nullable @Schema(max = 1000) List<String> except) {
     public EgressSpec {
         from = List.copyOf(from);
         except = except == null ? null : List.copyOf(except);

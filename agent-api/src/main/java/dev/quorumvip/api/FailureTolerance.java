@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param changing Whether the set of voters is changing. Wait until the change is complete before you switch off a machine.
  * @param advice Why the cluster cannot survive a failure, and what to do. Null if failures is greater than 0.
  */
-public record FailureTolerance(@Schema(min = 0) int failures, boolean changing, @Nullable String advice) {
+public record FailureTolerance(
+        @Schema(min = 0) int failures,
+        boolean changing,
+        @Nullable String advice) {
     /** For example {@code survives 1 failure}. */
     public String summary() {
         return "survives " + failures + (failures == 1 ? " failure" : " failures");

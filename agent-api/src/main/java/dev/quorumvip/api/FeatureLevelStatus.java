@@ -15,7 +15,11 @@ import org.jspecify.annotations.Nullable;
  * @param risesInMillis Milliseconds until the level rises, provided that no member restarts or stops answering. Null if the
  *     level will not rise.
  */
-public record FeatureLevelStatus(@Schema(min = 1) int level, @Schema(min = 1) int newest, List<LaggingMember> keptDownBy, @Nullable @Schema(min = 0) Long risesInMillis) {
+public record FeatureLevelStatus(
+        @Schema(min = 1) int level,
+        @Schema(min = 1) int newest,
+        List<LaggingMember> keptDownBy,
+        @Nullable @Schema(min = 0) Long risesInMillis) {
     public FeatureLevelStatus {
         keptDownBy = List.copyOf(keptDownBy);
     }

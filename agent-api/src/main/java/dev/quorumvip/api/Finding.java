@@ -11,7 +11,8 @@ import java.util.List;
  * @param cause A human-readable description of the problem. Details follow the first colon.
  * @param nextStep A human-readable suggested action.
  */
-public record Finding(Severity severity, String code, String subject, List<String> vips, String cause, String nextStep) {
+public record Finding(
+        Severity severity, String code, String subject, List<String> vips, String cause, String nextStep) {
     public Finding {
         vips = List.copyOf(vips);
     }

@@ -14,7 +14,18 @@ import org.jspecify.annotations.Nullable;
  * @param grant The number of this assignment. Each later assignment has a higher number, so the number can be used as a
  *     fencing token. Agents before 0.3.0 omit this field.
  */
-public record HolderStatus(@Schema(min = 1, max = Schema.MAX_ID) long id, String name, @JsonProperty("interface") @Nullable String interfaceName, @Nullable @Schema(pattern = "^[0-9a-f]{2}(:[0-9a-f]{2}){5}$") String mac, @Nullable Instant since, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(min = 1, nullable = true) Long grant) {
+public record HolderStatus(
+        @Schema(min = 1, max = Schema.MAX_ID) long id,
+        String name,
+        @JsonProperty("interface") @Nullable String interfaceName,
+
+        @Nullable @Schema(pattern = "^[0-9a-f]{2}(:[0-9a-f]{2}){5}$")
+        String mac,
+
+        @Nullable Instant since,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(min = 1, nullable = true)
+        Long grant) {
     /** The constructor of 0.2.0. */
     public HolderStatus(
             long id, String name, @Nullable String interfaceName, @Nullable String mac, @Nullable Instant since) {

@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  *     labels in its configuration no longer apply.
  * @param ifLabels The request applies only if the member has exactly these labels. Agents before 0.4.0 refuse this field.
  */
-public record LabelsRequest(@Schema(max = 128) Map<String, String> labels, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(max = 128) Map<String, String> ifLabels) {
+public record LabelsRequest(
+        @Schema(max = 128) Map<String, String> labels,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(max = 128)
+        Map<String, String> ifLabels) {
     public LabelsRequest {
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
     }

@@ -5,4 +5,7 @@ package dev.quorumvip.api;
  *
  * @param term The Raft term of the answering node.
  */
-public record LeaderStatus(@Schema(min = 1, max = Schema.MAX_ID) long id, String name, @Schema(min = 0) long term) {}
+public record LeaderStatus(
+        @Schema(min = 1, max = Schema.MAX_ID) long id,
+        String name,
+        @Schema(min = 0) long term) {}

@@ -20,7 +20,18 @@ import org.jspecify.annotations.Nullable;
  * @param eligible Whether the member reports that it can hold virtual IPs. An eligible member has a working interface, is
  *     not a witness and is not stopping. Omitted if the member is not live. Agents before 0.3.0 omit this field.
  */
-public record MemberStatus(@Schema(min = 1, max = Schema.MAX_ID) long id, String name, String address, Role role, Map<String, String> labels, List<String> macs, boolean drained, SessionState session, @Nullable Boolean live, boolean self, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean eligible) {
+public record MemberStatus(
+        @Schema(min = 1, max = Schema.MAX_ID) long id,
+        String name,
+        String address,
+        Role role,
+        Map<String, String> labels,
+        List<String> macs,
+        boolean drained,
+        SessionState session,
+        @Nullable Boolean live,
+        boolean self,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean eligible) {
     public MemberStatus {
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
         macs = List.copyOf(macs);

@@ -11,4 +11,9 @@ import java.time.Instant;
  * @param clusterAddress host:port
  * @param startedAt When the process started, according to this node's clock.
  */
-public record NodeIdentity(@Schema(min = 1, max = Schema.MAX_ID) long id, String name, String clusterAddress, String version, Instant startedAt) {}
+public record NodeIdentity(
+        @Schema(min = 1, max = Schema.MAX_ID) long id,
+        String name,
+        String clusterAddress,
+        String version,
+        Instant startedAt) {}

@@ -20,7 +20,25 @@ import org.jspecify.annotations.Nullable;
  * @param verdict Agents before 0.3.0 omit this field.
  * @param findings The problems found on all members, most severe first. Agents before 0.3.0 omit this field.
  */
-public record NodeStatus(NodeIdentity node, @Nullable String clusterId, MembershipState state, QuorumStatus quorum, @Nullable LeaderStatus leader, @Schema(min = 0) long voterSetVersion, @Nullable SessionStatus session, TimingStatus timing, List<FenceLayer> fence, RebalanceStatus rebalancing, List<VipStatus> vips, List<MemberStatus> members, List<String> warnings, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FeatureLevelStatus featureLevel, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FailureTolerance failureTolerance, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<BlockedPort> blockedPorts, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Verdict verdict, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Finding> findings) {
+public record NodeStatus(
+        NodeIdentity node,
+        @Nullable String clusterId,
+        MembershipState state,
+        QuorumStatus quorum,
+        @Nullable LeaderStatus leader,
+        @Schema(min = 0) long voterSetVersion,
+        @Nullable SessionStatus session,
+        TimingStatus timing,
+        List<FenceLayer> fence,
+        RebalanceStatus rebalancing,
+        List<VipStatus> vips,
+        List<MemberStatus> members,
+        List<String> warnings,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FeatureLevelStatus featureLevel,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FailureTolerance failureTolerance,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<BlockedPort> blockedPorts,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Verdict verdict,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<Finding> findings) {
     public NodeStatus {
         fence = List.copyOf(fence);
         vips = List.copyOf(vips);

@@ -11,4 +11,8 @@ import org.jspecify.annotations.Nullable;
  *     range is 100ms to 24h.
  */
 @JsonInclude(Include.NON_NULL)
-public record PreemptionSpec(@Nullable @Schema(values = {"never", "always", "delayed"}) String mode, @Nullable @Schema(example = "1s") String delay) {}
+public record PreemptionSpec(
+        @Nullable @Schema(values = {"never", "always", "delayed"})
+        String mode,
+
+        @Nullable @Schema(example = "1s") String delay) {}

@@ -14,7 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param field The invalid field. Omitted if the error is not about exactly one field.
  * @param errors All problems in the request. Omitted if there was only one problem.
  */
-public record Problem(String type, String title, @Schema(min = 400, max = 599) int status, String detail, String message, ProblemReason reason, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String field, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<FieldError> errors) {
+public record Problem(
+        String type,
+        String title,
+        @Schema(min = 400, max = 599) int status,
+        String detail,
+        String message,
+        ProblemReason reason,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String field,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable List<FieldError> errors) {
     public Problem {
         errors = errors == null ? null : List.copyOf(errors);
     }

@@ -9,4 +9,6 @@ import org.jspecify.annotations.Nullable;
  * @param together How many virtual IPs may move at the same time. Default: 1.
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record RebalanceRequest(@Nullable RebalancePolicy policy, @Nullable @Schema(min = 1, max = 100) Integer together) {}
+public record RebalanceRequest(
+        @Nullable RebalancePolicy policy,
+        @Nullable @Schema(min = 1, max = 100) Integer together) {}

@@ -14,7 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param members The other members that this node knows.
  * @param warnings The risks of the recovery, including data that would be lost.
  */
-public record RecoveryPlan(@Nullable String clusterId, @Nullable String recoveredFrom, @Nullable String refusal, long logIndex, List<String> vips, List<Peer> members, List<String> warnings) {
+public record RecoveryPlan(
+        @Nullable String clusterId,
+        @Nullable String recoveredFrom,
+        @Nullable String refusal,
+        long logIndex,
+        List<String> vips,
+        List<Peer> members,
+        List<String> warnings) {
     public RecoveryPlan {
         vips = List.copyOf(vips);
         members = List.copyOf(members);

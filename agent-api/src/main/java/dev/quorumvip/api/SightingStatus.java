@@ -13,7 +13,15 @@ import java.util.List;
  * @param since When the current set of MAC addresses first answered.
  * @param asked When the last probe was sent.
  */
-public record SightingStatus(String address, List<String> macs, @Schema(values = {"NOBODY", "HOLDER", "ANOTHER", "SEVERAL"}) String verdict, Instant since, Instant asked) {
+public record SightingStatus(
+        String address,
+        List<String> macs,
+
+        @Schema(values = {"NOBODY", "HOLDER", "ANOTHER", "SEVERAL"})
+        String verdict,
+
+        Instant since,
+        Instant asked) {
     public SightingStatus {
         macs = List.copyOf(macs);
     }

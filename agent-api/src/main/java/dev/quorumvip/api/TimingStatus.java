@@ -8,4 +8,8 @@ package dev.quorumvip.api;
  * @param renewMillis The interval between renewals.
  * @param promiseMillis How long a voter promises not to end this node's session.
  */
-public record TimingStatus(String profile, @Schema(min = 0) long leaseMillis, @Schema(min = 0) long renewMillis, @Schema(min = 0) long promiseMillis) {}
+public record TimingStatus(
+        String profile,
+        @Schema(min = 0) long leaseMillis,
+        @Schema(min = 0) long renewMillis,
+        @Schema(min = 0) long promiseMillis) {}

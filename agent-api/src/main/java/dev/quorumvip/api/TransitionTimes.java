@@ -16,7 +16,18 @@ import org.jspecify.annotations.Nullable;
  * @param clientOutageMillis The outage as clients saw it, which is detectionMillis plus the time of the last step. Omitted
  *     if detectionMillis is unknown.
  */
-public record TransitionTimes(@Schema(min = 0) long detectedMillis, @Nullable @Schema(min = 0) Long closedMillis, @Schema(min = 0) long committedMillis, @Schema(min = 0) long boundMillis, @Nullable @Schema(min = 0) Long announcedMillis, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(min = 0) Long detectionMillis, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(min = 0) Long clientOutageMillis) {
+public record TransitionTimes(
+        @Schema(min = 0) long detectedMillis,
+        @Nullable @Schema(min = 0) Long closedMillis,
+        @Schema(min = 0) long committedMillis,
+        @Schema(min = 0) long boundMillis,
+        @Nullable @Schema(min = 0) Long announcedMillis,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(min = 0)
+        Long detectionMillis,
+
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable @Schema(min = 0)
+        Long clientOutageMillis) {
     /** The times that 0.2.0 knows. */
     public TransitionTimes(
             long detectedMillis,

@@ -11,7 +11,12 @@ import java.util.List;
  * @param reason A human-readable explanation of the health state.
  * @param checks In the order of the definition.
  */
-public record VipHealthStatus(@Schema(ref = Schema.VIP_NAME) String vip, String health, Instant since, String reason, List<CheckStatus> checks) {
+public record VipHealthStatus(
+        @Schema(ref = Schema.VIP_NAME) String vip,
+        String health,
+        Instant since,
+        String reason,
+        List<CheckStatus> checks) {
     public VipHealthStatus {
         checks = List.copyOf(checks);
     }

@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param confirmed Whether a quorum confirms that the list is current and complete. Agents before 0.4.0 omit it.
  */
-public record VipList(List<VipStatus> vips, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean confirmed) {
+public record VipList(
+        List<VipStatus> vips,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean confirmed) {
     public VipList {
         vips = List.copyOf(vips);
     }

@@ -48,9 +48,51 @@ import org.jspecify.annotations.Nullable;
  *     require feature level 3.
  * @param connections What happens to open TCP connections when the virtual IP moves. Responses omit the default, reset. The
  *     value keep requires feature level 3.
+ * @param ownerKind Whether the Kubernetes operator made the virtual IP for a Service, or from a user's VirtualIP. Nodes that do
+ *     not hold a Service's virtual IP may still translate its traffic to Pods. Requires owner and feature level 4.
  */
 @JsonInclude(Include.NON_NULL)
-public record VipSpec(@Nullable @Schema(example = "10.0.0.5/24") String address, @Nullable List<String> addresses, @JsonProperty("interface") @Nullable String interfaceName, @Nullable Boolean interfaceBySubnet, @Nullable Map<String, String> nodeSelector, @Nullable Map<String, @Schema(min = 0, max = 1000) Integer> priorities, @Nullable PreemptionSpec preemption, @Nullable @Schema(example = "[{'name':'primary','http':{'port':8008,'path':'/primary'},'interval':'1s','failures':3}]") List<Object> healthChecks, @Nullable @Schema(values = {"release", "stay"}) String ifNoneHealthy, @Nullable AnnouncementSpec announcement, @Nullable @Schema(values = {"refuse", "report"}) String conflictPolicy, @Nullable @Schema(values = {"fast", "balanced", "conservative"}) String failoverProfile, @Nullable @Schema(values = {"release", "keep"}) String onQuorumLoss, @Nullable Boolean paused, @Nullable @Schema(example = "1s") String lockDelay, @Nullable @Schema(min = 1, max = 128, pattern = "^[!-~]{1,128}$") String owner, @Nullable @Schema(min = 0) Long ownerGeneration, @Nullable String gateway, @Nullable @Schema(max = 256) List<@Schema(pattern = "^[1-9][0-9]{0,4}/(TCP|UDP|SCTP)$") String> ports, @Nullable EgressSpec egress, @Nullable List<String> nodes, @Nullable @Schema(values = {"layer2", "route", "provider"}) String advertise, @Nullable @Schema(values = {"reset", "keep"}) String connections) {
+public record VipSpec(
+        @Nullable @Schema(example = "10.0.0.5/24") String address,
+        @Nullable List<String> addresses,
+        @JsonProperty("interface") @Nullable String interfaceName,
+        @Nullable Boolean interfaceBySubnet,
+        @Nullable Map<String, String> nodeSelector,
+        @Nullable Map<String, @Schema(min = 0, max = 1000) Integer> priorities,
+        @Nullable PreemptionSpec preemption,
+
+        @Nullable
+        @Schema(example = "[{'name':'primary','http':{'port':8008,'path':'/primary'},'interval':'1s','failures':3}]")
+        List<Object> healthChecks,
+
+        @Nullable @Schema(values = {"release", "stay"}) String ifNoneHealthy,
+        @Nullable AnnouncementSpec announcement,
+        @Nullable @Schema(values = {"refuse", "report"}) String conflictPolicy,
+
+        @Nullable @Schema(values = {"fast", "balanced", "conservative"})
+        String failoverProfile,
+
+        @Nullable @Schema(values = {"release", "keep"}) String onQuorumLoss,
+        @Nullable Boolean paused,
+        @Nullable @Schema(example = "1s") String lockDelay,
+
+        @Nullable @Schema(min = 1, max = 128, pattern = "^[!-~]{1,128}$")
+        String owner,
+
+        @Nullable @Schema(min = 0) Long ownerGeneration,
+        @Nullable String gateway,
+        @Nullable @Schema(max = 256) List<@Schema(pattern = "^[1-9][0-9]{0,4}/(TCP|UDP|SCTP)$") String> ports,
+        @Nullable EgressSpec egress,
+        @Nullable List<String> nodes,
+
+        @Nullable @Schema(values = {"layer2", "route", "provider"})
+        String advertise,
+
+        @Nullable @Schema(values = {"reset", "keep"}) String connections,
+        @Nullable @Schema(values = {"service", "virtualip"}) String ownerKind) {
+    /** The priority of a node that {@code priorities} does not name. */
+    public static final int DEFAULT_PRIORITY = 100;
+
     public VipSpec {
         nodes = nodes == null ? null : List.copyOf(nodes);
         addresses = addresses == null ? null : List.copyOf(addresses);
@@ -150,6 +192,58 @@ public record VipSpec(@Nullable @Schema(example = "10.0.0.5/24") String address,
                 null);
     }
 
+    /** As in 0.3.0. */
+    public VipSpec(
+            @Nullable String address,
+            @Nullable List<String> addresses,
+            @Nullable String interfaceName,
+            @Nullable Boolean interfaceBySubnet,
+            @Nullable Map<String, String> nodeSelector,
+            @Nullable Map<String, Integer> priorities,
+            @Nullable PreemptionSpec preemption,
+            @Nullable List<Object> healthChecks,
+            @Nullable String ifNoneHealthy,
+            @Nullable AnnouncementSpec announcement,
+            @Nullable String conflictPolicy,
+            @Nullable String failoverProfile,
+            @Nullable String onQuorumLoss,
+            @Nullable Boolean paused,
+            @Nullable String lockDelay,
+            @Nullable String owner,
+            @Nullable Long ownerGeneration,
+            @Nullable String gateway,
+            @Nullable List<String> ports,
+            @Nullable EgressSpec egress,
+            @Nullable List<String> nodes,
+            @Nullable String advertise,
+            @Nullable String connections) {
+        this(
+                address,
+                addresses,
+                interfaceName,
+                interfaceBySubnet,
+                nodeSelector,
+                priorities,
+                preemption,
+                healthChecks,
+                ifNoneHealthy,
+                announcement,
+                conflictPolicy,
+                failoverProfile,
+                onQuorumLoss,
+                paused,
+                lockDelay,
+                owner,
+                ownerGeneration,
+                gateway,
+                ports,
+                egress,
+                nodes,
+                advertise,
+                connections,
+                null);
+    }
+
     /** A builder in which every field has its default. */
     public static Builder builder() {
         return new Builder();
@@ -180,6 +274,7 @@ public record VipSpec(@Nullable @Schema(example = "10.0.0.5/24") String address,
         private @Nullable List<String> nodes;
         private @Nullable String advertise;
         private @Nullable String connections;
+        private @Nullable String ownerKind;
 
         private Builder() {}
 
@@ -298,6 +393,11 @@ public record VipSpec(@Nullable @Schema(example = "10.0.0.5/24") String address,
             return this;
         }
 
+        public Builder ownerKind(@Nullable String value) {
+            ownerKind = value;
+            return this;
+        }
+
         public VipSpec build() {
             return new VipSpec(
                     address,
@@ -322,7 +422,8 @@ public record VipSpec(@Nullable @Schema(example = "10.0.0.5/24") String address,
                     egress,
                     nodes,
                     advertise,
-                    connections);
+                    connections,
+                    ownerKind);
         }
     }
 }

@@ -19,7 +19,20 @@ import org.jspecify.annotations.Nullable;
  * @param lastTransition Null if the holder has never changed.
  * @param transitions The number of times the virtual IP has been assigned.
  */
-public record VipStatus(@Schema(ref = Schema.VIP_NAME) String name, @Schema(min = 1) long revision, List<String> addresses, VipSpec spec, VipState state, @Nullable HolderStatus holder, boolean keptWithoutQuorum, List<InabilityStatus> unable, @Nullable AddressConflictStatus addressConflict, List<SightingStatus> seen, @Nullable VipTransition lastTransition, @Schema(min = 0) long transitions, @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StayStatus stay) {
+public record VipStatus(
+        @Schema(ref = Schema.VIP_NAME) String name,
+        @Schema(min = 1) long revision,
+        List<String> addresses,
+        VipSpec spec,
+        VipState state,
+        @Nullable HolderStatus holder,
+        boolean keptWithoutQuorum,
+        List<InabilityStatus> unable,
+        @Nullable AddressConflictStatus addressConflict,
+        List<SightingStatus> seen,
+        @Nullable VipTransition lastTransition,
+        @Schema(min = 0) long transitions,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable StayStatus stay) {
 
     /**
      * Refuses contradictions.

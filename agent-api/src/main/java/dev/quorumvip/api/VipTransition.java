@@ -14,4 +14,10 @@ import org.jspecify.annotations.Nullable;
  *     time ends when the address is bound. Null until the new holder has reported the time.
  * @param times Null until the new holder has reported them.
  */
-public record VipTransition(@Nullable String from, @Nullable String to, String reason, Instant at, @Nullable @Schema(min = 0) Long durationMillis, @Nullable TransitionTimes times) {}
+public record VipTransition(
+        @Nullable String from,
+        @Nullable String to,
+        String reason,
+        Instant at,
+        @Nullable @Schema(min = 0) Long durationMillis,
+        @Nullable TransitionTimes times) {}

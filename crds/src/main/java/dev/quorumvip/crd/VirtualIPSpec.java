@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What is wanted of a virtual IP. Components without a description have their schema in {@link SharedFields}. */
+/** The desired state of a virtual IP. A pool's {@link VirtualIPTemplate} takes the schema of its fields from here. */
 @Tolerant
 @ValidationRule(
         value = "!(has(self.interface) && self.interfaceBySubnet)",
@@ -51,19 +51,34 @@ public record VirtualIPSpec(
                 message = "must not contain the same address twice")
         List<@Size(max = 49) String> addresses,
 
+        @JsonPropertyDescription(
+                "The name of the interface to bind the addresses to. The wildcards * and ? are allowed. Default: the"
+                        + " interface that each node's agent is configured to use.")
+        @Size(min = 1, max = 15)
         @ValidationRule(value = SpecRules.INTERFACE, message = SpecRules.INTERFACE_SAYS)
         @JsonProperty("interface")
         @Nullable
         String interfaceName,
 
+        @JsonPropertyDescription(
+                "If true, each node uses the interface that has an address in the virtual IP's subnet.")
+        @Default("false")
         Boolean interfaceBySubnet,
 
+        @JsonPropertyDescription("The labels that a node must have to hold the virtual IP.")
+        @Size(max = 16)
         @ValidationRule(value = SpecRules.LABEL_KEYS, message = SpecRules.LABEL_KEYS_SAY)
         @ValidationRule(value = SpecRules.LABEL_VALUES, message = SpecRules.LABEL_VALUES_SAY)
         Map<String, @Size(max = 63) String> nodeSelector,
 
+        @JsonPropertyDescription(
+                "Additional requirements on node labels. A node must meet all requirements to hold the virtual IP.")
+        @Size(max = 16)
         List<NodeExpression> nodeExpressions,
 
+        @JsonPropertyDescription(
+                "The names of the preferred nodes, starting with the most preferred. Unlisted nodes have the lowest preference.")
+        @Size(max = 50)
         @ValidationRule(
                 value = SpecRules.NODE_NAMES,
                 message = "each entry must be a node name, made of lower-case letters, digits, '-' and '.'",
@@ -74,6 +89,8 @@ public record VirtualIPSpec(
                 messageExpression = SpecRules.NODES_ONCE_SAYS)
         List<@Size(max = 253) String> preferredNodes,
 
+        @JsonPropertyDescription("Whether the virtual IP moves from a healthy holder to a more preferred node.")
+        @Default("{}")
         Preemption preemption,
 
         @JsonPropertyDescription(
@@ -84,10 +101,35 @@ public record VirtualIPSpec(
                 message = "the certificates in all 'ca' fields must be at most 48 KiB in total")
         List<HealthCheck> healthChecks,
 
+        @JsonPropertyDescription(
+                "What happens when the health checks fail on every node. Release: no node holds the virtual IP. Stay:"
+                        + " the virtual IP stays on its current holder.")
+        @Default("Release")
         NoneHealthyPolicy ifNoneHealthy,
+
+        @JsonPropertyDescription(
+                "How often the holder announces the virtual IP with gratuitous ARP or IPv6 neighbor advertisements.")
+        @Default("{}")
         Announcement announcement,
+
+        @JsonPropertyDescription(
+                "What happens when another machine already uses one of the addresses. Refuse: the node does not bind"
+                        + " the address. Report: the node binds the address and reports the conflict.")
+        @Default("Refuse")
         ConflictPolicy conflictPolicy,
-        @Nullable Failover failover,
+
+        @JsonPropertyDescription(
+                "The failover timing that the virtual IP requires. This field does not change the timing of the agents."
+                        + " If the agents use a different timing, the VirtualIP is not accepted. By default, any timing is"
+                        + " accepted.")
+        @Nullable
+        Failover failover,
+
+        @JsonPropertyDescription(
+                "What the holder does when it loses the quorum. Release: the holder removes the virtual IP. Keep: the"
+                        + " holder continues to serve the virtual IP. WARNING: with Keep, two nodes may serve the virtual IP at"
+                        + " the same time.")
+        @Default("Release")
         QuorumLossPolicy onQuorumLoss,
 
         @JsonPropertyDescription(
@@ -95,12 +137,21 @@ public record VirtualIPSpec(
         @Default("false")
         Boolean paused,
 
+        @JsonPropertyDescription("How long a node stays ineligible after it fails to serve the virtual IP, up to 1h.")
+        @Default("1s")
+        @Size(max = 16)
         @ValidationRule(
                 value = Rules.FROM + "0s" + Rules.TO + "1h" + Rules.END,
                 message = "must be a duration from 0s to 1h, such as 500ms, 2s or 1m")
         String lockDelay,
 
-        @ValidationRule(value = SpecRules.GATEWAY, message = SpecRules.GATEWAY_SAYS) @Nullable
+        @JsonPropertyDescription(
+                "The router for replies to clients outside the virtual IP's subnet, such as 192.0.2.1. Set this field"
+                        + " if the node's default route uses a different router. For both address families, list two routers, such"
+                        + " as 192.0.2.1,fe80::1. By default, replies use the node's own routes.")
+        @Size(min = 1, max = 80)
+        @ValidationRule(value = SpecRules.GATEWAY, message = SpecRules.GATEWAY_SAYS)
+        @Nullable
         String gateway,
 
         @JsonPropertyDescription(
@@ -115,9 +166,18 @@ public record VirtualIPSpec(
         @Nullable
         Egress egress,
 
-        @Nullable Advertise advertise,
-        @Nullable Connections connections)
-        implements SharedFields {
+        @JsonPropertyDescription(
+                "How the holder advertises the virtual IP. Layer2 uses ARP and IPv6 neighbor discovery. Route adds a"
+                        + " kernel route for a routing daemon to announce. Provider runs a program that calls a cloud API."
+                        + " Default: Layer2.")
+        @Nullable
+        Advertise advertise,
+
+        @JsonPropertyDescription(
+                "What happens to open TCP connections when the virtual IP moves. Reset: the connections are reset at"
+                        + " both ends. Keep: the connections are left to time out. Default: Reset.")
+        @Nullable
+        Connections connections) {
     /** What is left out, or null, is the default. */
     public VirtualIPSpec {
         addresses = addresses == null ? List.of() : List.copyOf(addresses);

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.ArrayList;
@@ -17,8 +19,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a pool says of the virtual IPs that get its addresses: the fields of a {@link VirtualIPSpec}, with the same rules and
- * defaults, but for the addresses and what is a person's to decide for one virtual IP at a time.
+ * The settings that a pool gives to the virtual IPs of its Services. These are the fields of {@link VirtualIPSpec}, except
+ * those that differ for each virtual IP. A component without a description has the schema of the same field there.
  */
 @JsonInclude(Include.NON_EMPTY)
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -28,29 +30,11 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".interfaceBySubnet",
         reason = "FieldValueForbidden")
 public record VirtualIPTemplate(
-        @ValidationRule(value = SpecRules.INTERFACE, message = SpecRules.INTERFACE_SAYS)
-        @JsonProperty("interface")
-        @Nullable
-        String interfaceName,
-
+        @JsonProperty("interface") @Nullable String interfaceName,
         Boolean interfaceBySubnet,
-
-        @ValidationRule(value = SpecRules.LABEL_KEYS, message = SpecRules.LABEL_KEYS_SAY)
-        @ValidationRule(value = SpecRules.LABEL_VALUES, message = SpecRules.LABEL_VALUES_SAY)
-        Map<String, @Size(max = 63) String> nodeSelector,
-
+        Map<String, String> nodeSelector,
         List<NodeExpression> nodeExpressions,
-
-        @ValidationRule(
-                value = SpecRules.NODE_NAMES,
-                message = "each entry must be a node name, made of lower-case letters, digits, '-' and '.'",
-                messageExpression = SpecRules.NODE_NAMES_SAY)
-        @ValidationRule(
-                value = SpecRules.NODES_ONCE,
-                message = "must not contain the same node twice",
-                messageExpression = SpecRules.NODES_ONCE_SAYS)
-        List<@Size(max = 253) String> preferredNodes,
-
+        List<String> preferredNodes,
         Preemption preemption,
 
         @JsonPropertyDescription(
@@ -71,36 +55,18 @@ public record VirtualIPTemplate(
         @Nullable Failover failover,
         QuorumLossPolicy onQuorumLoss,
 
-        @ValidationRule(
-                value = Rules.FROM + "0s" + Rules.TO + "1h" + Rules.END,
-                message = "must be a duration from 0s to 1h, such as 500ms, 2s or 1m")
         String lockDelay,
-
-        @ValidationRule(value = SpecRules.GATEWAY, message = SpecRules.GATEWAY_SAYS) @Nullable
-        String gateway,
-
+        @Nullable String gateway,
         @Nullable Advertise advertise,
-        @Nullable Connections connections)
-        implements SharedFields {
+        @Nullable Connections connections) {
+    /** Copies the fields that a template and a spec have in common. */
+    private static final JsonMapper JSON = new JsonMapper();
+
     /** The name of the check that a Service's virtual IP has for the traffic policy Local. */
     public static final String LOCAL_ENDPOINTS = "local-endpoints";
 
     /** Nothing but defaults. */
-    public static final VirtualIPTemplate USUAL = new VirtualIPTemplate(
-            null,
-            false,
-            Map.of(),
-            List.of(),
-            List.of(),
-            Preemption.NEVER,
-            List.of(),
-            NoneHealthyPolicy.RELEASE,
-            Announcement.USUAL,
-            ConflictPolicy.REFUSE,
-            null,
-            QuorumLossPolicy.RELEASE,
-            "1s",
-            null);
+    public static final VirtualIPTemplate USUAL = JSON.convertValue(Map.of(), VirtualIPTemplate.class);
 
     /** What is left out, or null, is the default. */
     public VirtualIPTemplate {
@@ -154,27 +120,18 @@ public record VirtualIPTemplate(
 
     /** The template after which a virtual IP of this spec was made. */
     public static VirtualIPTemplate of(VirtualIPSpec spec) {
-        return new VirtualIPTemplate(
-                spec.interfaceName(),
-                spec.interfaceBySubnet(),
-                spec.nodeSelector(),
+        ObjectNode json = JSON.valueToTree(spec);
+        json.putPOJO(
+                "nodeExpressions",
                 spec.nodeExpressions().stream()
                         .filter(expression -> !expression.equals(NodeExpression.NOT_EXCLUDED))
-                        .toList(),
-                spec.preferredNodes(),
-                spec.preemption(),
+                        .toList());
+        json.putPOJO(
+                "healthChecks",
                 spec.healthChecks().stream()
                         .filter(check -> !check.name().equals(LOCAL_ENDPOINTS))
-                        .toList(),
-                spec.ifNoneHealthy(),
-                spec.announcement(),
-                spec.conflictPolicy(),
-                spec.failover(),
-                spec.onQuorumLoss(),
-                spec.lockDelay(),
-                spec.gateway(),
-                spec.advertise(),
-                spec.connections());
+                        .toList());
+        return JSON.convertValue(json, VirtualIPTemplate.class);
     }
 
     /**
@@ -199,26 +156,13 @@ public record VirtualIPTemplate(
         }
         List<HealthCheck> checks = new ArrayList<>(healthChecks);
         checks.addAll(more);
-        return new VirtualIPSpec(
-                addresses,
-                interfaceName,
-                interfaceBySubnet,
-                nodeSelector,
-                List.copyOf(expressions),
-                preferredNodes,
-                preemption,
-                checks,
-                ifNoneHealthy,
-                announcement,
-                conflictPolicy,
-                failover,
-                onQuorumLoss,
-                paused,
-                lockDelay,
-                gateway,
-                ports,
-                egress,
-                advertise,
-                connections);
+        ObjectNode json = JSON.valueToTree(this);
+        json.putPOJO("addresses", addresses)
+                .putPOJO("nodeExpressions", expressions)
+                .putPOJO("healthChecks", checks)
+                .put("paused", paused)
+                .putPOJO("ports", ports)
+                .putPOJO("egress", egress);
+        return JSON.convertValue(json, VirtualIPSpec.class);
     }
 }

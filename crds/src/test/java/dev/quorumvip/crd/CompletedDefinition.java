@@ -7,6 +7,9 @@ import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinition
 import io.fabric8.kubernetes.api.model.apiextensions.v1.CustomResourceDefinitionVersion;
 import io.fabric8.kubernetes.api.model.apiextensions.v1.JSONSchemaProps;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,6 +25,7 @@ import java.util.Objects;
  *   <li>Each rule once: an annotation on a record's component is on its field and on its accessor, and the generator
  *       takes both.
  *   <li>Columns in the order of {@link Words#columns}; the generator sorts them by path.
+ *   <li>The schemas of a pool's template, which are those of a VirtualIP's spec.
  *   <li>That there must be a spec, and what the whole is about.
  * </ul>
  */
@@ -68,6 +72,7 @@ final class CompletedDefinition {
                     "The observed usage of the pool.",
                     "One aspect of the pool's state."));
 
+    private static final String VIRTUAL_IPS = "virtualips.quorumvip.io-v1.yml";
     private static final KubernetesSerialization YAML = new KubernetesSerialization();
 
     private static final String HEADER =
@@ -76,13 +81,27 @@ final class CompletedDefinition {
 
     private CompletedDefinition() {}
 
-    /** @param generated the generator's YAML */
-    static String of(String generated) {
-        CustomResourceDefinition definition = YAML.unmarshal(generated, CustomResourceDefinition.class);
+    /** @param file the name of the generator's YAML file */
+    static String of(String file) throws IOException {
+        CustomResourceDefinition definition = generated(file);
+        JSONSchemaProps template = spec(definition).getProperties().get("template");
+        if (template != null) {
+            JSONSchemaProps original = spec(generated(VIRTUAL_IPS));
+            template.getProperties()
+                    .replaceAll((name, own) -> own.getDescription() == null ? field(original, name) : own);
+        }
         Words words =
                 Objects.requireNonNull(WORDS.get(definition.getSpec().getNames().getKind()));
         definition.getSpec().getVersions().forEach(version -> complete(version, words));
         return HEADER + YAML.asYaml(definition).replaceFirst("^---\n", "");
+    }
+
+    private static CustomResourceDefinition generated(String file) throws IOException {
+        return YAML.unmarshal(Files.readString(Path.of("target/crd-generated", file)), CustomResourceDefinition.class);
+    }
+
+    static JSONSchemaProps spec(CustomResourceDefinition definition) {
+        return field(definition.getSpec().getVersions().getFirst().getSchema().getOpenAPIV3Schema(), "spec");
     }
 
     private static void complete(CustomResourceDefinitionVersion version, Words words) {

@@ -22,7 +22,7 @@ class DefinitionFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"virtualips.quorumvip.io-v1.yml", "virtualippools.quorumvip.io-v1.yml"})
     void theChartHasTheDefinitionThatTheJavaTypesSay(String name) throws IOException {
-        String wanted = CompletedDefinition.of(Files.readString(Path.of("target/crd-generated", name)));
+        String wanted = CompletedDefinition.of(name);
         Files.writeString(Path.of("target", name), wanted);
 
         assertThat(Path.of("../charts/quorum-vip/crds", name))
@@ -55,13 +55,8 @@ class DefinitionFileTest {
     }
 
     private static Map<String, JSONSchemaProps> spec(String file) throws IOException {
-        JSONSchemaProps root = YAML.unmarshal(
-                        Files.readString(Path.of("../charts/quorum-vip/crds", file)), CustomResourceDefinition.class)
-                .getSpec()
-                .getVersions()
-                .getFirst()
-                .getSchema()
-                .getOpenAPIV3Schema();
-        return Objects.requireNonNull(root.getProperties().get("spec")).getProperties();
+        String yaml = Files.readString(Path.of("../charts/quorum-vip/crds", file));
+        return CompletedDefinition.spec(YAML.unmarshal(yaml, CustomResourceDefinition.class))
+                .getProperties();
     }
 }

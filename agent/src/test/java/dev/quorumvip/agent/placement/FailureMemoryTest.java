@@ -8,6 +8,7 @@ import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.agent.model.definition.EditedDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.NoneHealthyPolicy;
 import dev.quorumvip.agent.model.state.ClusterState;
@@ -15,6 +16,7 @@ import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.model.state.Vip;
 import dev.quorumvip.agent.placement.Eligibility.Trust;
+import dev.quorumvip.api.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -214,29 +216,7 @@ class FailureMemoryTest {
     void aLongLockDelayIsMeant() {
         Duration delay = FailureMemory.LONGEST.multipliedBy(2);
         VipDefinition usual = state.vip("web").orElseThrow().definition();
-        commit(new Command.SetVip(
-                "web",
-                new VipDefinition(
-                        usual.addresses(),
-                        usual.interfaceChoice(),
-                        usual.nodeSelector(),
-                        usual.priorities(),
-                        usual.preemption(),
-                        usual.healthChecks(),
-                        usual.ifNoneHealthy(),
-                        usual.announcement(),
-                        usual.conflictPolicy(),
-                        usual.failoverProfile(),
-                        usual.onQuorumLoss(),
-                        usual.paused(),
-                        delay,
-                        usual.owner(),
-                        usual.gateways(),
-                        usual.ports(),
-                        usual.egress(),
-                        List.of(),
-                        VipDefinition.Advertise.LAYER2,
-                        VipDefinition.Connections.RESET)));
+        commit(new Command.SetVip("web", EditedDefinition.with(usual, "lockDelay", DurationText.of(delay))));
         assign(A);
         end(TransitionReason.UNHEALTHY);
         pass(delay.minusNanos(1));

@@ -9,6 +9,7 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.cluster.VoterSetVersion;
+import dev.quorumvip.agent.model.definition.EditedDefinition;
 import dev.quorumvip.agent.model.definition.Preemption;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.definition.VipDefinition.NoneHealthyPolicy;
@@ -833,29 +834,8 @@ class PlacementPlannerTest {
     }
 
     private void define(String vip, VipDefinition definition) {
-        commit(new Command.SetVip(
-                vip,
-                new VipDefinition(
-                        List.of(VipAddress.parse("192.0.2." + (20 + state.vips().size()) + "/24")),
-                        definition.interfaceChoice(),
-                        definition.nodeSelector(),
-                        definition.priorities(),
-                        definition.preemption(),
-                        definition.healthChecks(),
-                        definition.ifNoneHealthy(),
-                        definition.announcement(),
-                        definition.conflictPolicy(),
-                        definition.failoverProfile(),
-                        definition.onQuorumLoss(),
-                        definition.paused(),
-                        definition.lockDelay(),
-                        definition.owner(),
-                        definition.gateways(),
-                        definition.ports(),
-                        definition.egress(),
-                        List.of(),
-                        VipDefinition.Advertise.LAYER2,
-                        VipDefinition.Connections.RESET)));
+        String address = "192.0.2." + (20 + state.vips().size()) + "/24";
+        commit(new Command.SetVip(vip, EditedDefinition.with(definition, "addresses", List.of(address))));
     }
 
     private void pause(String vip) {

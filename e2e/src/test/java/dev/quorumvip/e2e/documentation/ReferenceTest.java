@@ -7,8 +7,11 @@ import dev.quorumvip.agent.cli.QuorumVip;
 import dev.quorumvip.agent.model.state.TransitionReason;
 import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.api.EventType;
+import dev.quorumvip.api.Json;
+import dev.quorumvip.api.VipSpec;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -87,7 +90,7 @@ class ReferenceTest {
                 .isEmpty();
     }
 
-    /** A reader declares the fields that it accepts with {@code ordered(…)}. */
+    /** A reader declares its fields with {@code ordered(…)}. Those at the top of a definition are those of {@link VipSpec}. */
     @ParameterizedTest
     @CsvSource({
         "DefinitionReader, machines/VIPS.md, definition",
@@ -95,7 +98,14 @@ class ReferenceTest {
     })
     void everyFieldIsShown(String reader, String page, String heading) throws IOException {
         String source = JavaSources.under(AGENT.resolve("model/definition/" + reader + ".java"));
-        List<String> fields = find("\"(\\w+)\"", String.join("", find("ordered\\(([^)]*)\\)", source)));
+        List<String> fields =
+                new ArrayList<>(find("\"(\\w+)\"", String.join("", find("ordered\\(([^)]*)\\)", source))));
+        if (reader.equals("DefinitionReader")) {
+            var json = Json.mapper().getSerializationConfig();
+            json.introspect(json.constructType(VipSpec.class))
+                    .findProperties()
+                    .forEach(field -> fields.add(field.getName()));
+        }
         assertThat(fields).hasSizeGreaterThan(20);
         assertThat(find("(\\w+)", section(page, heading))).containsAll(fields);
     }

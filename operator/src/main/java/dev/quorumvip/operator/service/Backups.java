@@ -1,6 +1,7 @@
 package dev.quorumvip.operator.service;
 
 import dev.quorumvip.crd.VirtualIP;
+import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package dev.quorumvip.operator.service;
 
 import dev.quorumvip.crd.Egress;
+import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.discovery.v1.Endpoint;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import java.util.Collection;

@@ -12,6 +12,7 @@ import dev.quorumvip.operator.allocation.Claim;
 import dev.quorumvip.operator.allocation.Family;
 import dev.quorumvip.operator.allocation.Pool;
 import dev.quorumvip.operator.vip.Conditions;
+import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.Condition;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
@@ -151,7 +152,7 @@ final class Facts {
                 made(vip));
         return new VipFacts(
                 claim,
-                service(vip),
+                ServiceKey.of(metadata.getName(), labels),
                 vip.getSpec(),
                 metadata.getDeletionTimestamp() != null,
                 isServed(vip),
@@ -181,17 +182,6 @@ final class Facts {
             case Conditions.FALSE -> Claim.Standing.REFUSED;
             default -> Claim.Standing.OPEN;
         };
-    }
-
-    /** Labels can be copied by hand, together with a name they cannot. */
-    private static Optional<ServiceKey> service(VirtualIP vip) {
-        Map<String, String> labels = vip.getMetadata().getLabels();
-        String namespace = labels.get(Marks.SERVICE_NAMESPACE);
-        String name = labels.get(Marks.SERVICE_NAME);
-        return namespace == null || name == null
-                ? Optional.empty()
-                : Optional.of(new ServiceKey(namespace, name))
-                        .filter(key -> key.vip().equals(vip.getMetadata().getName()));
     }
 
     static PoolFacts of(VirtualIPPool pool) {

@@ -40,10 +40,5 @@ public final class Marks {
      */
     public static final String EGRESS = "quorumvip.io/egress";
 
-    /** On a VirtualIP, as labels: whose it is. */
-    public static final String SERVICE_NAMESPACE = "quorumvip.io/service-namespace";
-
-    public static final String SERVICE_NAME = "quorumvip.io/service-name";
-
     private Marks() {}
 }

@@ -8,6 +8,7 @@ import dev.quorumvip.operator.allocation.PoolUse;
 import dev.quorumvip.operator.events.EventPoster;
 import dev.quorumvip.operator.events.Notice;
 import dev.quorumvip.operator.failures.Reason;
+import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;

@@ -1,6 +1,7 @@
 package dev.quorumvip.operator.service;
 
 import dev.quorumvip.operator.allocation.AllocationRequest;
+import dev.quorumvip.operator.vip.ServiceKey;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;

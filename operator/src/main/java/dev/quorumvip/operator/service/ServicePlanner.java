@@ -12,6 +12,7 @@ import dev.quorumvip.operator.allocation.Allocation;
 import dev.quorumvip.operator.allocation.AllocationPlanner;
 import dev.quorumvip.operator.allocation.Claim;
 import dev.quorumvip.operator.allocation.PoolUse;
+import dev.quorumvip.operator.vip.ServiceKey;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -2,6 +2,7 @@ package dev.quorumvip.operator.service;
 
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPPool;
+import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.Service;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,7 @@
 package dev.quorumvip.operator.service;
 
 import dev.quorumvip.crd.VirtualIPSpec;
+import dev.quorumvip.operator.vip.ServiceKey;
 import java.util.List;
 
 /** One thing to do for a Service. */

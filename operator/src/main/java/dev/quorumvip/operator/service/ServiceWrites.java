@@ -2,6 +2,7 @@ package dev.quorumvip.operator.service;
 
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPSpec;
+import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -83,8 +84,7 @@ record ServiceWrites(KubernetesClient client, ServicePolicy policy) {
         VirtualIP vip = new VirtualIP();
         vip.setMetadata(new ObjectMetaBuilder()
                 .withName(owner.vip())
-                .addToLabels(Marks.SERVICE_NAMESPACE, owner.namespace())
-                .addToLabels(Marks.SERVICE_NAME, owner.name())
+                .addToLabels(owner.labels())
                 .addToLabels(Marks.POOL, pool)
                 .build());
         vip.setSpec(spec);

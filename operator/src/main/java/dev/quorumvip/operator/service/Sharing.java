@@ -1,5 +1,6 @@
 package dev.quorumvip.operator.service;
 
+import dev.quorumvip.operator.vip.ServiceKey;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

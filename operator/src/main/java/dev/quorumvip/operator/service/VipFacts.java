@@ -3,6 +3,7 @@ package dev.quorumvip.operator.service;
 import dev.quorumvip.crd.VirtualIPSpec;
 import dev.quorumvip.operator.allocation.Address;
 import dev.quorumvip.operator.allocation.Claim;
+import dev.quorumvip.operator.vip.ServiceKey;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,7 @@
 package dev.quorumvip.operator.vip;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorumvip.api.DurationText;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.Json;
@@ -24,8 +25,13 @@ final class SpecComparison {
 
     private SpecComparison() {}
 
+    /** Ignores the owner's kind, which is not part of the resource's spec. */
     static boolean isSame(VipSpec wanted, VipSpec told) {
-        return isSame(Json.tree(wanted), Json.tree(told));
+        return isSame(withoutKind(wanted), withoutKind(told));
+    }
+
+    private static JsonNode withoutKind(VipSpec spec) {
+        return ((ObjectNode) Json.tree(spec)).without(VipSpecs.OWNER_KIND);
     }
 
     private static boolean isSame(JsonNode wanted, JsonNode told) {
@@ -51,7 +57,7 @@ final class SpecComparison {
     }
 
     /** Whether the value differs from a missing one. False means the same as missing. */
-    private static boolean isSet(JsonNode value) {
+    static boolean isSet(JsonNode value) {
         boolean nothing = value.isMissingNode() || value.isNull() || (value.isContainerNode() && value.isEmpty());
         return !nothing && !(value.isBoolean() && !value.booleanValue());
     }

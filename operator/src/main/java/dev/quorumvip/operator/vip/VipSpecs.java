@@ -1,42 +1,47 @@
 package dev.quorumvip.operator.vip;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorumvip.api.AnnouncementSpec;
-import dev.quorumvip.api.EgressSpec;
-import dev.quorumvip.api.Json;
-import dev.quorumvip.api.PreemptionSpec;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import com.fasterxml.jackson.databind.ser.std.ToStringSerializerBase;
 import dev.quorumvip.api.TimingStatus;
 import dev.quorumvip.api.VipSpec;
-import dev.quorumvip.crd.Advertise;
-import dev.quorumvip.crd.Connections;
-import dev.quorumvip.crd.Egress;
+import dev.quorumvip.api.VirtualIpManifest;
 import dev.quorumvip.crd.Failover;
-import dev.quorumvip.crd.HealthCheck;
-import dev.quorumvip.crd.HttpCheck;
-import dev.quorumvip.crd.ListeningCheck;
+import dev.quorumvip.crd.HttpMethod;
 import dev.quorumvip.crd.VirtualIP;
 import dev.quorumvip.crd.VirtualIPSpec;
 import dev.quorumvip.operator.members.NodeConditions;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
-/** What the agents are told of a VirtualIP, in their own words. */
+/** Makes the agents' definition of a VirtualIP: what {@link VirtualIpManifest} converts, and what only the operator knows. */
 final class VipSpecs {
-    /** A node that is not named has 100. */
-    private static final int LEAST_PREFERRED = 101;
+    static final String OWNER_KIND = "ownerKind";
 
-    /** The feature level of agents that know ports and egress. */
-    static final int KNOWS_PORTS_AND_EGRESS = 2;
+    /** Below these feature levels, the field is omitted instead of refused. Otherwise Services would have no address. */
+    private static final Map<String, Integer> LEVELS = Map.of("ports", 2, "egress", 2, OWNER_KIND, 4);
+
+    /** Agents omit these defaults, and older ones do not know the fields. */
+    private static final Map<String, String> OMITTED_DEFAULTS = Map.of("advertise", "layer2", "connections", "reset");
+
+    /** Writes enums as agents do, and fails on a field that {@link VipSpec} does not have. */
+    private static final JsonMapper JSON = JsonMapper.builder()
+            .addModule(new SimpleModule()
+                    .addSerializer(new LowerCase())
+                    .addSerializer(HttpMethod.class, ToStringSerializer.instance))
+            .build();
 
     private static final String OWNER_PREFIX = "kubernetes/";
 
     private VipSpecs() {}
 
-    /** Whom the agents know the VIP to belong to. */
+    /** The owner in the agents' definition. */
     static String owner(VirtualIP vip) {
         return OWNER_PREFIX + vip.getMetadata().getUid();
     }
@@ -46,60 +51,38 @@ final class VipSpecs {
         return owner.startsWith(OWNER_PREFIX);
     }
 
-    /**
-     * The definition.
-     *
-     * @param level the feature level of the agents. Before they can all read them, ports and egress are left out: a Service
-     *     would have no address until then
-     */
+    /** @param level the cluster's feature level */
     static VipSpec of(VirtualIP vip, int level) {
+        ObjectMeta metadata = vip.getMetadata();
         VirtualIPSpec spec = vip.getSpec();
-        return VipSpec.builder()
-                .addresses(spec.addresses())
-                .interfaceName(spec.interfaceName())
-                .interfaceBySubnet(spec.interfaceBySubnet())
-                .nodeSelector(selector(spec))
-                .priorities(priorities(spec.preferredNodes()))
-                .preemption(new PreemptionSpec(
-                        word(spec.preemption().policy()), spec.preemption().delay()))
-                .healthChecks(spec.healthChecks().stream()
-                        .<Object>map(VipSpecs::check)
-                        .toList())
-                .ifNoneHealthy(word(spec.ifNoneHealthy()))
-                .announcement(new AnnouncementSpec(
-                        spec.announcement().count(),
-                        spec.announcement().interval(),
-                        spec.announcement().refresh()))
-                .conflictPolicy(word(spec.conflictPolicy()))
-                .failoverProfile(profile(spec.failover()))
-                .onQuorumLoss(word(spec.onQuorumLoss()))
-                .paused(spec.paused())
-                .lockDelay(spec.lockDelay())
-                .owner(owner(vip))
-                .ownerGeneration(vip.getMetadata().getGeneration())
-                .gateway(spec.gateway())
-                .ports(spec.ports().isEmpty() || level < KNOWS_PORTS_AND_EGRESS ? null : spec.ports())
-                .egress(level < KNOWS_PORTS_AND_EGRESS ? null : egress(spec.egress()))
-                .advertise(unlessDefault(spec.advertise(), Advertise.LAYER2))
-                .connections(unlessDefault(spec.connections(), Connections.RESET))
-                .build();
-    }
-
-    /** Agents leave these defaults out, and older ones do not know the fields. */
-    private static <E extends Enum<E>> @Nullable String unlessDefault(@Nullable E value, E usual) {
-        return value == null || value == usual ? null : word(value);
-    }
-
-    private static @Nullable EgressSpec egress(@Nullable Egress egress) {
-        return egress == null ? null : new EgressSpec(egress.from(), egress.except());
-    }
-
-    private static Map<String, String> selector(VirtualIPSpec spec) {
-        Map<String, String> selector = new TreeMap<>(spec.nodeSelector());
+        ObjectNode json = JSON.valueToTree(spec);
         if (!spec.nodeExpressions().isEmpty()) {
-            selector.put(NodeConditions.label(spec.nodeExpressions()), "true");
+            json.remove("nodeExpressions");
+            json.withObjectProperty("nodeSelector").put(NodeConditions.label(spec.nodeExpressions()), "true");
         }
-        return selector;
+        if (!json.path("failover").has("profile")) {
+            // The operator checks a custom timing itself, in timingMismatch.
+            json.remove("failover");
+        }
+        VirtualIpManifest.convert(json);
+        boolean ofService =
+                ServiceKey.of(metadata.getName(), metadata.getLabels()).isPresent();
+        json.put("owner", owner(vip))
+                .put("ownerGeneration", metadata.getGeneration())
+                .put(OWNER_KIND, ofService ? "service" : "virtualip");
+        json.properties()
+                .removeIf(field -> level < LEVELS.getOrDefault(field.getKey(), 0)
+                        || field.getValue().asText().equals(OMITTED_DEFAULTS.get(field.getKey())));
+        removeUnset(json);
+        return JSON.convertValue(json, VipSpec.class);
+    }
+
+    /** Older agents refuse a field that they do not know, even if it is empty. */
+    private static void removeUnset(JsonNode json) {
+        json.forEach(VipSpecs::removeUnset);
+        if (json instanceof ObjectNode object) {
+            object.removeIf(value -> !SpecComparison.isSet(value));
+        }
     }
 
     /** Why agents with these timings cannot do what is wanted; empty if they can. */
@@ -128,44 +111,20 @@ final class VipSpecs {
                 : "a lease of " + wanted.leaseDuration() + ", renewed every " + wanted.renewInterval();
     }
 
-    /** A profile by name; a timing given in numbers was compared by the operator, and agents need not be told. */
-    private static @Nullable String profile(@Nullable Failover failover) {
-        return failover == null || failover.profile() == null ? null : word(failover.profile());
-    }
-
-    /** The first has the highest, and the last one still more than those that are not named. */
-    private static Map<String, Integer> priorities(List<String> preferred) {
-        Map<String, Integer> priorities = new TreeMap<>();
-        for (int i = 0; i < preferred.size(); i++) {
-            priorities.put(preferred.get(i), LEAST_PREFERRED + preferred.size() - 1 - i);
-        }
-        return priorities;
-    }
-
-    /** The same fields, but for two names, and without those that say nothing. */
-    private static ObjectNode check(HealthCheck check) {
-        ObjectNode told = (ObjectNode) Json.tree(check);
-        told.set("failures", told.remove("failureThreshold"));
-        told.set("successes", told.remove("successThreshold"));
-        HttpCheck http = check.http();
-        if (http != null) {
-            ObjectNode request = told.withObject("/http").put("scheme", word(http.scheme()));
-            if (http.headers().isEmpty()) {
-                request.remove("headers");
-            }
-            if (http.tls() != null && !http.tls().skipVerify()) {
-                request.withObject("/tls").remove("skipVerify");
-            }
-        }
-        ListeningCheck listening = check.listening();
-        if (listening != null) {
-            told.withObject("/listening").put("protocol", word(listening.protocol()));
-        }
-        return told;
-    }
-
-    /** Agents write words small. */
     private static String word(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static final class LowerCase extends ToStringSerializerBase {
+        private static final long serialVersionUID = 1;
+
+        LowerCase() {
+            super(Enum.class);
+        }
+
+        @Override
+        public String valueToString(Object value) {
+            return word((Enum<?>) value);
+        }
     }
 }

@@ -150,6 +150,7 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
         // After etcd was restored from a backup, another spec may have the same generation.
         return !Objects.equals(a.getGeneration(), b.getGeneration())
                 || !Objects.equals(before.getSpec(), now.getSpec())
+                || !Objects.equals(a.getLabels(), b.getLabels())
                 || !Objects.equals(a.getAnnotations(), b.getAnnotations())
                 || !Objects.equals(a.getFinalizers(), b.getFinalizers())
                 || !Objects.equals(a.getDeletionTimestamp(), b.getDeletionTimestamp())
@@ -263,7 +264,24 @@ public final class VirtualIPReconciler implements Reconciler<VirtualIP>, Cleaner
             written.increment();
             control = UpdateControl.patchStatus(statusOnly(vip, status));
         }
+        if (programmed && sendOwnerKind(vip.getMetadata().getName(), view, wanted)) {
+            return control.rescheduleAfter(AFTER_SILENCE);
+        }
         return again(acceptance, view).map(control::rescheduleAfter).orElse(control);
+    }
+
+    /**
+     * Completes a definition from before feature level 4. Its spec is the same, so no condition changes meanwhile.
+     *
+     * @return false if the agents already have the kind, or cannot read it yet
+     */
+    private boolean sendOwnerKind(String name, QuorumView view, VipSpec wanted) {
+        String kind = wanted.ownerKind();
+        if (kind == null || kind.equals(view.vip(name).orElseThrow().spec().ownerKind())) {
+            return false;
+        }
+        watch.source().map(agents::to).ifPresent(agent -> Requests.put(agent, name, wanted, OptionalLong.empty()));
+        return true;
     }
 
     @Override

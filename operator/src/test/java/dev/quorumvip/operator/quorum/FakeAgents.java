@@ -47,7 +47,9 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
     public final Set<Integer> hanging = ConcurrentHashMap.newKeySet();
 
     public final List<String> asked = new CopyOnWriteArrayList<>();
+    public final Map<String, VipSpec> sent = new ConcurrentHashMap<>();
     public volatile int leader = 1;
+    public volatile int featureLevel = 1;
 
     /** Whether every write with a condition gets status 412. */
     public volatile boolean changedMeanwhile;
@@ -142,7 +144,8 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
             String cluster = clusters.get(number);
             ClusterStanding plain = Samples.standing(
                     number, cluster, cluster == null ? MembershipState.UNFORMED : MembershipState.MEMBER, leader);
-            return new ClusterStanding(plain.node(), cluster, plain.state(), quorum(), plain.leader(), plain.timing());
+            return new ClusterStanding(
+                    plain.node(), cluster, plain.state(), quorum(), plain.leader(), plain.timing(), featureLevel);
         }
 
         @Override
@@ -189,6 +192,7 @@ public final class FakeAgents implements AgentPods, AgentSwitchboard {
             if (takeOver.isPresent()) {
                 checkCondition(name + " at " + takeOver.getAsLong());
             }
+            sent.put(name, spec);
             asked.add("put " + name + (takeOver.isPresent() ? " over" : "") + " generation " + spec.ownerGeneration());
         }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.quorumvip.operator.PatientClient;
 import dev.quorumvip.operator.events.EventPoster;
+import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
 import java.time.InstantSource;

@@ -11,6 +11,7 @@ import dev.quorumvip.crd.VirtualIPPoolStatus;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.operator.PatientClient;
 import dev.quorumvip.operator.events.EventPoster;
+import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.LoadBalancerIngress;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 import io.fabric8.kubernetes.api.model.Service;

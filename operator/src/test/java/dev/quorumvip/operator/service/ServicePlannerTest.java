@@ -11,6 +11,7 @@ import dev.quorumvip.crd.VirtualIPSpec;
 import dev.quorumvip.crd.VirtualIPStatus;
 import dev.quorumvip.operator.allocation.Address;
 import dev.quorumvip.operator.allocation.Claim;
+import dev.quorumvip.operator.vip.ServiceKey;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
@@ -81,9 +82,9 @@ class ServicePlannerTest {
         VirtualIP vip = YAML.unmarshal("metadata: {name: " + create.owner().vip() + "}", VirtualIP.class);
         vip.getMetadata()
                 .setLabels(new HashMap<>(Map.of(
-                        Marks.SERVICE_NAMESPACE,
+                        "quorumvip.io/service-namespace",
                         create.owner().namespace(),
-                        Marks.SERVICE_NAME,
+                        "quorumvip.io/service-name",
                         create.owner().name(),
                         Marks.POOL,
                         create.pool())));

@@ -7,8 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.quorumvip.api.Json;
+import dev.quorumvip.api.VipSpec;
+import dev.quorumvip.crd.VirtualIP;
+import dev.quorumvip.crd.VirtualIPSpec;
+import dev.quorumvip.crd.VirtualIPTemplate;
+import dev.quorumvip.operator.members.NodeConditions;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,7 +41,7 @@ class VipSpecsTest {
     @Test
     void tellsAgentsEveryFieldInTheirOwnWords() throws IOException {
         assertThat(json(VipSpecs.of(virtualIp("web", EVERYTHING), 2))).isEqualTo(new ObjectMapper().readTree("""
-                        {"addresses":["192.0.2.5/24","2001:db8::5/64"],"interface":"eth*","interfaceBySubnet":false,
+                        {"addresses":["192.0.2.5/24","2001:db8::5/64"],"interface":"eth*",
                          "nodeSelector":{"zone":"a"},"priorities":{"n1":101,"n2":102},
                          "preemption":{"mode":"delayed","delay":"30s"},
                          "healthChecks":[
@@ -84,6 +90,44 @@ class VipSpecsTest {
     void agentsThatCannotReadPortsAndEgressAreNotToldOfThem() {
         assertThat(VipSpecs.of(virtualIp("web", EVERYTHING), 1).ports()).isNull();
         assertThat(VipSpecs.of(virtualIp("web", EVERYTHING), 1).egress()).isNull();
+    }
+
+    @Test
+    void saysFromLevelFourWhetherAVipBelongsToAService() {
+        ServiceKey service = new ServiceKey("shop", "web");
+        VirtualIP made = virtualIp(service.vip(), "{addresses: [192.0.2.5/24]}");
+        VirtualIP copied = virtualIp("db-2027010300", "{addresses: [192.0.2.6/24]}");
+        assertThat(VipSpecs.of(made, 4).ownerKind()).isEqualTo("virtualip");
+
+        made.getMetadata().setLabels(service.labels());
+        copied.getMetadata().setLabels(service.labels());
+
+        assertThat(VipSpecs.of(made, 4).ownerKind()).isEqualTo("service");
+        assertThat(VipSpecs.of(copied, 4).ownerKind()).isEqualTo("virtualip");
+        assertThat(VipSpecs.of(made, 3).ownerKind()).isNull();
+    }
+
+    @Test
+    void resolvesNodeExpressionsAndCustomTimingAndOmitsWhatIsEmpty() {
+        VirtualIP vip = virtualIp("web", """
+                {addresses: [192.0.2.5/24], nodeSelector: {edge: ''}, nodeExpressions: [{key: zone, operator: Exists}],
+                 failover: {leaseDuration: 1s, renewInterval: 100ms}, ports: []}""");
+        VipSpec spec = VipSpecs.of(vip, 4);
+
+        assertThat(spec.nodeSelector())
+                .isEqualTo(Map.of("edge", "", NodeConditions.label(vip.getSpec().nodeExpressions()), "true"));
+        assertThat(spec).extracting("failoverProfile", "ports", "healthChecks").containsOnlyNulls();
+    }
+
+    @Test
+    void aTemplateSurvivesTheWayThroughASpec() {
+        VirtualIPSpec spec = virtualIp("web", EVERYTHING).getSpec();
+        VirtualIPTemplate template = VirtualIPTemplate.of(spec);
+
+        assertThat(template.with(spec.addresses(), false, List.of(), true, spec.ports(), spec.egress()))
+                .isEqualTo(spec);
+        assertThat(VirtualIPTemplate.of(template.with(spec.addresses(), true, List.of(), false, List.of(), null)))
+                .isEqualTo(template);
     }
 
     @Test

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.api.EventType;
+import dev.quorumvip.api.VipSpec;
 import dev.quorumvip.api.VipState;
 import dev.quorumvip.api.VipStatus;
 import dev.quorumvip.crd.ConditionType;
@@ -183,6 +184,20 @@ class VirtualIPReconcilerTest {
         assertThat(Objects.requireNonNull(web().get().getStatus().holder()).node())
                 .isEqualTo("n1");
         assertThat(web().get().getMetadata().getFinalizers()).containsExactly(VirtualIPReconciler.FINALIZER);
+    }
+
+    @Test
+    void addsTheOwnersKindWhenTheLevelRises() {
+        create("{addresses: [192.0.2.5/24]}");
+        await().atMost(LIMIT).until(() -> agents.sent.containsKey("web"));
+        agentsHave(VipState.HELD, "n1");
+        awaitCondition(ConditionType.PROGRAMMED, "True Programmed");
+        assertThat(agents.sent.values()).extracting(VipSpec::ownerKind).containsOnlyNulls();
+
+        agents.featureLevel = 4;
+
+        await().atMost(LIMIT)
+                .until(() -> agents.sent.values().stream().anyMatch(spec -> "virtualip".equals(spec.ownerKind())));
     }
 
     @Test

@@ -29,6 +29,7 @@ package dev.quorumvip.agent.model.cluster;
  *       The copy of the definitions on a spare has the members' node IDs.
  *       Changes may have conditions ({@code expect-vip}, {@code expect-labels}).
  *       Agents report a failing provider program, and VIPs that follow another one in their /64.
+ *       Virtual IPs have an {@code ownerKind}.
  * </ul>
  *
  * @param value 1 or more

@@ -16,8 +16,10 @@ import dev.quorumvip.agent.model.definition.VipDefinition.NoneHealthyPolicy;
 import dev.quorumvip.agent.model.definition.VipDefinition.QuorumLossPolicy;
 import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.VipAddressException;
+import dev.quorumvip.api.VipSpec;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,7 +30,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Reads a definition from its JSON form, {@link dev.quorumvip.api.VipSpec}. Unknown fields are refused and every problem is
+ * Reads a definition from its JSON form, {@link VipSpec}. Unknown fields are refused and every problem is
  * named. Values may be written in any form that has one meaning; {@link DefinitionWriter} writes the canonical one. What one
  * release accepts all later ones do, since logs hold it.
  */
@@ -45,30 +47,9 @@ public final class DefinitionReader {
     /** As many as a Service may have Pods. */
     static final int MOST_NETWORKS = 1_000;
 
-    private static final Set<String> FIELDS = ordered(
-            "address",
-            "addresses",
-            "interface",
-            "interfaceBySubnet",
-            "nodes",
-            "nodeSelector",
-            "priorities",
-            "preemption",
-            "healthChecks",
-            "ifNoneHealthy",
-            "announcement",
-            "conflictPolicy",
-            "failoverProfile",
-            "onQuorumLoss",
-            "paused",
-            "lockDelay",
-            "owner",
-            "ownerGeneration",
-            "gateway",
-            "ports",
-            "egress",
-            "advertise",
-            "connections");
+    private static final Set<String> FIELDS = ordered(Arrays.stream(VipSpec.class.getRecordComponents())
+            .map(component -> component.getName().equals("interfaceName") ? "interface" : component.getName())
+            .toArray(String[]::new));
 
     private final List<FieldProblem> problems = new ArrayList<>();
     private final ObjectFields fields;
@@ -302,7 +283,9 @@ public final class DefinitionReader {
                     ProblemReason.MISSING_FIELD,
                     "'" + missing + "' is missing: 'owner' and 'ownerGeneration' must be set together");
         }
-        return id.flatMap(known -> generation.map(version -> new Owner(known, version)));
+        Optional<Owner.Kind> kind = fields.word("ownerKind", Owner.Kind.class);
+        fields.check(kind.isEmpty() || fields.has("owner"), "ownerKind", "'ownerKind' is allowed only with 'owner'");
+        return id.flatMap(known -> generation.map(version -> new Owner(known, version, kind)));
     }
 
     private Egress egress() {
@@ -330,10 +313,5 @@ public final class DefinitionReader {
     /** In this order in messages. */
     static Set<String> ordered(String... names) {
         return new LinkedHashSet<>(List.of(names));
-    }
-
-    /** For a test that looks whether all are described. */
-    static Set<String> fieldNames() {
-        return new TreeSet<>(FIELDS);
     }
 }

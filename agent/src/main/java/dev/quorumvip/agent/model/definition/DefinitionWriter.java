@@ -50,6 +50,11 @@ public final class DefinitionWriter {
                 .lockDelay(DurationText.of(definition.lockDelay()))
                 .owner(definition.owner().map(Owner::id).orElse(null))
                 .ownerGeneration(definition.owner().map(Owner::generation).orElse(null))
+                .ownerKind(definition
+                        .owner()
+                        .flatMap(Owner::kind)
+                        .map(DefinitionWriter::word)
+                        .orElse(null))
                 .gateway(
                         definition.gateways().equals(Gateways.NONE)
                                 ? null

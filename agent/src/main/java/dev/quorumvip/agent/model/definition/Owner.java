@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
  *
  * @param id names the object for good: 1 to 128 printable characters of ASCII without blanks
  * @param generation grows with each version of the object
+ * @param kind empty if the owner has not said, as operators before feature level 4 cannot
  */
-public record Owner(String id, long generation) {
+public record Owner(String id, long generation, Optional<Kind> kind) {
     private static final Pattern ID = Pattern.compile("[!-~]{1,128}");
 
     public Owner {
@@ -19,6 +20,16 @@ public record Owner(String id, long generation) {
         if (generation < 0) {
             throw new IllegalArgumentException("generation " + generation + " is negative");
         }
+    }
+
+    public Owner(String id, long generation) {
+        this(id, generation, Optional.empty());
+    }
+
+    /** What the Kubernetes operator made a VIP from. */
+    public enum Kind {
+        SERVICE,
+        VIRTUALIP
     }
 
     /** What is wrong with the id of an owner, if anything. */

@@ -6,6 +6,7 @@ import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.PackedAddresses;
 import dev.quorumvip.agent.model.cluster.Port;
 import dev.quorumvip.agent.model.cluster.VipAddress;
+import dev.quorumvip.api.VipSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -64,7 +65,7 @@ public record VipDefinition(
         Advertise advertise,
         Connections connections) {
     /** The priority of a node that is not named. */
-    public static final int DEFAULT_PRIORITY = 100;
+    public static final int DEFAULT_PRIORITY = VipSpec.DEFAULT_PRIORITY;
 
     /** Five in the first half second, in case the first are lost while a switch learns; then every ten seconds. */
     public static final AnnouncementSchedule DEFAULT_ANNOUNCEMENT =
@@ -133,6 +134,9 @@ public record VipDefinition(
         }
         if (connections != Connections.RESET) {
             later.add(new LaterField("connections", FeatureLevel.THIRD));
+        }
+        if (owner.flatMap(Owner::kind).isPresent()) {
+            later.add(new LaterField("ownerKind", FeatureLevel.FOURTH));
         }
         return List.copyOf(later);
     }
@@ -240,6 +244,16 @@ public record VipDefinition(
     /** Whether some nodes may be unable to serve it, so that each has to say whether it can. */
     public boolean needsEligibility() {
         return !healthChecks.isEmpty() || failoverProfile.isPresent() || namesInterface() || !isLayer2();
+    }
+
+    /** Whether the VIP of this name belongs to a Kubernetes Service, whose traffic every node may translate to Pods. */
+    public boolean belongsToService(String name) {
+        return owner.isPresent()
+                && owner.get()
+                        .kind()
+                        .map(Owner.Kind.SERVICE::equals)
+                        .orElseGet(
+                                () -> ServiceVipName.matches(name, owner.get().id()));
     }
 
     /** Whether it is advertised by ARP and neighbor discovery. */

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.net.rest;
 
-import dev.quorumvip.agent.net.rest.Operation.Body;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorumvip.agent.net.rest.Operation.Body;
 import dev.quorumvip.api.Accepted;
 import dev.quorumvip.api.DqliteStatus;
 import dev.quorumvip.api.DqliteVip;
@@ -15,10 +15,42 @@ record DqliteRoutes(ControlPlane plane, VipRequestValidator validator, SharedRea
     private static final String VIP = "vip";
 
     void addTo(Router router) {
-        shared.addTo(router, new Operation("GET", "/status", "dqliteStatus", "Get the members and the holder of the virtual IP named default (dqlite-vip format)").replies(200, DqliteStatus.class, "The status"), () -> DqliteStatus.of(plane.status()));
-router.add(new Operation("GET", "/vip", "dqliteVip", "Get the virtual IP named default (dqlite-vip format)").replies(200, DqliteVip.class, "The address, or an empty string"), this::get);
-router.add(new Operation("PUT", "/vip", "setDqliteVip", "Set the virtual IP named default (dqlite-vip format). An empty string deletes the virtual IP").body(new Body(DqliteVip.class, true, "As in dqlite-vip, field names are case-insensitive and unknown fields are ignored." + " The body {} deletes the virtual IP.")).commits().errors(409), this::put);
-router.add(new Operation("DELETE", "/vip", "unsetDqliteVip", "Delete the virtual IP named default, if it exists (dqlite-vip format)").commits().errors(409), this::delete);
+        shared.addTo(
+                router,
+                new Operation(
+                                "GET",
+                                "/status",
+                                "dqliteStatus",
+                                "Get the members and the holder of the virtual IP named default (dqlite-vip format)")
+                        .replies(200, DqliteStatus.class, "The status"),
+                () -> DqliteStatus.of(plane.status()));
+        router.add(
+                new Operation("GET", "/vip", "dqliteVip", "Get the virtual IP named default (dqlite-vip format)")
+                        .replies(200, DqliteVip.class, "The address, or an empty string"),
+                this::get);
+        router.add(
+                new Operation(
+                                "PUT",
+                                "/vip",
+                                "setDqliteVip",
+                                "Set the virtual IP named default (dqlite-vip format). An empty string deletes the virtual IP")
+                        .body(new Body(
+                                DqliteVip.class,
+                                true,
+                                "As in dqlite-vip, field names are case-insensitive and unknown fields are ignored."
+                                        + " The body {} deletes the virtual IP."))
+                        .commits()
+                        .errors(409),
+                this::put);
+        router.add(
+                new Operation(
+                                "DELETE",
+                                "/vip",
+                                "unsetDqliteVip",
+                                "Delete the virtual IP named default, if it exists (dqlite-vip format)")
+                        .commits()
+                        .errors(409),
+                this::delete);
     }
 
     private Response get(Request request) throws ControlPlaneException {

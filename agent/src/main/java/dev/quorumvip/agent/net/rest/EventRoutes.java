@@ -1,15 +1,15 @@
 package dev.quorumvip.agent.net.rest;
 
-import dev.quorumvip.agent.net.rest.Operation.Parameter;
-import dev.quorumvip.api.Schema;
 import dev.quorumvip.agent.model.definition.FieldProblem;
 import dev.quorumvip.agent.model.definition.VipName;
 import dev.quorumvip.agent.model.events.EventId;
 import dev.quorumvip.agent.model.events.EventLog;
+import dev.quorumvip.agent.net.rest.Operation.Parameter;
 import dev.quorumvip.api.ClusterEvent;
 import dev.quorumvip.api.EventList;
 import dev.quorumvip.api.EventType;
 import dev.quorumvip.api.ProblemReason;
+import dev.quorumvip.api.Schema;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,19 +28,42 @@ record EventRoutes(ControlPlane plane, Duration heartbeat) {
     private static final String FOLLOW = "follow";
 
     private static final Parameter[] PARAMETERS = {
- Parameter.flag(FOLLOW, "If true (the default), the response is a stream of server-sent events. Each event has an ID, an "
-+ "event type and a ClusterEvent as its data. The agent sends a keep-alive comment every 15 s. If "
-+ "false, the response is a list of the stored events."),
- new Parameter("query", SINCE, "Return only the events after the event with this ID. If some of those events are no longer "
-+ "stored, the first event has the type gap. By default, the agent returns all stored events (at "
-+ "most 4,096).", Map.of("pattern", Schema.EVENT_ID)),
- new Parameter("query", VIP, "Return only the events of the virtual IP with this name.", Map.of("$ref", Schema.VIP_NAME)),
- new Parameter("header", "Last-Event-ID", "Works like the since parameter and takes precedence over it. Clients send this header when they "
-+ "reconnect to any node.")
- };
+        Parameter.flag(
+                FOLLOW,
+                "If true (the default), the response is a stream of server-sent events. Each event has an ID, an "
+                        + "event type and a ClusterEvent as its data. The agent sends a keep-alive comment every 15 s. If "
+                        + "false, the response is a list of the stored events."),
+        new Parameter(
+                "query",
+                SINCE,
+                "Return only the events after the event with this ID. If some of those events are no longer "
+                        + "stored, the first event has the type gap. By default, the agent returns all stored events (at "
+                        + "most 4,096).",
+                Map.of("pattern", Schema.EVENT_ID)),
+        new Parameter(
+                "query",
+                VIP,
+                "Return only the events of the virtual IP with this name.",
+                Map.of("$ref", Schema.VIP_NAME)),
+        new Parameter(
+                "header",
+                "Last-Event-ID",
+                "Works like the since parameter and takes precedence over it. Clients send this header when they "
+                        + "reconnect to any node.")
+    };
 
- void addTo(Router router) {
- router.add(new Operation("GET", "/v1/events", "events", "Get or follow the cluster's events. All voters report the same events with the same IDs").with(PARAMETERS).repliesText("text/event-stream", "The events").replies(200, EventList.class, "The events").errors(400), this::events);
+    void addTo(Router router) {
+        router.add(
+                new Operation(
+                                "GET",
+                                "/v1/events",
+                                "events",
+                                "Get or follow the cluster's events. All voters report the same events with the same IDs")
+                        .with(PARAMETERS)
+                        .repliesText("text/event-stream", "The events")
+                        .replies(200, EventList.class, "The events")
+                        .errors(400),
+                this::events);
     }
 
     private Response events(Request request) throws ControlPlaneException {

@@ -30,9 +30,25 @@ final class FileRoutes {
     private FileRoutes() {}
 
     static void addTo(Router router) {
-        router.add(new Operation("GET", "/", "page", "Get the status web page, which shows machines, virtual IPs and recent moves").repliesText("text/html", "The page"), request -> page("index.html"));
-router.add(new Operation("GET", "/page/{file}", "pageFile", "Get a script or style sheet of the status web page").with(new Parameter("path", "file", "The name of the file.")).repliesText("text/css", "The file").repliesText("text/javascript", "The file").errors(404), request -> page(request.parameter("file")));
-router.add(new Operation("GET", "/openapi.json", "openApi", "Get this OpenAPI document").replies(200, Map.class, "OpenAPI 3.1"), request -> new Response(200, Operation.JSON, Map.of(), read("openapi.json")));
+        router.add(
+                new Operation(
+                                "GET",
+                                "/",
+                                "page",
+                                "Get the status web page, which shows machines, virtual IPs and recent moves")
+                        .repliesText("text/html", "The page"),
+                request -> page("index.html"));
+        router.add(
+                new Operation("GET", "/page/{file}", "pageFile", "Get a script or style sheet of the status web page")
+                        .with(new Parameter("path", "file", "The name of the file."))
+                        .repliesText("text/css", "The file")
+                        .repliesText("text/javascript", "The file")
+                        .errors(404),
+                request -> page(request.parameter("file")));
+        router.add(
+                new Operation("GET", "/openapi.json", "openApi", "Get this OpenAPI document")
+                        .replies(200, Map.class, "OpenAPI 3.1"),
+                request -> new Response(200, Operation.JSON, Map.of(), read("openapi.json")));
     }
 
     private static Response page(String name) throws UnknownNameException {

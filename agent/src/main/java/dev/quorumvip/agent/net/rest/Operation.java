@@ -1,12 +1,12 @@
 package dev.quorumvip.agent.net.rest;
 
-import org.jspecify.annotations.Nullable;
 import dev.quorumvip.api.Accepted;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Declares a route: its method and path for the {@link Router}, and everything else for the OpenAPI document, which is
@@ -42,7 +42,9 @@ final class Operation {
     final List<Reply> replies = new ArrayList<>();
     final Set<Integer> errors = new TreeSet<>();
     String details = "";
-    @Nullable Body body;
+
+    @Nullable
+    Body body;
 
     /** @param id the {@code operationId}, which names the method in generated clients */
     Operation(String method, String template, String id, String summary) {

@@ -18,16 +18,40 @@ record ProbeRoutes(Probes probes, PrometheusMeterRegistry metrics) {
     private static final String METRICS_MEDIA_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
     void addTo(Router router) {
-        router.add(new Operation("GET", "/livez", "live", "Is the agent alive?").replies(200, Liveness.class, "Yes").replies(503, Liveness.class, "The agent is not alive or did not answer in time"), this::live);
-router.add(new Operation("GET", "/readyz", "ready", "Can this node take over a virtual IP?").replies(200, Readiness.class, "Yes").replies(503, Readiness.class, "The node is not ready, or the agent did not answer in time. The body gives the reasons"), this::ready);
-router.add(new Operation("GET", "/metrics", "metrics", "Metrics for Prometheus").repliesText("text/plain", "The text exposition format"), this::metrics);
+        router.add(
+                new Operation("GET", "/livez", "live", "Is the agent alive?")
+                        .replies(200, Liveness.class, "Yes")
+                        .replies(503, Liveness.class, "The agent is not alive or did not answer in time"),
+                this::live);
+        router.add(
+                new Operation("GET", "/readyz", "ready", "Can this node take over a virtual IP?")
+                        .replies(200, Readiness.class, "Yes")
+                        .replies(
+                                503,
+                                Readiness.class,
+                                "The node is not ready, or the agent did not answer in time. The body gives the reasons"),
+                this::ready);
+        router.add(
+                new Operation("GET", "/metrics", "metrics", "Metrics for Prometheus")
+                        .repliesText("text/plain", "The text exposition format"),
+                this::metrics);
     }
 
     /** Adds the probe by which a load balancer finds the holder of a VIP. */
     void addHolderProbeTo(Router router, Function<String, HolderProbe> holds) {
-        Operation operation = new Operation("GET", HOLDER + "{name}", "holds", "Does this node hold the virtual IP? This probe is intended for load balancers and needs no "
-+ "client certificate.").with(new Parameter("path", "name", "The name of the virtual IP.")).replies(200, HolderProbe.class, "Yes").replies(503, HolderProbe.class, "The node does not hold the virtual IP, the virtual IP does not exist, or the agent did not answer in time");
-router.add(operation, request -> {
+        Operation operation = new Operation(
+                        "GET",
+                        HOLDER + "{name}",
+                        "holds",
+                        "Does this node hold the virtual IP? This probe is intended for load balancers and needs no "
+                                + "client certificate.")
+                .with(new Parameter("path", "name", "The name of the virtual IP."))
+                .replies(200, HolderProbe.class, "Yes")
+                .replies(
+                        503,
+                        HolderProbe.class,
+                        "The node does not hold the virtual IP, the virtual IP does not exist, or the agent did not answer in time");
+        router.add(operation, request -> {
             HolderProbe probe = holds.apply(request.parameter("name"));
             return answer(probe.holder(), probe);
         });

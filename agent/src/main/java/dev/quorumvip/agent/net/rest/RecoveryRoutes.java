@@ -1,9 +1,9 @@
 package dev.quorumvip.agent.net.rest;
 
-import dev.quorumvip.api.RecoveryRequest;
-import dev.quorumvip.api.RecoveryPlan;
-import dev.quorumvip.api.Recovered;
 import dev.quorumvip.api.ProblemReason;
+import dev.quorumvip.api.Recovered;
+import dev.quorumvip.api.RecoveryPlan;
+import dev.quorumvip.api.RecoveryRequest;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
@@ -14,13 +14,47 @@ record RecoveryRoutes(RecoveryPlane plane) {
     private static final Pattern CLUSTER_ID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     void addTo(Router router) {
-        router.add(new Operation("GET", "/v1/cluster/recovery", "recoveryPlan", "Preview a recovery on this node without changing anything. The request takes 1.5 s, because the "
-+ "node contacts the other members").replies(200, RecoveryPlan.class, "The plan"), request -> Response.json(200, plane.plan()));
-router.add(new Operation("POST", "/v1/cluster/recovery", "recover", "Create a new cluster on this node to replace a cluster that has permanently lost its majority. "
-+ "If a majority still answers, the request fails with MAJORITY_ANSWERS. The request is idempotent").details("Send the 'clusterId' from the plan. The response contains the new cluster's id. After a 202 "
-+ "response, REST is unavailable for about a second while the agent restarts internally.").body(RecoveryRequest.class).replies(202, Recovered.class, "The node has saved the decision to disk, and the agent is restarting").errors(409), this::recover);
-router.add(new Operation("POST", "/v1/cluster/rejoin", "rejoin", "Join the new cluster that replaced this node's cluster in a recovery. The request is idempotent").details("The agent answers 409 if it knows of no recovery, or cannot reach the recovered machine. After a"
-+ " 202 response, REST is unavailable for about a second while the agent restarts internally.").replies(202, Recovered.class, "The node has saved the decision to disk, and the agent is restarting").errors(400, 409), this::rejoin);
+        router.add(
+                new Operation(
+                                "GET",
+                                "/v1/cluster/recovery",
+                                "recoveryPlan",
+                                "Preview a recovery on this node without changing anything. The request takes 1.5 s, because the "
+                                        + "node contacts the other members")
+                        .replies(200, RecoveryPlan.class, "The plan"),
+                request -> Response.json(200, plane.plan()));
+        router.add(
+                new Operation(
+                                "POST",
+                                "/v1/cluster/recovery",
+                                "recover",
+                                "Create a new cluster on this node to replace a cluster that has permanently lost its majority. "
+                                        + "If a majority still answers, the request fails with MAJORITY_ANSWERS. The request is idempotent")
+                        .details(
+                                "Send the 'clusterId' from the plan. The response contains the new cluster's id. After a 202 "
+                                        + "response, REST is unavailable for about a second while the agent restarts internally.")
+                        .body(RecoveryRequest.class)
+                        .replies(
+                                202,
+                                Recovered.class,
+                                "The node has saved the decision to disk, and the agent is restarting")
+                        .errors(409),
+                this::recover);
+        router.add(
+                new Operation(
+                                "POST",
+                                "/v1/cluster/rejoin",
+                                "rejoin",
+                                "Join the new cluster that replaced this node's cluster in a recovery. The request is idempotent")
+                        .details(
+                                "The agent answers 409 if it knows of no recovery, or cannot reach the recovered machine. After a"
+                                        + " 202 response, REST is unavailable for about a second while the agent restarts internally.")
+                        .replies(
+                                202,
+                                Recovered.class,
+                                "The node has saved the decision to disk, and the agent is restarting")
+                        .errors(400, 409),
+                this::rejoin);
     }
 
     private Response recover(Request request) throws ControlPlaneException {

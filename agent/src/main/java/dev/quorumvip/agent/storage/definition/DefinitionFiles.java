@@ -18,6 +18,7 @@ import dev.quorumvip.agent.runtime.files.YamlValue;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipSpec;
+import dev.quorumvip.api.VirtualIpManifest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -47,8 +48,8 @@ public final class DefinitionFiles {
     private static final String NAME = "name";
     private static final String SPEC = "spec";
 
-    /** Whose it is cannot be said in a file. */
-    private static final List<String> OWNER = List.of("owner", "ownerGeneration");
+    /** A file cannot set the owner. */
+    private static final List<String> OWNER = List.of("owner", "ownerGeneration", "ownerKind");
 
     /** Is replaced as a whole: what a mode needs beside it is no use to another. */
     private static final Set<String> WHOLE = Set.of("preemption");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.quorumvip.agent.model.check.CheckTiming;
 import dev.quorumvip.agent.model.check.TcpCheck;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
@@ -22,9 +23,9 @@ import dev.quorumvip.api.EgressSpec;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.ProblemReason;
 import dev.quorumvip.api.VipSpec;
+import java.lang.reflect.RecordComponent;
 import java.net.InetAddress;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -260,13 +261,33 @@ class DefinitionReaderTest {
                 .containsExactly("route", "keep");
     }
 
+    /** The reader accepts the name of every component of {@link VipSpec}, so it could ignore a new one. */
     @Test
-    void everyFieldOfTheContractIsReadAndNoOther() {
-        assertThat(DefinitionReader.fieldNames())
-                .containsExactlyInAnyOrderElementsOf(Arrays.stream(VipSpec.class.getRecordComponents())
-                        .map(component ->
-                                component.getName().equals("interfaceName") ? "interface" : component.getName())
-                        .toList());
+    void everyFieldOfTheContractIsValidated() {
+        for (RecordComponent component : VipSpec.class.getRecordComponents()) {
+            String name = component.getName().equals("interfaceName") ? "interface" : component.getName();
+            ObjectNode body = Json.mapper().createObjectNode();
+            body.putArray(name).addArray();
+
+            assertThat(DefinitionReader.read(body))
+                    .as(name)
+                    .isInstanceOfSatisfying(
+                            DefinitionReader.Reading.Wrong.class,
+                            wrong -> assertThat(wrong.problems())
+                                    .anyMatch(problem -> problem.field().startsWith(name)));
+        }
+    }
+
+    @Test
+    void theOwnersKindNeedsLevelFourAndIsOmittedOtherwise() throws Exception {
+        String owned = "{\"address\":\"10.0.0.5/24\",\"owner\":\"x\",\"ownerGeneration\":1";
+        VipDefinition marked = read(owned + ",\"ownerKind\":\"Service\"}");
+
+        assertThat(marked.laterFields())
+                .containsExactly(new VipDefinition.LaterField("ownerKind", FeatureLevel.FOURTH));
+        assertThat(DefinitionWriter.write(marked).ownerKind()).isEqualTo("service");
+        assertThat(read(owned + "}").laterFields()).isEmpty();
+        assertThat(Json.fields(DefinitionWriter.write(read(owned + "}")))).doesNotContainKey("ownerKind");
     }
 
     @ParameterizedTest
@@ -371,6 +392,7 @@ class DefinitionReaderTest {
                 "{\"address\":\"10.0.0.5/24\",\"lockDelay\":\"soon\"} | lockDelay | INVALID_VALUE | is not a duration",
                 "{\"address\":\"10.0.0.5/24\",\"lockDelay\":\"61m\"} | lockDelay | OUT_OF_RANGE | 0s to 1h",
                 "{\"address\":\"10.0.0.5/24\",\"owner\":\"x\"} | ownerGeneration | MISSING_FIELD | must be set together",
+                "{\"address\":\"10.0.0.5/24\",\"ownerKind\":\"service\"} | ownerKind | INVALID_VALUE | only with",
                 "{\"address\":\"10.0.0.5/24\",\"ownerGeneration\":1} | owner | MISSING_FIELD | must be set together",
                 "{\"address\":\"10.0.0.5/24\",\"owner\":\"\",\"ownerGeneration\":1} | owner | INVALID_VALUE | 1 to 128",
                 "{\"address\":\"10.0.0.5/24\",\"owner\":\"a b\",\"ownerGeneration\":1} | owner | INVALID_VALUE | without spaces",

@@ -39,19 +39,26 @@ final class ApiJavadoc {
         try (StandardJavaFileManager files = javac.getStandardFileManager(null, null, StandardCharsets.UTF_8);
                 Stream<Path> sources = Files.list(SOURCES)) {
             JavacTask task = (JavacTask) javac.getTask(
-                    null, files, null, List.of("-proc:none"), null, files.getJavaFileObjectsFromPaths(sources.toList()));
+                    null,
+                    files,
+                    null,
+                    List.of("-proc:none"),
+                    null,
+                    files.getJavaFileObjectsFromPaths(sources.toList()));
             for (CompilationUnitTree unit : task.parse()) {
                 unit.getTypeDecls().forEach(type -> read(DocTrees.instance(task), new TreePath(unit), type, ""));
             }
         }
     }
 
-    @Nullable String of(Class<?> type) {
+    @Nullable
+    String of(Class<?> type) {
         return texts.get(type.getSimpleName());
     }
 
     /** @param member a record's component or method */
-    @Nullable String of(Class<?> type, String member) {
+    @Nullable
+    String of(Class<?> type, String member) {
         return texts.get(type.getSimpleName() + "." + member);
     }
 

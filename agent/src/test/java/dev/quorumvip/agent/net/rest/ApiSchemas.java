@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.net.rest;
 
-import dev.quorumvip.api.Json;
-import dev.quorumvip.api.DqliteStatus;
 import com.fasterxml.classmate.ResolvedType;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -23,15 +21,15 @@ import com.github.victools.jsonschema.generator.SchemaGenerator;
 import com.github.victools.jsonschema.generator.SchemaGeneratorConfigBuilder;
 import com.github.victools.jsonschema.generator.SchemaGeneratorConfigPart;
 import com.github.victools.jsonschema.generator.SchemaVersion;
+import dev.quorumvip.api.DqliteStatus;
+import dev.quorumvip.api.Json;
 import dev.quorumvip.api.Schema;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
-import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Configures the schema generator for the records of the REST API. */
@@ -41,18 +39,22 @@ final class ApiSchemas {
 
     ApiSchemas(ApiJavadoc javadoc) {
         this.javadoc = javadoc;
-        SchemaGeneratorConfigBuilder config = new SchemaGeneratorConfigBuilder(SchemaVersion.DRAFT_2020_12, OptionPreset.PLAIN_JSON)
+        SchemaGeneratorConfigBuilder config = new SchemaGeneratorConfigBuilder(
+                        SchemaVersion.DRAFT_2020_12, OptionPreset.PLAIN_JSON)
                 .with(
                         Option.DEFINITIONS_FOR_ALL_OBJECTS,
                         Option.PLAIN_DEFINITION_KEYS,
                         Option.EXTRA_OPEN_API_FORMAT_VALUES,
                         Option.FORBIDDEN_ADDITIONAL_PROPERTIES_BY_DEFAULT,
-                        Option.INLINE_NULLABLE_SCHEMAS, Option.NONSTATIC_NONVOID_NONGETTER_METHODS, Option.FIELDS_DERIVED_FROM_ARGUMENTFREE_METHODS)
+                        Option.INLINE_NULLABLE_SCHEMAS,
+                        Option.NONSTATIC_NONVOID_NONGETTER_METHODS,
+                        Option.FIELDS_DERIVED_FROM_ARGUMENTFREE_METHODS)
                 .without(Option.FLATTENED_ENUMS, Option.FLATTENED_ENUMS_FROM_TOSTRING, Option.SIMPLIFIED_ENUMS);
         config.forTypesInGeneral()
-                .withPropertySorter((first, second) -> 0)
-                .withDefinitionNamingStrategy((key, context) -> name(key.getType().getErasedType()))
-                .withDescriptionResolver(scope ->  javadoc.of(scope.getType().getErasedType()))
+                .withPropertySorter((_, _) -> 0)
+                .withDefinitionNamingStrategy(
+                        (key, context) -> name(key.getType().getErasedType()))
+                .withDescriptionResolver(scope -> javadoc.of(scope.getType().getErasedType()))
                 .withCustomDefinitionProvider(ApiSchemas::enumOrMap);
         describe(config.forFields())
                 .withRequiredCheck(field -> !isNullable(field) || !omitsNull(field))
@@ -127,13 +129,14 @@ final class ApiSchemas {
     }
 
     private static @Nullable CustomPropertyDefinition mapField(FieldScope field, SchemaGenerationContext context) {
-if (!field.getType().isInstanceOf(Map.class)) {
+        if (!field.getType().isInstanceOf(Map.class)) {
             return null;
         }
         ResolvedType valueType = field.getTypeParameterFor(Map.class, 1);
         ObjectNode values = context.createDefinitionReference(valueType);
         constrain(values, lastArgument(annotatedType(field)), valueType.getErasedType());
-        return new CustomPropertyDefinition(Json.mapper().createObjectNode().put("type", "object").set("additionalProperties", values));
+        return new CustomPropertyDefinition(
+                Json.mapper().createObjectNode().put("type", "object").set("additionalProperties", values));
     }
 
     /** The type of the field, or of its items while the generator looks at those. */
@@ -143,7 +146,8 @@ if (!field.getType().isInstanceOf(Map.class)) {
     }
 
     private static AnnotatedType lastArgument(AnnotatedType type) {
-        return List.of(((AnnotatedParameterizedType) type).getAnnotatedActualTypeArguments()).getLast();
+        return List.of(((AnnotatedParameterizedType) type).getAnnotatedActualTypeArguments())
+                .getLast();
     }
 
     private static void constrain(ObjectNode node, FieldScope field) {
@@ -155,7 +159,8 @@ if (!field.getType().isInstanceOf(Map.class)) {
         if (schema == null) {
             return;
         }
-        String measure = Map.<Class<?>, String>of(String.class, "Length", List.class, "Items", Map.class, "Properties").get(type);
+        String measure = Map.<Class<?>, String>of(String.class, "Length", List.class, "Items", Map.class, "Properties")
+                .get(type);
         if (schema.min() >= 0) {
             node.put(measure == null ? "minimum" : "min" + measure, schema.min());
         }
@@ -163,9 +168,9 @@ if (!field.getType().isInstanceOf(Map.class)) {
             node.put(measure == null ? "maximum" : "max" + measure, schema.max());
         }
         if (!schema.ref().isEmpty()) {
-node.put("$ref", schema.ref());
-}
-if (!schema.pattern().isEmpty()) {
+            node.put("$ref", schema.ref());
+        }
+        if (!schema.pattern().isEmpty()) {
             node.put("pattern", schema.pattern());
         }
         if (schema.values().length > 0) {
@@ -179,7 +184,10 @@ if (!schema.pattern().isEmpty()) {
     /** Reads JSON with single quotes. */
     static JsonNode json(String text) {
         try {
-            return Json.mapper().reader().with(JsonReadFeature.ALLOW_SINGLE_QUOTES).readTree(text);
+            return Json.mapper()
+                    .reader()
+                    .with(JsonReadFeature.ALLOW_SINGLE_QUOTES)
+                    .readTree(text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

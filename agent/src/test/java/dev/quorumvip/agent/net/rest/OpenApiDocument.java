@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.net.rest;
 
-import dev.quorumvip.api.Problem;
-import dev.quorumvip.api.Json;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.core.util.Separators;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -10,6 +8,8 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.quorumvip.agent.net.rest.Operation.Body;
 import dev.quorumvip.agent.net.rest.Operation.Parameter;
 import dev.quorumvip.agent.net.rest.Operation.Reply;
+import dev.quorumvip.api.Json;
+import dev.quorumvip.api.Problem;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -35,10 +35,13 @@ final class OpenApiDocument {
 
     private String write(List<Operation> operations) throws IOException {
         operations.forEach(this::add);
-        document.at("/components/responses").forEach(error -> content((ObjectNode) error, Problems.MEDIA_TYPE, Problem.class));
-        JsonNode all = Json.mapper().readerForUpdating(schemas.definitions()).readValue(document.at("/components/schemas"));
+        document.at("/components/responses")
+                .forEach(error -> content((ObjectNode) error, Problems.MEDIA_TYPE, Problem.class));
+        JsonNode all =
+                Json.mapper().readerForUpdating(schemas.definitions()).readValue(document.at("/components/schemas"));
         document.withObjectProperty("components").set("schemas", all);
-        Separators separators = Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER);
+        Separators separators =
+                Separators.createDefaultInstance().withObjectFieldValueSpacing(Separators.Spacing.AFTER);
         return Json.mapper().writer(new DefaultPrettyPrinter(separators)).writeValueAsString(document) + "\n";
     }
 
@@ -55,13 +58,16 @@ final class OpenApiDocument {
             if (!parameter.in().equals("path")) {
                 describe(node.withArrayProperty("parameters").addObject(), parameter);
             } else if (firstOfPath) {
-                describe(path.withArrayProperty("parameters").addObject(), parameter).put("required", true);
+                describe(path.withArrayProperty("parameters").addObject(), parameter)
+                        .put("required", true);
             }
         }
         Body body = operation.body;
         if (body != null) {
             String description = "The maximum size is 64 KiB, and the content type is ignored. " + body.description();
-            ObjectNode request = node.putObject("requestBody").put("required", body.required()).put("description", description.strip());
+            ObjectNode request = node.putObject("requestBody")
+                    .put("required", body.required())
+                    .put("description", description.strip());
             content(request, Operation.JSON, body.type());
         }
         addResponses(node.putObject("responses"), operation);
@@ -79,13 +85,15 @@ final class OpenApiDocument {
 
     private void addResponses(ObjectNode responses, Operation operation) {
         for (Reply reply : operation.replies) {
-            ObjectNode response = responses.withObjectProperty("" + reply.status()).put("description", reply.description());
+            ObjectNode response =
+                    responses.withObjectProperty("" + reply.status()).put("description", reply.description());
             content(response, reply.mediaType(), reply.type());
-            new TreeMap<>(reply.headers()).forEach((name, description) -> response.withObjectProperty("headers")
-                    .putObject(name)
-                    .put("description", description)
-                    .putObject("schema")
-                    .put("type", "string"));
+            new TreeMap<>(reply.headers())
+                    .forEach((name, description) -> response.withObjectProperty("headers")
+                            .putObject(name)
+                            .put("description", description)
+                            .putObject("schema")
+                            .put("type", "string"));
         }
         for (int status : errors(operation)) {
             if (responses.get("" + status) instanceof ObjectNode own) {
@@ -98,11 +106,12 @@ final class OpenApiDocument {
 
     private static Set<Integer> errors(Operation operation) {
         Set<Integer> statuses = new TreeSet<>(operation.errors);
-        statuses.addAll(switch (operation.method) {
-            case "GET" -> List.of(500, 503);
-            case "DELETE" -> List.of(403, 500, 503);
-            default -> List.of(403, 413, 500, 503);
-        });
+        statuses.addAll(
+                switch (operation.method) {
+                    case "GET" -> List.of(500, 503);
+                    case "DELETE" -> List.of(403, 500, 503);
+                    default -> List.of(403, 413, 500, 503);
+                });
         return statuses;
     }
 

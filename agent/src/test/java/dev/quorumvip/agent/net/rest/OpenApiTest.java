@@ -2,41 +2,26 @@ package dev.quorumvip.agent.net.rest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.quorumvip.agent.net.rest.FakeControlPlane.Mood;
 import dev.quorumvip.agent.runtime.metrics.AgentMetrics;
-import dev.quorumvip.api.DqliteStatus;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.Readiness;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Modifier;
 import java.net.http.HttpResponse;
-import java.time.Instant;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * {@code openapi.json} is what the routes and records declare, and the server answers as it says. To regenerate the file, pass
@@ -79,15 +64,20 @@ class OpenApiTest {
     @Test
     void hasADescribedSchemaForEveryTypeOfTheApi() {
         List<String> types = new ClassFileImporter()
-                .withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages(NodeStatus.class.getPackageName())
-                .stream()
-                .<Class<?>>map(JavaClass::reflect)
-                .filter(type -> (type.isRecord() || type.isEnum()) && !Modifier.isPrivate(type.getModifiers()))
-                .map(ApiSchemas::name)
-                .toList();
+                        .withImportOption(new ImportOption.DoNotIncludeTests())
+                        .importPackages(NodeStatus.class.getPackageName())
+                        .stream()
+                        .<Class<?>>map(JavaClass::reflect)
+                        .filter(type -> (type.isRecord() || type.isEnum()) && !Modifier.isPrivate(type.getModifiers()))
+                        .map(ApiSchemas::name)
+                        .toList();
 
-        assertThat(types).isNotEmpty().allSatisfy(name -> assertThat(SCHEMAS.path(name).path("description").asText()).as(name).isNotBlank());
+        assertThat(types)
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(
+                                SCHEMAS.path(name).path("description").asText())
+                        .as(name)
+                        .isNotBlank());
     }
 
     @Test
@@ -192,7 +182,9 @@ class OpenApiTest {
 
     private static String generated() {
         try {
-            return OpenApiDocument.of(RestServer.routes(new FakeControlPlane(), AgentMetrics.newRegistry(), HttpLimits.HEARTBEAT).operations());
+            return OpenApiDocument.of(
+                    RestServer.routes(new FakeControlPlane(), AgentMetrics.newRegistry(), HttpLimits.HEARTBEAT)
+                            .operations());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

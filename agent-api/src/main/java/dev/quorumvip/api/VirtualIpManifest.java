@@ -1,15 +1,17 @@
-package dev.quorumvip.agent.storage.definition;
+package dev.quorumvip.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.quorumvip.agent.model.definition.VipDefinition;
 
-/** Converts a Kubernetes {@code VirtualIP} to a definition, as the operator does. The result is not validated here. */
-final class VirtualIpManifest {
+/**
+ * Converts a Kubernetes {@code VirtualIP} to the JSON of a {@link VipSpec}, for the operator and for {@code quorumvip apply}. A
+ * field that has the same name and form in both is passed on as it is. The agent validates the result.
+ */
+public final class VirtualIpManifest {
     private VirtualIpManifest() {}
 
     /** Whether a document is a Kubernetes object, of any kind. */
-    static boolean isManifest(JsonNode document) {
+    public static boolean isManifest(JsonNode document) {
         return document.has("apiVersion") || document.has("kind");
     }
 
@@ -18,7 +20,7 @@ final class VirtualIpManifest {
      *
      * @throws IllegalArgumentException if it is of another kind, or asks for something that only the operator does
      */
-    static ObjectNode definition(JsonNode manifest) {
+    public static ObjectNode definition(JsonNode manifest) {
         String kind = manifest.path("kind").asText();
         if (!kind.equalsIgnoreCase("VirtualIP")) {
             throw new IllegalArgumentException(
@@ -27,6 +29,16 @@ final class VirtualIpManifest {
         if (!(manifest.path("spec").deepCopy() instanceof ObjectNode spec)) {
             throw new IllegalArgumentException("the VirtualIP has no 'spec'");
         }
+        convert(spec);
+        return spec;
+    }
+
+    /**
+     * Converts a resource's {@code spec} in place.
+     *
+     * @throws IllegalArgumentException if it has node expressions or a custom timing, which the operator resolves first
+     */
+    public static void convert(ObjectNode spec) {
         if (!spec.path("nodeExpressions").isEmpty()) {
             throw new IllegalArgumentException(
                     "spec.nodeExpressions needs the operator: use spec.nodeSelector, or 'kubectl apply'");
@@ -46,7 +58,6 @@ final class VirtualIpManifest {
                 rename(check, "successThreshold", "successes");
             }
         }
-        return spec;
     }
 
     /** The first preferred node has the highest priority, and the last a higher one than nodes that are not named. */
@@ -57,7 +68,7 @@ final class VirtualIpManifest {
         }
         for (int i = 0; i < preferred.size(); i++) {
             spec.withObjectProperty("priorities")
-                    .put(preferred.get(i).asText(), VipDefinition.DEFAULT_PRIORITY + preferred.size() - i);
+                    .put(preferred.get(i).asText(), VipSpec.DEFAULT_PRIORITY + preferred.size() - i);
         }
         spec.remove("preferredNodes");
     }

@@ -1,4 +1,4 @@
-package dev.quorumvip.operator.service;
+package dev.quorumvip.operator.vip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
