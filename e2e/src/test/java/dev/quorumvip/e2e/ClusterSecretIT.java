@@ -3,6 +3,7 @@ package dev.quorumvip.e2e;
 import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.e2e.agent.StartOptions;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.probe.FrameTap;
@@ -64,6 +65,7 @@ class ClusterSecretIT extends SharedClusterFixture {
 
         awaitTrue(leader + " says why", () -> warnsOfSecret(leader, odd));
         awaitTrue(odd + " says why", () -> warnsOfSecret(odd, leader));
+        new Advice(cluster).awaitFinding(leader, FindingCode.CLUSTER_PORT);
         assertThat(rest(odd).request("PUT", "/v1/vips/" + NAME, DEFINITION).status())
                 .isEqualTo(503);
         assertThat(awaitReply(leader, "GET", "/v1/vips/" + NAME, "").status()).isEqualTo(404);

@@ -4,6 +4,7 @@ import static dev.quorumvip.e2e.agent.Cluster.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.e2e.agent.Cluster;
 import dev.quorumvip.e2e.net.Node;
 import dev.quorumvip.e2e.net.TestNetwork;
@@ -103,7 +104,8 @@ class StrayAddressIT {
         Node holder = awaitHeld("typed");
         Node other = node(holder.equals(node(3)) ? 2 : 3);
         type(other, "10.77.0.71/24");
-        run(other, awaitRemedy("typed", other));
+        awaitRemedy("typed", other);
+        new Advice(cluster).followAdvice(other, FindingCode.ADDRESS_CONFLICT, "ip address del 10.77.0.71/24");
         awaitTrue("the conflict is over", () -> conflict("typed").isNull());
     }
 

@@ -4,6 +4,8 @@ import dev.quorumvip.agent.raft.NewestDefinitions;
 import dev.quorumvip.agent.storage.DataDirectory;
 import dev.quorumvip.api.SavedVips;
 import java.nio.file.Path;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -18,13 +20,24 @@ final class ResetCommand extends PrintingCommand {
     @Option(
             names = "--data-dir",
             paramLabel = "DIR",
-            required = true,
             defaultValue = "${env:QUORUMVIP_DATA_DIR}",
-            description = "The agent's data directory. Environment variable: QUORUMVIP_DATA_DIR")
-    private Path dataDir = Path.of("");
+            description =
+                    "The agent's data directory. Environment variable: QUORUMVIP_DATA_DIR. Default: the one in this machine's configuration")
+    private @Nullable Path given;
+
+    private final Supplier<Path> configured;
+
+    ResetCommand() {
+        this(() -> AgentService.ofThisMachine().data());
+    }
+
+    ResetCommand(Supplier<Path> configured) {
+        this.configured = configured;
+    }
 
     @Override
     void run() {
+        Path dataDir = given == null ? configured.get() : given;
         DataDirectory.reset(dataDir, NewestDefinitions::saveAsFormer)
                 .map(ResetCommand::describe)
                 .ifPresent(this::print);

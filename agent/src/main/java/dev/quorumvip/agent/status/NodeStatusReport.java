@@ -310,7 +310,8 @@ public final class NodeStatusReport {
         if (!name.equals(setup.name())) {
             found.add(new Diagnostic.NameNotChanged(name, setup.name()));
         }
-        kept().forEach(vip -> found.add(new Diagnostic.OfVips(List.of(vip), new VipTrouble.KeptWithoutQuorum())));
+        kept().forEach(vip ->
+                found.add(new Diagnostic.OfVips(List.of(vip), false, new VipTrouble.KeptWithoutQuorum())));
         found.addAll(strangeSubnets(
                 view.vips().stream()
                         .filter(vip -> vip.spec().advertise() == null)

@@ -31,7 +31,8 @@ public final class Obstacles {
                 ? Optional.empty()
                 : of(to, vip)
                         .filter(obstacle -> obstacle != Obstacle.Plain.UNCHECKED)
-                        .map(obstacle -> ObstacleText.refusedMove(vip.name(), to.name(), obstacle));
+                        .map(obstacle ->
+                                ObstacleText.refusedMove(vip.name(), vip.spec().owner() != null, to.name(), obstacle));
     }
 
     static Optional<Obstacle> of(MemberStatus member, VipStatus vip) {

@@ -30,9 +30,11 @@ import java.util.stream.Stream;
 
 /** The findings about VIPs. VIPs with the same trouble share one. */
 public final class VipFindings {
+    private record Kind(boolean owned, VipTrouble trouble) {}
+
     private final List<MemberStatus> members;
     private final Set<String> explained;
-    private final Map<VipTrouble, List<String>> found = new LinkedHashMap<>();
+    private final Map<Kind, List<String>> found = new LinkedHashMap<>();
 
     private VipFindings(List<MemberStatus> members, Set<String> explained) {
         this.members = members;
@@ -49,12 +51,14 @@ public final class VipFindings {
         VipFindings findings = new VipFindings(members, explained);
         vips.stream().filter(vip -> !vip.beingDeleted()).forEach(findings::examine);
         return findings.found.entrySet().stream()
-                .map(entry -> Catalogue.describe(new Diagnostic.OfVips(entry.getValue(), entry.getKey())))
+                .map(entry -> Catalogue.describe(
+                        new Diagnostic.OfVips(entry.getValue(), entry.getKey().owned, entry.getKey().trouble)))
                 .toList();
     }
 
     private void add(VipStatus vip, VipTrouble trouble) {
-        found.computeIfAbsent(trouble, any -> new ArrayList<>()).add(vip.name());
+        found.computeIfAbsent(new Kind(vip.spec().owner() != null, trouble), any -> new ArrayList<>())
+                .add(vip.name());
     }
 
     private void examine(VipStatus vip) {

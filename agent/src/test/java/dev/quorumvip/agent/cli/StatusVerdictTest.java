@@ -167,7 +167,7 @@ class StatusVerdictTest {
         assertThat(status("--check").out())
                 .contains(
                         "virtual IP web is on no machine: nodes a, b are drained. Nodes c, d do not answer",
-                        "run 'quorumvip node undrain a', and the same for b. Or start the agent on nodes c, d");
+                        "run 'quorumvip node undrain a' (and the same for b). Or start the agent on nodes c, d");
     }
 
     @Test

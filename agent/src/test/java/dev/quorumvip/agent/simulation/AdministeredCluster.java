@@ -20,11 +20,13 @@ import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.status.KernelSettings;
 import dev.quorumvip.agent.status.NodeSetup;
 import dev.quorumvip.api.HealthReport;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,6 +36,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -59,6 +62,12 @@ final class AdministeredCluster {
 
     /** The configuration of agents that start from now on, as their status sees it. */
     Function<SimulatedMachine, NodeSetup> setups = AdministeredCluster::faultlessSetup;
+
+    /** Changes the settings of agents that start from now on. */
+    BiFunction<SimulatedMachine, NodeSettings, NodeSettings> settings = (machine, usual) -> usual;
+
+    /** Addresses for which a host outside the cluster answers. */
+    final Set<InetAddress> strangers = new HashSet<>();
 
     private final VipAddress vip;
     private Set<SimulatedMachine> cutOff = Set.of();
@@ -161,7 +170,7 @@ final class AdministeredCluster {
                 "n" + machine.number, false, List.of(), join, new TreeMap<>(Map.of("web", VipDefinition.of(vip))));
         world.tell("start " + machine);
         SimulatedNode node = new SimulatedNode(this, machine);
-        machine.start(node, () -> node.begin(settings));
+        machine.start(node, () -> node.begin(this.settings.apply(machine, settings)));
     }
 
     /** {@code quorumvip reset}, which names the definitions that it discards. */

@@ -45,9 +45,13 @@ final class SimulatedCloud {
     }
 
     Advertiser.Factory advertiser(
-            SimulatedMachine machine, SimulatedLife life, AgentLoop loop, Supplier<FeatureLevel> level) {
-        return listener -> new ProviderAdvertiser(
-                PROVIDER, call -> start(call, machine, life), loop, new FindingBoard(), level, listener);
+            SimulatedMachine machine,
+            SimulatedLife life,
+            AgentLoop loop,
+            FindingBoard findings,
+            Supplier<FeatureLevel> level) {
+        return listener ->
+                new ProviderAdvertiser(PROVIDER, call -> start(call, machine, life), loop, findings, level, listener);
     }
 
     /** The machine that gets the address's traffic. */

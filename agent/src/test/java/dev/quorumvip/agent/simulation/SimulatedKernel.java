@@ -101,6 +101,10 @@ final class SimulatedKernel implements AddressTable {
         gates.flushRuleset();
     }
 
+    void restore(NftFence fence) {
+        gates.restore(fence);
+    }
+
     /** Another program holds the lock for addresses and links. The kernel itself needs it to remove an expired address. */
     void lock(Duration span) {
         lockedUntil = world.time.now() + span.toNanos();

@@ -7,6 +7,7 @@ import dev.quorumvip.agent.app.member.MemberSettings;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.Port;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.model.protocol.Message;
@@ -28,20 +29,24 @@ import dev.quorumvip.agent.serving.address.SimulatedRouteTable;
 import dev.quorumvip.agent.serving.fence.FencePlan;
 import dev.quorumvip.agent.serving.fence.KernelFence;
 import dev.quorumvip.agent.serving.fence.NoKernelFence;
-import dev.quorumvip.agent.serving.hook.HookWatch;
+import dev.quorumvip.agent.serving.fence.PortFilter;
+import dev.quorumvip.agent.serving.fence.SourceNat;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
 import dev.quorumvip.agent.serving.layer2.announcement.FramePort;
+import dev.quorumvip.agent.serving.layer2.announcement.RouterRole;
 import dev.quorumvip.agent.serving.local.ClientConnections;
 import dev.quorumvip.agent.serving.local.Fence;
 import dev.quorumvip.agent.status.ClusterStatusReport;
 import dev.quorumvip.agent.status.LeaderAnswers;
 import dev.quorumvip.api.FailureTolerance;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -98,19 +103,29 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
             @Override
             public void close() {}
         };
+        machine.routes = new SimulatedRouteTable(SimulatedKernel.INDEX);
+        Tables tables = new Tables(machine.nftablesError);
         Host.Kernel kernel = new Host.Kernel(
                 machine.kernel,
                 machine.kernel.links(),
-                new SimulatedRouteTable(SimulatedKernel.INDEX),
+                machine.routes,
                 (name, listener) -> frames,
-                fence());
+                fence(),
+                RouterRole.HOST,
+                tables,
+                tables);
+        FindingBoard findings = new FindingBoard();
         Advertiser.Factory provider = world.cloud.advertiser(
-                machine, this, loop, () -> member().map(ClusterMember::level).orElse(FeatureLevel.FIRST));
+                machine,
+                this,
+                loop,
+                findings,
+                () -> member().map(ClusterMember::level).orElse(FeatureLevel.FIRST));
         Host.Programs programs = new Host.Programs(
                 Map.of(Advertise.PROVIDER, provider),
                 new SimulatedChecks(world, machine, this),
-                HookWatch.none(),
-                new FindingBoard());
+                machine.hooks.apply(findings),
+                findings);
         Host.Tcp tcp = new Host.Tcp(
                 world.network.connector(machine),
                 new ClientConnections.Ports(machine.connections, List.of(), connectionsLoop, () -> {}));
@@ -118,7 +133,7 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
                 self,
                 machine.address,
                 loop,
-                machine::readClock,
+                machine.agentClock(),
                 () -> Instant.ofEpochMilli(world.time.now() / 1_000_000),
                 outbox(),
                 consensus,
@@ -142,6 +157,22 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
         assembly = made;
         answers = new LeaderAnswers(consensus, () -> report(consensus).view(member().orElseThrow(), machine.clock()));
         return made;
+    }
+
+    /** The nftables tables for the fields {@code ports} and {@code egress}. They filter nothing. */
+    private record Tables(Optional<String> problem) implements PortFilter, SourceNat {
+        @Override
+        public void limit(Map<InetAddress, Set<Port>> open) {}
+
+        @Override
+        public void translate(Sources sources) {}
+
+        @Override
+        public void close() {}
+    }
+
+    Assembly assembly() {
+        return Objects.requireNonNull(assembly);
     }
 
     /** Empty before this node is a member. */
@@ -186,8 +217,8 @@ sealed class SimulatedLife implements RunningMember.Owner permits SimulatedNode 
 
     private Fence fence() {
         LeaseTiming timing = machine.plan.timing();
-        if (!machine.plan.fenced()) {
-            Fence fence = Fence.byAddressLifetime(timing, "this machine has none");
+        if (!machine.plan.fenced() || machine.nftablesError.isPresent()) {
+            Fence fence = Fence.byAddressLifetime(timing, machine.nftablesError.orElse("this machine has none"));
             return world.sabotage == Sabotage.LIFETIMES_END_IN_TIME
                     ? new Fence(fence.gates(), asIfNeverSlewed(fence.plan()), fence.gap())
                     : fence;

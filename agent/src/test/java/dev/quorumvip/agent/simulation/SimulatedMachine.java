@@ -6,19 +6,24 @@ import dev.quorumvip.agent.model.cluster.NodeId;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.protocol.Message;
 import dev.quorumvip.agent.quorum.membership.Departure;
+import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.agent.serving.address.NetworkEvent;
+import dev.quorumvip.agent.serving.address.SimulatedRouteTable;
 import dev.quorumvip.agent.serving.connection.SimulatedConnectionTable;
+import dev.quorumvip.agent.serving.hook.HookWatch;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +47,17 @@ final class SimulatedMachine {
     final SimulatedConnectionTable connections = new SimulatedConnectionTable();
     /** VIPs whose application does not work here, whatever the agent's process does. */
     final Set<String> failing = new HashSet<>();
+
+    /** The hooks of agents that start from now on. */
+    Function<FindingBoard, HookWatch> hooks = findings -> HookWatch.none();
+
+    /** Why the kernel refuses the nftables tables of agents that start from now on. */
+    Optional<String> nftablesError = Optional.empty();
+
+    /** Those of the newest life. */
+    SimulatedRouteTable routes = new SimulatedRouteTable(SimulatedKernel.INDEX);
+
+    private long cpuWaitNanos;
 
     private final SingleHolderSimulation world;
     private final long offset;
@@ -235,6 +251,27 @@ final class SimulatedMachine {
         }
         paused = true;
         world.time.after(span, () -> resume(now));
+    }
+
+    /** The process waits for a CPU. */
+    void starve(Duration span) {
+        cpuWaitNanos += span.toNanos();
+        pause(span);
+    }
+
+    /** The clock of the agent's holder. */
+    MonotonicClock agentClock() {
+        return new MonotonicClock() {
+            @Override
+            public long nanos() {
+                return readClock();
+            }
+
+            @Override
+            public long cpuWaitNanos() {
+                return cpuWaitNanos;
+            }
+        };
     }
 
     /** All that stopped it is over. */

@@ -141,10 +141,11 @@ final class SimulatedNode extends SimulatedLife implements NodeHost {
         try {
             if (NeighbourMessage.read(frame) instanceof NeighbourProbe probe
                     && cluster.sabotage != AdministratorSabotage.NO_PROBE_AFTER_RESTART
-                    && world.machines().stream()
-                            .anyMatch(other -> other != machine
-                                    && cluster.isCutOff(other) == cluster.isCutOff(machine)
-                                    && other.kernel.serves(probe.address()))) {
+                    && (cluster.strangers.contains(probe.address())
+                            || world.machines().stream()
+                                    .anyMatch(other -> other != machine
+                                            && cluster.isCutOff(other) == cluster.isCutOff(machine)
+                                            && other.kernel.serves(probe.address())))) {
                 world.time.after(
                         Duration.ofMillis(1),
                         () -> run(() -> lifecycle()

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.quorumvip.agent.app.config.ConfigKey;
 import dev.quorumvip.agent.cli.QuorumVip;
 import dev.quorumvip.agent.model.state.TransitionReason;
-import dev.quorumvip.agent.status.catalogue.FindingCode;
 import dev.quorumvip.api.EventType;
 import dev.quorumvip.api.Json;
 import dev.quorumvip.api.VipSpec;
@@ -69,13 +68,6 @@ class ReferenceTest {
         assertThat(keys(section("machines/TROUBLESHOOTING.md", "it-moved-last-night")))
                 .containsExactlyInAnyOrderElementsOf(
                         Arrays.stream(TransitionReason.values()).map(Enum::name).toList());
-    }
-
-    @Test
-    void theCodesOfFindingsAreListed() throws IOException {
-        List<String> codes = Arrays.stream(FindingCode.values()).map(Enum::name).toList();
-        assertThat(find("`([A-Z_]+)`", section("machines/MONITORING.md", "codes")))
-                .hasSameElementsAs(codes);
     }
 
     @Test

@@ -14,8 +14,8 @@ public sealed interface Diagnostic permits Diagnostic.OfCluster, Diagnostic.OfVi
     /** About the cluster, or a node's place in it. */
     sealed interface OfCluster extends Diagnostic {}
 
-    /** VIPs with the same trouble share one finding. */
-    record OfVips(List<String> vips, VipTrouble trouble) implements Diagnostic {}
+    /** VIPs with the same trouble share one finding, unless only some of them have an owner. */
+    record OfVips(List<String> vips, boolean owned, VipTrouble trouble) implements Diagnostic {}
 
     /** @param outage empty until a survey has {@linkplain Outage#isExplained explained} it */
     record NoQuorum(String node, Optional<Outage> outage) implements OfCluster {}

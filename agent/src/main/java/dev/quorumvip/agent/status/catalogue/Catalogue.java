@@ -12,8 +12,10 @@ public final class Catalogue {
     public static Finding describe(Diagnostic diagnostic) {
         return switch (diagnostic) {
             case Diagnostic.OfCluster cluster -> ClusterSection.describe(cluster);
-            case Diagnostic.OfVips(var vips, var trouble) ->
-                VipSection.describe(vips, trouble).about(Names.listed(vips)).forVips(vips);
+            case Diagnostic.OfVips(var vips, var owned, var trouble) ->
+                VipSection.describe(new VipCommands(vips, owned), trouble)
+                        .about(Names.listed(vips))
+                        .forVips(vips);
             case MachineDiagnostic machine -> MachineSection.describe(machine);
         };
     }

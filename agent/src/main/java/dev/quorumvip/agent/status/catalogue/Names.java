@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.status.catalogue;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.stream.Collectors;
 
 /** Names in the text of a finding, which stays short with a thousand VIPs. */
@@ -36,8 +37,8 @@ public final class Names {
         return Character.toUpperCase(sentence.charAt(0)) + sentence.substring(1);
     }
 
-    /** The argument of a command for these names: the only one, or a placeholder. */
-    static String argument(Collection<String> names) {
-        return names.size() == 1 ? names.iterator().next() : "NAME";
+    /** What follows a command that takes only the first of these names. */
+    static String andTheOthers(List<String> names) {
+        return names.size() == 1 ? "" : " (and the same for " + listed(names.subList(1, names.size())) + ")";
     }
 }

@@ -12,9 +12,9 @@ public final class ObstacleText {
     private ObstacleText() {}
 
     /** The answer to a move that would not happen. */
-    public static String refusedMove(String vip, String node, Obstacle obstacle) {
+    public static String refusedMove(String vip, boolean owned, String node, Obstacle obstacle) {
         return "node " + node + " cannot hold virtual IP " + vip + " now: the node " + predicate(obstacle, 1) + ". "
-                + Names.capitalized(remedy(obstacle, List.of(node), vip));
+                + Names.capitalized(remedy(obstacle, List.of(node), new VipCommands(List.of(vip), owned)));
     }
 
     static String causes(Map<Obstacle, List<String>> obstacles) {
@@ -25,9 +25,9 @@ public final class ObstacleText {
                 .orElse("");
     }
 
-    static String remedies(Map<Obstacle, List<String>> obstacles, String vip) {
+    static String remedies(Map<Obstacle, List<String>> obstacles, VipCommands commands) {
         return obstacles.entrySet().stream()
-                .map(entry -> remedy(entry.getKey(), entry.getValue(), vip))
+                .map(entry -> remedy(entry.getKey(), entry.getValue(), commands))
                 .distinct()
                 .collect(Collectors.joining(OR));
     }
@@ -63,19 +63,15 @@ public final class ObstacleText {
         };
     }
 
-    /** @param vip the argument of a command that takes a VIP */
-    static String remedy(Obstacle obstacle, List<String> names, String vip) {
+    static String remedy(Obstacle obstacle, List<String> names, VipCommands commands) {
         String nodes = Names.nodes(names);
-        String edit = "'quorumvip vip edit " + vip + "'";
+
         return switch (obstacle) {
             case Obstacle.Plain.SILENT -> "start the agent on " + nodes;
             case Obstacle.Plain.DRAINED ->
-                "run 'quorumvip node undrain " + names.getFirst() + "'"
-                        + (names.size() == 1
-                                ? ""
-                                : ", and the same for " + Names.listed(names.subList(1, names.size())));
-            case Obstacle.NotListed _ -> "change the definition with " + edit;
-            case Obstacle.Plain.NOT_SELECTED -> "change the definition with " + edit;
+                "run 'quorumvip node undrain " + names.getFirst() + "'" + Names.andTheOthers(names);
+            case Obstacle.NotListed _ -> "change the definition " + commands.byEditing();
+            case Obstacle.Plain.NOT_SELECTED -> "change the definition " + commands.byEditing();
             case Obstacle.Plain.INELIGIBLE -> "run 'quorumvip doctor' on " + nodes;
             case Obstacle.Plain.UNCHECKED -> "wait for the checks on " + nodes;
             case Obstacle.Plain.UNHEALTHY -> "run 'quorumvip health' on " + nodes + ", and fix what it reports";
@@ -89,7 +85,8 @@ public final class ObstacleText {
                 "set 'provider' in the configuration file on " + nodes + ", and restart the agent";
             case Obstacle.Plain.PROVIDER_FAILING ->
                 "look for 'the provider program failed' in the agent's log on " + nodes;
-            case Obstacle.Plain.SUBNET_ELSEWHERE -> "put all addresses of the /64 into one virtual IP with " + edit;
+            case Obstacle.Plain.SUBNET_ELSEWHERE ->
+                "put all addresses of the /64 into one virtual IP " + commands.byEditing();
             case Obstacle.Plain.BIND_FAILED, Obstacle.Plain.ADVERTISE_FAILED -> "read the agent's log on " + nodes;
             case Obstacle.Unrecognised _ -> "read the agent's log on " + nodes;
         };

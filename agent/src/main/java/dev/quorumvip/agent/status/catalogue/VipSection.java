@@ -14,10 +14,9 @@ import java.util.List;
 final class VipSection {
     private VipSection() {}
 
-    static Finding describe(List<String> vips, VipTrouble trouble) {
+    static Finding describe(VipCommands commands, VipTrouble trouble) {
+        List<String> vips = commands.vips();
         String are = subject(vips, "is", "are");
-        String name = Names.argument(vips);
-        String resume = "run 'quorumvip vip resume " + name + "'";
         return switch (trouble) {
             case VipTrouble.Conflict(var conflict) ->
                 FindingCode.ADDRESS_CONFLICT.of(
@@ -33,11 +32,12 @@ final class VipSection {
                                 "if this persists, run 'quorumvip doctor' on the members")
                         : FindingCode.VIP_UNASSIGNED.of(
                                 are + " on no machine: " + ObstacleText.causes(obstacles),
-                                ObstacleText.remedies(obstacles, name));
+                                ObstacleText.remedies(obstacles, commands));
             case VipTrouble.Paused(var held) ->
                 held
-                        ? FindingCode.VIP_PAUSED.of(are + " paused: there is no failover", resume)
-                        : FindingCode.VIP_UNASSIGNED.of(are + " on no machine: the virtual IP is paused", resume);
+                        ? FindingCode.VIP_PAUSED.of(are + " paused: there is no failover", commands.resume())
+                        : FindingCode.VIP_UNASSIGNED.of(
+                                are + " on no machine: the virtual IP is paused", commands.resume());
             case VipTrouble.Moving(var node, var away) ->
                 FindingCode.VIP_MOVING.of(
                         are + (away ? " moving away from node " : " moving to node ") + node,
@@ -50,23 +50,23 @@ final class VipSection {
                                 + (stays.others().isEmpty()
                                         ? ""
                                         : ". " + Names.capitalized(ObstacleText.causes(stays.others()))),
-                        advice(stays, name));
+                        advice(stays, commands));
             case VipTrouble.NoStandby(var holder) ->
                 FindingCode.NO_STANDBY.of(
                         subject(vips, "has", "have") + " no standby: the definition excludes every member except node "
                                 + holder,
-                        "to allow failover, change 'nodes' or 'nodeSelector' with 'quorumvip vip edit " + name + "'");
+                        "to allow failover, change 'nodes' or 'nodeSelector' " + commands.byEditing());
             case VipTrouble.StandbyUnable(var node, var obstacle) ->
                 FindingCode.STANDBY_UNABLE.of(
                         Names.vips(vips) + " cannot fail over to node " + node + ": the node "
                                 + ObstacleText.predicate(obstacle, 1),
-                        ObstacleText.remedy(obstacle, List.of(node), name));
+                        ObstacleText.remedy(obstacle, List.of(node), commands));
             case VipTrouble.UnknownMembers(var list, var names) ->
                 FindingCode.UNKNOWN_MEMBER.of(
                         subject(vips, "refers", "refer") + " to a node that is not a member: "
                                 + Names.with(names, "is", "are") + " listed in " + field(list),
-                        "check the names with 'quorumvip members list', and correct the definition with 'quorumvip vip edit "
-                                + name + "'");
+                        "check the names with 'quorumvip members list', and correct the definition "
+                                + commands.byEditing());
             case VipTrouble.KeptWithoutQuorum() ->
                 FindingCode.KEPT_WITHOUT_QUORUM.of(
                         are + " kept without a quorum (onQuorumLoss: keep): another node may also hold it",
@@ -86,22 +86,22 @@ final class VipSection {
         };
     }
 
-    private static String advice(VipTrouble.Stays stays, String name) {
+    private static String advice(VipTrouble.Stays stays, VipCommands commands) {
         Stay stay = stays.stay();
         List<String> steps = new ArrayList<>();
         if (stays.own().isPresent() || stay.despite() == TransitionReason.UNHEALTHY) {
-            steps.add(ObstacleText.remedy(stays.own().orElse(Obstacle.Plain.UNHEALTHY), List.of(stays.holder()), name));
+            steps.add(ObstacleText.remedy(
+                    stays.own().orElse(Obstacle.Plain.UNHEALTHY), List.of(stays.holder()), commands));
         }
         if (stay.reason() == Stay.Reason.PAUSED) {
-            steps.add("run 'quorumvip vip resume " + name + "' to allow the move");
+            steps.add(commands.resume() + " to allow the move");
         } else if (stay.despite() == TransitionReason.MOVED) {
-            steps.add("wait, or keep the virtual IP where it is with 'quorumvip vip move " + name + " --to "
-                    + stays.holder() + "'");
+            steps.add("wait, or keep the virtual IP where it is with " + commands.move(stays.holder()));
         } else if (steps.isEmpty()) {
             steps.add(
                     stays.others().isEmpty()
                             ? "add a member that can hold the virtual IP"
-                            : ObstacleText.remedies(stays.others(), name));
+                            : ObstacleText.remedies(stays.others(), commands));
         }
         return String.join(ObstacleText.OR, steps);
     }

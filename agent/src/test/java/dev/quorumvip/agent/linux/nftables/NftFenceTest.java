@@ -429,10 +429,7 @@ class NftFenceTest {
 
     /** As the fence's own thread does, once it gets the lock. */
     private void restore() {
-        kernel.unlocked(() -> {
-            fence.restore(kernel);
-            return true;
-        });
+        kernel.restore(fence);
     }
 
     private void open(Duration lease, InetAddress... ips) throws Exception {

@@ -72,6 +72,14 @@ public final class SimulatedNft implements NftTransactions, PacketPath {
         return unlocked(() -> NftFence.open(this, this, lease, process));
     }
 
+    /** Does what {@link FenceWatch} does once it gets the lock. */
+    public void restore(NftFence fence) {
+        unlocked(() -> {
+            fence.restore(this);
+            return true;
+        });
+    }
+
     /** Lets transactions through meanwhile. */
     <T> T unlocked(Callable<T> work) {
         locked = false;

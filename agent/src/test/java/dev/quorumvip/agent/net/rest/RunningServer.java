@@ -46,7 +46,12 @@ public final class RunningServer implements AutoCloseable {
      * @param writing how long a client may take to read a response
      */
     public RunningServer(Duration handling, Duration writing) {
-        this(Optional.empty(), Optional.empty(), handling, writing);
+        this(Optional.empty(), Optional.empty(), Optional.empty(), handling, writing);
+    }
+
+    /** With another control plane than the fake. */
+    public RunningServer(ControlPlane other) {
+        this(Optional.of(other), Optional.empty(), Optional.empty(), PATIENCE, PATIENCE);
     }
 
     /** With HTTPS. The requests of this class have the certificate of {@code caller}. */
@@ -55,11 +60,20 @@ public final class RunningServer implements AutoCloseable {
     }
 
     RunningServer(TlsIdentity self, TlsIdentity caller, Duration writing) {
-        this(Optional.of(self), Optional.of(caller.context(caller.trusting(TlsRole.AGENT))), PATIENCE, writing);
+        this(
+                Optional.empty(),
+                Optional.of(self),
+                Optional.of(caller.context(caller.trusting(TlsRole.AGENT))),
+                PATIENCE,
+                writing);
     }
 
     private RunningServer(
-            Optional<TlsIdentity> tls, Optional<SSLContext> secured, Duration handling, Duration writing) {
+            Optional<ControlPlane> other,
+            Optional<TlsIdentity> tls,
+            Optional<SSLContext> secured,
+            Duration handling,
+            Duration writing) {
         this.secured = secured;
         HttpClient.Builder builder =
                 HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(PATIENCE);
@@ -69,7 +83,7 @@ public final class RunningServer implements AutoCloseable {
         new AgentMetrics(registry, "1.2.3");
         server = new RestServer(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                RestServer.routes(plane, registry, HEARTBEAT),
+                RestServer.routes(other.orElse(plane), registry, HEARTBEAT),
                 tls,
                 Optional.empty(),
                 handling,
