@@ -322,13 +322,8 @@ abstract class ClusterFixture {
      * changes, so this waits for another answer. The request must do no harm if it arrives twice.
      */
     HttpReply awaitReply(Node node, String method, String path, String body) {
-        List<HttpReply> replies = new ArrayList<>();
-        awaitTrue(node + " answers " + method + " " + path, () -> {
-            replies.add(rest(node).request(method, path, body));
-            return replies.getLast().status() != 503;
-        });
-        return replies.getLast();
-    }
+        return cluster.awaitReply(node + " answers " + method + " " + path, () -> rest(node).request(method, path, body));
+}
 
     /** As {@link #define}, for a definition that a test begins with or leaves behind. */
     void awaitDefined(String definition) {

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli;
 
+import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.api.IpText;
@@ -30,7 +31,7 @@ final class OwnAddresses {
         List<InterfaceAddress> all = all();
         return all.stream()
                 .filter(own -> !own.getAddress().equals(vip.ip()))
-                .filter(own -> isIn(own, vip))
+                .filter(own -> new Subnet(own.getAddress(), own.getNetworkPrefixLength()).contains(vip.ip()))
                 .map(InterfaceAddress::getAddress)
                 .findFirst()
                 .orElseThrow(
@@ -67,14 +68,7 @@ final class OwnAddresses {
         }
     }
 
-    private static boolean isIn(InterfaceAddress own, VipAddress vip) {
-        int bits = own.getNetworkPrefixLength();
-        return own.getAddress().getAddress().length == vip.ip().getAddress().length
-                && bits < own.getAddress().getAddress().length * Byte.SIZE
-                && new VipAddress(InetAddress.ofLiteral(IpText.of(own.getAddress())), bits)
-                        .subnet()
-                        .equals(new VipAddress(vip.ip(), bits).subnet());
-    }
+
 
     private static List<InterfaceAddress> all() {
         List<InterfaceAddress> all = new ArrayList<>();

@@ -172,7 +172,7 @@ final class RecoverCommand extends PrintingCommand {
     /** The agent's definitions; empty if it does not know any. */
     private static Optional<SortedMap<String, VipSpec>> definitions(AgentClient agent) throws AgentCallException {
         try {
-            return Optional.of(VipCommand.specs(vips(agent)));
+            return Optional.of(VipCommand.specs(SlowAgent.call(() -> vips(agent))));
         } catch (AgentCallException e) {
             if (e.status().orElse(0) == HttpURLConnection.HTTP_UNAVAILABLE) {
                 return Optional.empty();
@@ -233,7 +233,7 @@ final class RecoverCommand extends PrintingCommand {
     }
 
     private static List<VipStatus> vips(AgentClient agent) throws AgentCallException {
-        return SlowAgent.call(() -> agent.get(VipCommand.PATH, VipList.class)).vips();
+        return agent.get(VipCommand.PATH, VipList.class).vips();
     }
 
     private static List<String> names(List<VipStatus> vips) {

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.raft;
 
+import dev.quorumvip.agent.runtime.RootCause;
 import dev.quorumvip.agent.runtime.FileErrors;
 import java.io.IOException;
 import java.util.concurrent.CompletionException;
@@ -18,18 +19,11 @@ final class Causes {
         return inner;
     }
 
-    /** The original cause, which usually has the most useful message. */
-    static Throwable root(Throwable thrown) {
-        Throwable root = thrown;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        return root;
-    }
+
 
     /** The original cause for users, without a final full stop. Names its class only if the message is not enough. */
     static String text(Throwable thrown) {
-        Throwable root = root(thrown);
+        Throwable root = RootCause.of(thrown);
         String text = root instanceof IOException ? FileErrors.withFile(root) : root.toString();
         return text.replaceFirst("\\.$", "");
     }

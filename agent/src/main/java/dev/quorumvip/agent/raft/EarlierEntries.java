@@ -1,7 +1,6 @@
 package dev.quorumvip.agent.raft;
 
 import dev.quorumvip.agent.model.state.ClusterState;
-import dev.quorumvip.agent.model.state.Command;
 import dev.quorumvip.agent.model.state.LogCodec;
 import dev.quorumvip.agent.model.state.UnknownEntryException;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
@@ -43,7 +42,7 @@ final class EarlierEntries {
                 }
                 if (stored.hasStateMachineLogEntry()) {
                     ClusterState before = state;
-                    state = after(before, stored);
+                    state = StoredLog.after(before, stored);
                     entry.accept(before, new Applied(index, state));
                 }
             }
@@ -53,14 +52,7 @@ final class EarlierEntries {
         }
     }
 
-    private ClusterState after(ClusterState before, LogEntryProto stored) throws UnknownEntryException {
-        ClusterState state = before;
-        for (Command command : LogCodec.decodeEntry(
-                stored.getStateMachineLogEntry().getLogData().toByteArray())) {
-            state = state.apply(command).state();
-        }
-        return state;
-    }
+
 
     /** The oldest state that all entries after it are there for. */
     private Applied oldest(long last) throws IOException, UnknownEntryException {

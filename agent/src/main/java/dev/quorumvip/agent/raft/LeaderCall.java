@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.raft;
 
+import dev.quorumvip.agent.runtime.RootCause;
 import dev.quorumvip.agent.runtime.log.LeaderRefusedException;
 import dev.quorumvip.agent.runtime.log.NoQuorumException;
 import java.io.IOException;
@@ -137,7 +138,7 @@ final class LeaderCall {
             problem = new IOException("this node is the leader, but cannot reach a majority of the voters", e);
         } catch (IOException | RuntimeException e) {
             silent = through.equals(target) ? target.getId() : null;
-            problem = failed(target, String.valueOf(Causes.root(e).getMessage()), e);
+            problem = failed(target, String.valueOf(RootCause.of(e).getMessage()), e);
         }
         return null;
     }

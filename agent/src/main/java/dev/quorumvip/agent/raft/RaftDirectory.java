@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -135,7 +134,7 @@ final class RaftDirectory {
      */
     private void removeHalfInstalled() throws IOException {
         if (holdsSnapshot()) {
-            deleteTree(snapshots());
+            WholeFile.deleteTree(snapshots());
             Files.createDirectory(snapshots());
         }
     }
@@ -202,20 +201,14 @@ final class RaftDirectory {
             if (older < incarnation) {
                 Path log = directory.resolve(Long.toString(older));
                 if (Files.exists(log)) {
-                    deleteTree(log);
+                    WholeFile.deleteTree(log);
                 }
                 Files.deleteIfExists(directory.resolve(older + MARKER));
             }
         }
     }
 
-    private static void deleteTree(Path root) throws IOException {
-        try (Stream<Path> tree = Files.walk(root)) {
-            for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
-    }
+
 
     private List<Long> incarnations() throws IOException {
         List<Long> found = new ArrayList<>();

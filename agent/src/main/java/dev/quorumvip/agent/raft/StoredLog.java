@@ -92,7 +92,8 @@ public final class StoredLog {
         return entries;
     }
 
-    private static ClusterState after(ClusterState before, LogEntryProto entry) throws UnknownEntryException {
+    /** The state after an entry. Entries of Raft itself change nothing. */
+static ClusterState after(ClusterState before, LogEntryProto entry) throws UnknownEntryException {
         ClusterState state = before;
         if (entry.hasStateMachineLogEntry()) {
             for (Command command : LogCodec.decodeEntry(

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -41,7 +40,7 @@ final class FormerNode {
         Path former = directory.resolve(DIRECTORY);
         try {
             if (Files.exists(former)) {
-                remove(former);
+                WholeFile.deleteTree(former);
                 WholeFile.sync(directory);
             }
         } catch (IOException e) {
@@ -64,7 +63,7 @@ final class FormerNode {
                     continue;
                 }
                 if (Files.exists(target)) {
-                    remove(file);
+                    WholeFile.deleteTree(file);
                 } else {
                     Files.move(file, target, StandardCopyOption.ATOMIC_MOVE);
                 }
@@ -82,11 +81,5 @@ final class FormerNode {
         }
     }
 
-    private static void remove(Path path) throws IOException {
-        try (Stream<Path> all = Files.walk(path)) {
-            for (Path each : all.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(each);
-            }
-        }
-    }
+
 }

@@ -1,5 +1,7 @@
 package dev.quorumvip.agent.storage;
 
+import java.util.stream.Stream;
+import java.util.Comparator;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -51,4 +53,15 @@ public final class WholeFile {
             channel.force(true);
         }
     }
+
+/** Deletes a file, or a directory with all its content. */
+    public static void deleteTree(Path root) throws IOException {
+        try (Stream<Path> tree = Files.walk(root)) {
+            for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
+    }
+
+
 }

@@ -70,11 +70,12 @@ public final class AgentConfigLoader {
         return hostName.strip().split("\\.", 2)[0].toLowerCase(Locale.ROOT);
     }
 
-    private static String kernelHostName() {
+    /** Empty if it cannot be read, so that the user is asked for a name. */
+public static String kernelHostName() {
         try {
             return Files.readString(Path.of("/proc/sys/kernel/hostname"));
         } catch (IOException e) {
-            return ""; // Not a node name: the loader asks for --node-name.
+            return "";
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.cli.doctor;
 
+import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
 import dev.quorumvip.agent.linux.nftables.AgentTables;
 import dev.quorumvip.agent.linux.nftables.MachineNat;
@@ -7,7 +8,6 @@ import dev.quorumvip.agent.linux.nftables.MachineNat.Translation;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.api.IpText;
 import java.io.IOException;
-import java.math.BigInteger;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -71,18 +71,10 @@ record TranslationChecks(HostFiles host) {
 
     private static boolean mayBeAVip(InetAddress ip, List<BoundAddress> addresses) {
         return addresses.stream().noneMatch(own -> own.ip().equals(ip) && !own.ours())
-                && addresses.stream().anyMatch(own -> !own.ip().isLoopbackAddress() && isInSubnet(ip, own));
+                && addresses.stream().anyMatch(own -> !own.ip().isLoopbackAddress() && (own.ip().equals(ip) || new Subnet(own.ip(), own.prefixLength()).contains(ip)));
     }
 
-    private static boolean isInSubnet(InetAddress ip, BoundAddress own) {
-        byte[] octets = own.ip().getAddress();
-        int hostBits = octets.length * Byte.SIZE - own.prefixLength();
-        return ip.getAddress().length == octets.length
-                && new BigInteger(1, octets)
-                                .xor(new BigInteger(1, ip.getAddress()))
-                                .bitLength()
-                        <= hostBits;
-    }
+
 
     private static String text(List<Translation> rules) {
         return rules.stream()

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.elect.config;
 
+import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.AgentConfigException;
 import dev.quorumvip.agent.app.config.ConfigProblem;
 import dev.quorumvip.agent.app.config.ConfigSource;
@@ -7,9 +8,7 @@ import dev.quorumvip.agent.app.config.EnvironmentFile;
 import dev.quorumvip.agent.app.config.HostPort;
 import dev.quorumvip.agent.app.config.LogFormat;
 import dev.quorumvip.api.DurationText;
-import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -56,7 +55,7 @@ public final class ElectConfigLoader {
 
     /** Uses the environment and host name of this process. */
     public static ElectConfigLoader ofThisProcess() {
-        return new ElectConfigLoader(System.getenv(), ElectConfigLoader::hostName);
+        return new ElectConfigLoader(System.getenv(), () -> AgentConfigLoader.kernelHostName().strip());
     }
 
     /**
@@ -195,13 +194,7 @@ public final class ElectConfigLoader {
         return type.getEnumConstants()[index];
     }
 
-    private static String hostName() {
-        try {
-            return Files.readString(Path.of("/proc/sys/kernel/hostname")).strip();
-        } catch (IOException e) {
-            return ""; // This is not a valid host name, so the loader asks for --hostname.
-        }
-    }
+
 
     /** A valid configuration and its warnings. */
     public record LoadedElectConfig(ElectConfig config, List<ConfigProblem> warnings) {

@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.elect.consul;
 
+import dev.quorumvip.agent.runtime.RootCause;
 import dev.quorumvip.agent.elect.config.ConsulTlsFiles;
 import dev.quorumvip.agent.elect.config.ElectConfig.BasicAuth;
 import dev.quorumvip.agent.elect.config.TokenSource;
@@ -186,10 +187,7 @@ public final class HttpConsulPort implements ConsulPort, AutoCloseable {
     }
 
     private static String deepest(Throwable failure) {
-        Throwable deepest = failure;
-        for (Throwable cause = failure.getCause(); cause != null && cause != deepest; cause = cause.getCause()) {
-            deepest = cause;
-        }
+        Throwable deepest = RootCause.of(failure);
         String message = deepest.getMessage();
         if (message != null && !message.isBlank()) {
             return ConsulErrors.line(message);

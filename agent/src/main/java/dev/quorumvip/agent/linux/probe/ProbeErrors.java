@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.linux.probe;
 
+import dev.quorumvip.agent.runtime.RootCause;
 import dev.quorumvip.agent.linux.probe.HttpAnswerReader.HttpFormatException;
 import dev.quorumvip.agent.linux.process.OneLine;
 import java.io.EOFException;
@@ -7,7 +8,6 @@ import java.io.IOException;
 import java.net.UnknownHostException;
 import java.util.Locale;
 import javax.net.ssl.SSLException;
-import org.jspecify.annotations.Nullable;
 
 /** Describes errors of network checks to users, in one short line. The text may contain parts of a server's answer. */
 final class ProbeErrors {
@@ -30,7 +30,7 @@ final class ProbeErrors {
 
     /** The message of the innermost exception. The outer ones often repeat it with a class name. */
     static String rootCause(Throwable failure) {
-        return message(deepest(failure));
+        return message(RootCause.of(failure));
     }
 
     private static String message(Throwable failure) {
@@ -38,16 +38,7 @@ final class ProbeErrors {
         return message == null || message.isBlank() ? failure.getClass().getSimpleName() : message;
     }
 
-    /** TLS wraps the real reason in several exceptions. */
-    private static Throwable deepest(Throwable failure) {
-        Throwable deepest = failure;
-        @Nullable Throwable cause = failure.getCause();
-        for (int depth = 0; cause != null && depth < 10; depth++) {
-            deepest = cause;
-            cause = cause.getCause();
-        }
-        return deepest;
-    }
+
 
     private static String uncapitalized(String text) {
         boolean word = text.length() > 1 && Character.isLowerCase(text.charAt(1));

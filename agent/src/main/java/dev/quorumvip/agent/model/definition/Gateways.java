@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.model.definition;
 
+import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.cluster.AddressSyntax;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.api.IpText;
@@ -62,7 +63,7 @@ public record Gateways(List<InetAddress> ips) {
         int bits = gateway.getAddress().length * Byte.SIZE;
         return gateway.getClass() == vip.ip().getClass()
                 && (vip.prefixLength() == bits
-                        || new VipAddress(gateway, vip.prefixLength()).subnet().equals(vip.subnet()));
+                        || new Subnet(vip.ip(), vip.prefixLength()).contains(gateway));
     }
 
     /** As it is read; the IPv4 one first. */

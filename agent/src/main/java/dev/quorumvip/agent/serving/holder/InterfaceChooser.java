@@ -1,4 +1,5 @@
 package dev.quorumvip.agent.serving.holder;
+import dev.quorumvip.agent.model.cluster.Subnet;
 
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.VipAddress;
@@ -184,7 +185,7 @@ final class InterfaceChooser {
             for (int i = 0; i < vip.size(); i++) {
                 InetAddress ip = vip.get(i).ip();
                 List<Link> fitting =
-                        having(address -> Subnet.of(address).contains(ip)).toList();
+                        having(address -> new Subnet(address.ip(), address.prefixLength()).contains(ip)).toList();
                 own.add(oneOf(fitting.stream(), indexAt(here, i)));
                 if (own.getLast().isEmpty() && !fitting.isEmpty()) {
                     return List.of();

@@ -1,6 +1,7 @@
 package dev.quorumvip.agent.serving.holder;
 
 import dev.quorumvip.agent.model.MonotonicClock;
+import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic.WrongReturnPath;
 import dev.quorumvip.agent.serving.HeldVip;
 import dev.quorumvip.agent.serving.address.AddressTable;

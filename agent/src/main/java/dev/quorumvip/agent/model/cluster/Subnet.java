@@ -1,18 +1,15 @@
-package dev.quorumvip.agent.serving.holder;
+package dev.quorumvip.agent.model.cluster;
 
-import dev.quorumvip.agent.serving.address.BoundAddress;
 import java.math.BigInteger;
 import java.net.InetAddress;
 
 /**
- * The subnet that an interface belongs to by one of its addresses.
+ * The subnet of an address. The address may have host bits and a scope.
  *
  * @param prefixLength in bits. A single address (/32 or /128) has no subnet
  */
 public record Subnet(InetAddress ip, int prefixLength) {
-    static Subnet of(BoundAddress address) {
-        return new Subnet(address.ip(), address.prefixLength());
-    }
+
 
     public boolean contains(InetAddress other) {
         int bits = ip.getAddress().length * Byte.SIZE;
