@@ -322,8 +322,9 @@ abstract class ClusterFixture {
      * changes, so this waits for another answer. The request must do no harm if it arrives twice.
      */
     HttpReply awaitReply(Node node, String method, String path, String body) {
-        return cluster.awaitReply(node + " answers " + method + " " + path, () -> rest(node).request(method, path, body));
-}
+        return cluster.awaitReply(
+                node + " answers " + method + " " + path, () -> rest(node).request(method, path, body));
+    }
 
     /** As {@link #define}, for a definition that a test begins with or leaves behind. */
     void awaitDefined(String definition) {

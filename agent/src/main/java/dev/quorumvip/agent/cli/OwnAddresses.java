@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.cli;
 
-import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.api.IpText;
 import java.io.IOException;
@@ -67,8 +67,6 @@ final class OwnAddresses {
             throw new CommandFailedException("there is no route to " + other + ": " + e.getMessage());
         }
     }
-
-
 
     private static List<InterfaceAddress> all() {
         List<InterfaceAddress> all = new ArrayList<>();

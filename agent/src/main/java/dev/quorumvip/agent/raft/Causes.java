@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.raft;
 
-import dev.quorumvip.agent.runtime.RootCause;
 import dev.quorumvip.agent.runtime.FileErrors;
+import dev.quorumvip.agent.runtime.RootCause;
 import java.io.IOException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -18,8 +18,6 @@ final class Causes {
         }
         return inner;
     }
-
-
 
     /** The original cause for users, without a final full stop. Names its class only if the message is not enough. */
     static String text(Throwable thrown) {

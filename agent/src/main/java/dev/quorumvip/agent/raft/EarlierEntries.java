@@ -52,8 +52,6 @@ final class EarlierEntries {
         }
     }
 
-
-
     /** The oldest state that all entries after it are there for. */
     private Applied oldest(long last) throws IOException, UnknownEntryException {
         long first = log.getStartIndex();

@@ -208,8 +208,6 @@ final class RaftDirectory {
         }
     }
 
-
-
     private List<Long> incarnations() throws IOException {
         List<Long> found = new ArrayList<>();
         try (Stream<Path> files = Files.list(directory)) {

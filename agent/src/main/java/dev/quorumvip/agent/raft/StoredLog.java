@@ -93,7 +93,7 @@ public final class StoredLog {
     }
 
     /** The state after an entry. Entries of Raft itself change nothing. */
-static ClusterState after(ClusterState before, LogEntryProto entry) throws UnknownEntryException {
+    static ClusterState after(ClusterState before, LogEntryProto entry) throws UnknownEntryException {
         ClusterState state = before;
         if (entry.hasStateMachineLogEntry()) {
             for (Command command : LogCodec.decodeEntry(

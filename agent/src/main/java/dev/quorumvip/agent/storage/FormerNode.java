@@ -80,6 +80,4 @@ final class FormerNode {
             return files.toList();
         }
     }
-
-
 }

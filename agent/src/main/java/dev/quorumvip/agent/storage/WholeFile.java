@@ -1,7 +1,5 @@
 package dev.quorumvip.agent.storage;
 
-import java.util.stream.Stream;
-import java.util.Comparator;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,7 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Replaces a file as a whole. After a crash or a failed write it has either the old or the new content. */
 public final class WholeFile {
@@ -54,7 +54,7 @@ public final class WholeFile {
         }
     }
 
-/** Deletes a file, or a directory with all its content. */
+    /** Deletes a file, or a directory with all its content. */
     public static void deleteTree(Path root) throws IOException {
         try (Stream<Path> tree = Files.walk(root)) {
             for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) {
@@ -62,6 +62,4 @@ public final class WholeFile {
             }
         }
     }
-
-
 }

@@ -268,13 +268,13 @@ public final class Cluster implements Services, AutoCloseable {
     }
 
     /** Sends a request until it gets another answer than 503, as during an election. */
-public HttpReply awaitReply(String what, Supplier<HttpReply> request) {
-return awaitPresent(what, () -> Optional.of(request.get()).filter(answer -> answer.status() != 503));
-}
+    public HttpReply awaitReply(String what, Supplier<HttpReply> request) {
+        return awaitPresent(what, () -> Optional.of(request.get()).filter(answer -> answer.status() != 503));
+    }
 
-/** As {@link #awaitReply}, and fails unless the answer is 202. */
-public void awaitAccepted(Supplier<HttpReply> write) {
-HttpReply reply = awaitReply("the cluster answers a write", write);
+    /** As {@link #awaitReply}, and fails unless the answer is 202. */
+    public void awaitAccepted(Supplier<HttpReply> write) {
+        HttpReply reply = awaitReply("the cluster answers a write", write);
         if (reply.status() != 202) {
             throw new AssertionError("a write was refused: " + reply);
         }

@@ -71,7 +71,7 @@ public final class AgentConfigLoader {
     }
 
     /** Empty if it cannot be read, so that the user is asked for a name. */
-public static String kernelHostName() {
+    public static String kernelHostName() {
         try {
             return Files.readString(Path.of("/proc/sys/kernel/hostname"));
         } catch (IOException e) {

@@ -1,10 +1,10 @@
 package dev.quorumvip.agent.cli.doctor;
 
-import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.linux.netlink.RtnlAddressTable;
 import dev.quorumvip.agent.linux.nftables.AgentTables;
 import dev.quorumvip.agent.linux.nftables.MachineNat;
 import dev.quorumvip.agent.linux.nftables.MachineNat.Translation;
+import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.serving.address.BoundAddress;
 import dev.quorumvip.api.IpText;
 import java.io.IOException;
@@ -71,10 +71,10 @@ record TranslationChecks(HostFiles host) {
 
     private static boolean mayBeAVip(InetAddress ip, List<BoundAddress> addresses) {
         return addresses.stream().noneMatch(own -> own.ip().equals(ip) && !own.ours())
-                && addresses.stream().anyMatch(own -> !own.ip().isLoopbackAddress() && (own.ip().equals(ip) || new Subnet(own.ip(), own.prefixLength()).contains(ip)));
+                && addresses.stream()
+                        .anyMatch(own -> !own.ip().isLoopbackAddress()
+                                && (own.ip().equals(ip) || new Subnet(own.ip(), own.prefixLength()).contains(ip)));
     }
-
-
 
     private static String text(List<Translation> rules) {
         return rules.stream()

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.elect.config;
 
-import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.AgentConfigException;
+import dev.quorumvip.agent.app.config.AgentConfigLoader;
 import dev.quorumvip.agent.app.config.ConfigProblem;
 import dev.quorumvip.agent.app.config.ConfigSource;
 import dev.quorumvip.agent.app.config.EnvironmentFile;
@@ -55,7 +55,8 @@ public final class ElectConfigLoader {
 
     /** Uses the environment and host name of this process. */
     public static ElectConfigLoader ofThisProcess() {
-        return new ElectConfigLoader(System.getenv(), () -> AgentConfigLoader.kernelHostName().strip());
+        return new ElectConfigLoader(
+                System.getenv(), () -> AgentConfigLoader.kernelHostName().strip());
     }
 
     /**
@@ -193,8 +194,6 @@ public final class ElectConfigLoader {
         }
         return type.getEnumConstants()[index];
     }
-
-
 
     /** A valid configuration and its warnings. */
     public record LoadedElectConfig(ElectConfig config, List<ConfigProblem> warnings) {

@@ -1,10 +1,10 @@
 package dev.quorumvip.agent.elect.consul;
 
-import dev.quorumvip.agent.runtime.RootCause;
 import dev.quorumvip.agent.elect.config.ConsulTlsFiles;
 import dev.quorumvip.agent.elect.config.ElectConfig.BasicAuth;
 import dev.quorumvip.agent.elect.config.TokenSource;
 import dev.quorumvip.agent.runtime.FileErrors;
+import dev.quorumvip.agent.runtime.RootCause;
 import dev.quorumvip.tls.PemContext;
 import java.io.EOFException;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.linux.host;
 
+import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.Subnets;
-import dev.quorumvip.agent.model.cluster.Subnet;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;

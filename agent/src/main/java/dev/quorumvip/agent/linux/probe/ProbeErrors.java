@@ -1,8 +1,8 @@
 package dev.quorumvip.agent.linux.probe;
 
-import dev.quorumvip.agent.runtime.RootCause;
 import dev.quorumvip.agent.linux.probe.HttpAnswerReader.HttpFormatException;
 import dev.quorumvip.agent.linux.process.OneLine;
+import dev.quorumvip.agent.runtime.RootCause;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.UnknownHostException;
@@ -37,8 +37,6 @@ final class ProbeErrors {
         String message = failure.getMessage();
         return message == null || message.isBlank() ? failure.getClass().getSimpleName() : message;
     }
-
-
 
     private static String uncapitalized(String text) {
         boolean word = text.length() > 1 && Character.isLowerCase(text.charAt(1));

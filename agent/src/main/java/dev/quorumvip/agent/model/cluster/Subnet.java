@@ -10,7 +10,6 @@ import java.net.InetAddress;
  */
 public record Subnet(InetAddress ip, int prefixLength) {
 
-
     public boolean contains(InetAddress other) {
         int bits = ip.getAddress().length * Byte.SIZE;
         BigInteger differing = new BigInteger(1, ip.getAddress()).xor(new BigInteger(1, other.getAddress()));

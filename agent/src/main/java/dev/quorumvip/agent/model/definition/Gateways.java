@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.model.definition;
 
-import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.cluster.AddressSyntax;
+import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.VipAddressException;
@@ -62,8 +62,7 @@ public record Gateways(List<InetAddress> ips) {
     private static boolean isNear(InetAddress gateway, VipAddress vip) {
         int bits = gateway.getAddress().length * Byte.SIZE;
         return gateway.getClass() == vip.ip().getClass()
-                && (vip.prefixLength() == bits
-                        || new Subnet(vip.ip(), vip.prefixLength()).contains(gateway));
+                && (vip.prefixLength() == bits || new Subnet(vip.ip(), vip.prefixLength()).contains(gateway));
     }
 
     /** As it is read; the IPv4 one first. */

@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.serving.holder;
-import dev.quorumvip.agent.model.cluster.Subnet;
 
 import dev.quorumvip.agent.model.cluster.GrantNumber;
+import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.InterfaceChoice;
 import dev.quorumvip.agent.model.definition.VipDefinition;
@@ -184,8 +184,8 @@ final class InterfaceChooser {
             List<Optional<Link>> own = new ArrayList<>();
             for (int i = 0; i < vip.size(); i++) {
                 InetAddress ip = vip.get(i).ip();
-                List<Link> fitting =
-                        having(address -> new Subnet(address.ip(), address.prefixLength()).contains(ip)).toList();
+                List<Link> fitting = having(address -> new Subnet(address.ip(), address.prefixLength()).contains(ip))
+                        .toList();
                 own.add(oneOf(fitting.stream(), indexAt(here, i)));
                 if (own.getLast().isEmpty() && !fitting.isEmpty()) {
                     return List.of();

@@ -1,6 +1,6 @@
 package dev.quorumvip.agent.serving.holder;
-import dev.quorumvip.agent.model.cluster.Subnet;
 
+import dev.quorumvip.agent.model.cluster.Subnet;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.definition.VipDefinition.Advertise;
 import dev.quorumvip.agent.serving.HeldVip;
