@@ -140,7 +140,7 @@ services:
 # If you configure peers, BIRD runs in each agent's Pod. BIRD announces the virtual IPs that have advertise set to
 # Route.
 bgp:
-  # The routers' addresses.
+  # The routers' addresses. Link-local: fe80::1%eth1. Unnumbered: fe80::%eth1.
   peers: []
   # The AS numbers of the nodes and of the routers. If the numbers are equal, the sessions use iBGP.
   localAs: 0
@@ -148,6 +148,12 @@ bgp:
   # The name of an existing Secret with the TCP MD5 password under the key `password`.
   passwordSecret: ""
   bfd: false
+  # The BGP timers. Empty means 90s and 1s.
+  holdTime: ""
+  keepaliveTime: ""
+  # The TCP ports of the routers and of BIRD. 0 means 179.
+  peerPort: 0
+  localPort: 0
   # Build this image with bin/image --bird. image.pullPolicy and image.pullSecrets also apply to this image.
   image:
     repository: ghcr.io/quorum-vip/quorum-vip-bird

@@ -12,6 +12,18 @@
     {{- range .Values.bgp.peers }}
     - {{ printf "--peer=%s" . | quote }}
     {{- end }}
+    {{- with .Values.bgp.holdTime }}
+    - --hold-time={{ . }}
+    {{- end }}
+    {{- with .Values.bgp.keepaliveTime }}
+    - --keepalive-time={{ . }}
+    {{- end }}
+    {{- with .Values.bgp.peerPort }}
+    - --peer-port={{ int . }}
+    {{- end }}
+    {{- with .Values.bgp.localPort }}
+    - --local-port={{ int . }}
+    {{- end }}
     {{- if not .Values.agent.ipv6 }}
     - --router-id=$(HOST_IP)
     {{- end }}

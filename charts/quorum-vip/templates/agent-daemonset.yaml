@@ -145,6 +145,10 @@ spec:
               value: {{ .Values.agent.logFormat }}
             - name: QUORUMVIP_LOG_LEVEL
               value: {{ .Values.agent.logLevel }}
+            {{- with without (list (int .Values.bgp.peerPort) (int .Values.bgp.localPort)) 0 | uniq }}
+            - name: QUORUMVIP_BGP_PORTS
+              value: {{ join "," . | quote }}
+            {{- end }}
             {{- with .Values.bgp.peers }}
             - name: QUORUMVIP_BGP_PEERS
               value: {{ join "," . | quote }}

@@ -55,4 +55,25 @@ class BirdTest {
         assertThat(pod.getContainers().getFirst().getEnv())
                 .contains(new EnvVar("QUORUMVIP_BGP_PEERS", "192.0.2.1,2001:db8::", null));
     }
+
+    @Test
+    void timersPortsAndUnnumberedPeersReachBirdAndTheAgent() {
+        PodSpec pod = pod(
+                "bgp.peers[0]=fe80::%eth1",
+                "bgp.localAs=65001",
+                "bgp.peerAs=65000",
+                "bgp.holdTime=9s",
+                "bgp.keepaliveTime=3s",
+                "bgp.peerPort=1790",
+                "bgp.localPort=1791");
+
+        assertThat(pod.getInitContainers().get(1).getArgs())
+                .contains(
+                        "--peer=fe80::%eth1",
+                        "--hold-time=9s", "--keepalive-time=3s", "--peer-port=1790", "--local-port=1791");
+        assertThat(pod.getContainers().getFirst().getEnv())
+                .contains(
+                        new EnvVar("QUORUMVIP_BGP_PEERS", "fe80::%eth1", null),
+                        new EnvVar("QUORUMVIP_BGP_PORTS", "1790,1791", null));
+    }
 }

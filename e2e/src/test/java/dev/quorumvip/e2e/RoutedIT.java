@@ -10,8 +10,12 @@ import dev.quorumvip.e2e.bgp.Bgp.Peering;
 import dev.quorumvip.e2e.bgp.Daemon;
 import dev.quorumvip.e2e.bgp.WatchedService;
 import dev.quorumvip.e2e.net.Node;
+import dev.quorumvip.e2e.net.Programs;
 import dev.quorumvip.e2e.net.TestNetwork;
 import dev.quorumvip.e2e.probe.ServedRequests.Request;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,6 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Three nodes in three subnets behind a router. The first and the third run BIRD, the second FRR. */
 @Tag("thorough")
@@ -43,6 +49,9 @@ class RoutedIT {
 
     /** A session lasts for 60 to 90 s after a fault, and the VIP must move without its end. */
     private static final Duration BEFORE_HOLD_TIME = Duration.ofSeconds(55);
+
+    /** How long a former holder keeps a route. */
+    private static final Duration HANDOVER = Duration.ofSeconds(1);
 
     private TestNetwork network;
     private Cluster cluster;
@@ -67,7 +76,7 @@ class RoutedIT {
         }
         bgp = new Bgp(cluster, DAEMONS, Peering.PLAIN);
         bgp.startAll();
-        cluster.found(cluster.nodes());
+        cluster.found(cluster.nodes(), "--bgp-ports", Bgp.OTHER_PORTS);
         assertThat(cluster.awaitFounded(PATIENCE)).as(cluster::condition).isTrue();
         service = new WatchedService(cluster, Duration.ofMillis(20));
         await("the newest feature level", () -> cluster.rest(bird).hasNewestFeatureLevel());
@@ -216,10 +225,77 @@ class RoutedIT {
 
     @Test
     @Order(7)
+    void theRouterKeepsARouteDuringPlannedMoves() throws Exception {
+        holdOn(bird);
+
+        assertRouteOutlasts(() -> moveTo(frr));
+        assertRouteOutlasts(() -> moveTo(third));
+        assertRouteOutlasts(() -> {
+            cluster.terminate(third);
+            awaitServedByAnotherThan(third);
+        });
+
+        await("the agent has stopped", () -> !cluster.runs(third));
+        for (String family : List.of("-4", "-6")) {
+            assertThat(third.namespace().ip(family, "route", "show", "table", "all"))
+                    .doesNotContain("proto 81");
+            assertThat(third.namespace().ip(family, "rule")).doesNotContain("proto 81");
+        }
+        await(
+                "the former holders have withdrawn their routes",
+                () -> service.ips().stream().allMatch(ip -> bgp.announcers(ip).size() == 1));
+        cluster.restart(third);
+        assertThat(cluster.awaitReady(List.of(third), PATIENCE)).isTrue();
+    }
+
+    @Test
+    @Order(8)
+    void leavesAHolderWhoseRouterAcknowledgesNothing() {
+        for (Node holder : List.of(bird, frr)) {
+            assertLeavesDeadUplink(holder, "tcp");
+        }
+    }
+
+    @Test
+    @Order(9)
+    void worksBesideTheRoutesOfExistingDaemons() throws Exception {
+        replaceDaemons(Peering.REFLECTED);
+        for (Node node : cluster.nodes()) {
+            await(
+                    "the own routes of " + node,
+                    () -> ExistingDaemons.ownAddresses(node).stream()
+                            .allMatch(ip -> bgp.nextHops(ip).equals(List.of(node))));
+        }
+
+        // Each successor has imported the route of the former holder, whose session is still up.
+        for (Node holder : List.of(frr, bird)) {
+            holdOn(holder);
+            long answered = pingsAnswered(holder);
+            await("the agent pings the router", () -> pingsAnswered(holder) > answered + 1);
+            assertLeavesDeadUplink(holder, "tcp, icmp");
+        }
+        holdOn(third);
+        assertRouteOutlasts(() -> moveTo(frr));
+        assertRouteOutlasts(() -> moveTo(bird));
+        assertThat(bgp.ask("show route where source = RTS_BGP")).doesNotContain("198.51.100.", "/24", "/64");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LINK_LOCAL", "UNNUMBERED"})
+    @Order(10)
+    void worksWithoutGlobalAddressesAndWithOtherPortsAndTimers(Peering peering) throws Exception {
+        replaceDaemons(peering);
+
+        holdOn(frr);
+        holdOn(bird);
+        assertThat(bgp.ask("show protocols all n1_ipv6")).containsPattern("Hold timer: .*/45");
+        assertThat(bgp.ask("show protocols all n2_ipv6")).containsPattern("Hold timer: .*/45");
+    }
+
+    @Test
+    @Order(11)
     void worksWithIbgpBfdAndAPassword() throws Exception {
-        bgp.killAll();
-        bgp = new Bgp(cluster, DAEMONS, Peering.INTERNAL_WITH_BFD_AND_PASSWORD);
-        bgp.startAll();
+        replaceDaemons(Peering.INTERNAL_WITH_BFD_AND_PASSWORD);
 
         await(
                 "six BFD sessions",
@@ -230,6 +306,76 @@ class RoutedIT {
                         == 6);
         holdOn(frr);
         holdOn(bird);
+    }
+
+    /** The VIP is paused meanwhile. Otherwise it would move, and avoid its former holder for longer each time. */
+    private void replaceDaemons(Peering peering) throws IOException {
+        await("the VIP is paused", () -> service.define("route", true).status() == 202);
+        bgp.killAll();
+        await(
+                "no node has a session",
+                () -> cluster.nodes().stream().allMatch(node -> unable(bird).contains(node + " NO_BGP_SESSION")));
+        bgp = new Bgp(cluster, DAEMONS, peering);
+        if (peering == Peering.REFLECTED) {
+            for (Node node : cluster.nodes()) {
+                bgp.configure(node, ExistingDaemons.configure(cluster, node, DAEMONS.get(node.number() - 1)));
+            }
+        }
+        bgp.startAll();
+        await("all nodes have their sessions", () -> unable(bird).isEmpty());
+        define("route");
+    }
+
+    /** The router may lose the route only if a busy machine has needed longer for the move than the former holder waits. */
+    private void assertRouteOutlasts(Runnable move) throws Exception {
+        Path log = Files.createTempFile(cluster.directory(), "routes", ".log");
+        Process monitor = network.hub().start(List.of("env", "TZ=UTC", "ip", "-tshort", "monitor", "route"), log);
+        try {
+            awaitMark(log, "192.0.2.1");
+            Instant earliest = Instant.now().plus(HANDOVER);
+            move.run();
+            awaitMark(log, "192.0.2.2");
+            assertThat(Files.readAllLines(log))
+                    .filteredOn(line -> service.ips().stream().anyMatch(line::contains))
+                    .isNotEmpty()
+                    .filteredOn(line -> line.contains("Deleted"))
+                    .allSatisfy(line -> assertThat(Instant.parse(line.substring(1, line.indexOf(']')) + "Z"))
+                            .isAfter(earliest));
+        } finally {
+            monitor.destroy();
+        }
+    }
+
+    private void awaitMark(Path log, String mark) {
+        await("the monitor shows " + mark, () -> {
+            network.hub().ip("route", "add", "blackhole", mark);
+            network.hub().ip("route", "delete", "blackhole", mark);
+            return String.join("", Cluster.lastLines(log)).contains(mark);
+        });
+    }
+
+    /** The router drops the client's traffic with the holder, and these protocols between the holder and itself. The agents still talk. */
+    private void assertLeavesDeadUplink(Node holder, String protocols) {
+        holdOn(holder);
+        String rules = """
+                table inet dead {
+                    chain input { type filter hook input priority 0; iifname "%1$s" meta l4proto { %2$s } drop; }
+                    chain forward { type filter hook forward priority 0; iifname "segment" oifname "%1$s" drop; }
+                }""";
+        Programs.run(network.hub().inside(List.of("nft", rules.formatted(holder.port(), protocols))));
+
+        awaitServedByAnotherThan(holder);
+
+        assertThat(bgp.announcers(service.ips().getFirst()))
+                .as("the session is still up")
+                .contains(holder);
+        await("the reason", () -> unable(third).contains(holder + " NO_BGP_SESSION"));
+        Programs.run(network.hub().inside(List.of("nft", "delete table inet dead")));
+    }
+
+    private static long pingsAnswered(Node node) {
+        String counter = Programs.run(node.namespace().inside(List.of("nstat", "-asz", "IcmpInEchoReps")));
+        return Long.parseLong(counter.replaceFirst("(?s).*IcmpInEchoReps +([0-9]+).*", "$1"));
     }
 
     private void define(String advertise) {

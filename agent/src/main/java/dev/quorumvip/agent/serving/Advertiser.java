@@ -34,7 +34,8 @@ public interface Advertiser {
     /** Creates an advertiser when the node becomes a member of a cluster. */
     @FunctionalInterface
     interface Factory {
-        Advertiser create(Listener listener);
+        /** @param layer2 announces addresses by ARP and neighbour discovery */
+        Advertiser create(Listener listener, Advertiser layer2);
     }
 
     /** Why this machine cannot advertise such a VIP now. It is not assigned to this node then. */
@@ -61,6 +62,16 @@ public interface Advertiser {
     /** Whether the advertisement has taken effect. Until then the VIP is not reported as held. */
     default boolean confirmed(HeldVip held) {
         return true;
+    }
+
+    /**
+     * These VIPs are about to be withdrawn for a planned move. The advertiser may keep their traffic from being refused until the
+     * successor attracts it.
+     *
+     * @param then runs on the loop when this and all earlier handovers need the agent no longer, within a second
+     */
+    default void handOver(Collection<GrantNumber> grants, Runnable then) {
+        then.run();
     }
 
     void withdraw(HeldVip held);

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,7 +56,7 @@ public final class Advertisers implements Advertiser {
         this.layer2 = layer2;
         this.listener = listener;
         byMode.put(Advertise.LAYER2, layer2);
-        others.forEach((mode, factory) -> byMode.put(mode, factory.create(listener)));
+        others.forEach((mode, factory) -> byMode.put(mode, factory.create(listener, layer2)));
     }
 
     @Override
@@ -144,11 +145,20 @@ public final class Advertisers implements Advertiser {
     }
 
     @Override
+    public void handOver(Collection<GrantNumber> grants, Runnable then) {
+        inTurn((advertiser, next) -> advertiser.handOver(grants, next), then);
+    }
+
+    @Override
     public void afterWithdrawal(GrantNumber grant, Runnable then) {
+        inTurn((advertiser, next) -> advertiser.afterWithdrawal(grant, next), then);
+    }
+
+    private void inTurn(BiConsumer<Advertiser, Runnable> step, Runnable then) {
         Runnable all = then;
         for (Advertiser advertiser : byMode.values()) {
             Runnable next = all;
-            all = () -> advertiser.afterWithdrawal(grant, next);
+            all = () -> step.accept(advertiser, next);
         }
         all.run();
     }

@@ -42,6 +42,56 @@ class BgpManifestTest {
     }
 
     @Test
+    void hasTheTimersAndPorts() {
+        String options = PLAIN + " --hold-time 9s --keepalive-time 3s --peer-port 1790 --local-port 1791";
+        assertThat(printed("bird" + options))
+                .contains("hold time 9;", "keepalive time 3;", "neighbor port 1790;", "local port 1791;");
+        Execution frr = run("frr" + options);
+        assertThat(frr.out()).contains("timers bgp 3 9", "neighbor 192.0.2.1 port 1790", "'-p 1791'");
+        assertThat(frr.err()).contains("add 1790 to the agent's setting bgp-ports");
+    }
+
+    @Test
+    void additionsToFrrKeepWhatItRedistributes(@TempDir Path directory) throws Exception {
+        String existing = """
+                router bgp 65001
+                 address-family ipv4 unicast
+                  redistribute connected route-map OWN
+                  neighbor 192.0.2.1 route-map OUT out
+                  neighbor 192.0.2.2 prefix-list FEW out
+                 exit-address-family
+                 address-family ipv6 unicast
+                  redistribute kernel
+                 exit-address-family
+                router bgp 65002 vrf red
+                 address-family ipv4 unicast
+                  redistribute kernel route-map RED
+                router ospf
+                 redistribute connected route-map OSPF
+                route-map OUT deny 5
+                """;
+        Path file = Files.writeString(directory.resolve("frr.conf"), existing);
+
+        Execution run = run("frr --existing " + file);
+
+        assertThat(run.out())
+                .contains(
+                        "route-map OUT permit 4\n match tag",
+                        "route-map QUORUMVIP-ipv4-connected permit 20\n call OWN\n",
+                        "route-map QUORUMVIP-ipv4-kernel deny 20\nexit",
+                        "route-map QUORUMVIP-ipv6-kernel permit 20\nexit")
+                .doesNotContain("RED", "OSPF", "65002", "neighbor", "\nno ");
+        assertThat(run.err()).contains("'neighbor 192.0.2.2 prefix-list FEW out' must permit the virtual IPs");
+
+        Files.writeString(file, existing + run.out());
+        assertThat(printed("frr --existing " + file)).as("a second time").isEmpty();
+
+        Files.writeString(file, existing.replace("deny 5", "deny 1").replace("route-map OWN", "metric 7"));
+        assertThat(run("frr --existing " + file).err())
+                .contains("has no room before its entry 1", "overwrites the metric");
+    }
+
+    @Test
     void aFileWithAPasswordIsNotForAllUsers(@TempDir Path directory) throws Exception {
         Path password = Files.writeString(directory.resolve("password"), "s3cret\n");
         Path config = directory.resolve("bird.conf");
@@ -70,6 +120,16 @@ class BgpManifestTest {
             --local-as 1 --peer 0.0.0.0 --peer-as 1                    | --peer: 0.0.0.0 is not the address
             --local-as 1 --peer 192.0.2.1 --peer-as 1 --router-id ::1  | --router-id: must be an IPv4 address
             --local-as 1 --peer 192.0.2.1 --peer-as 1 --bfd --multihop | --bfd: cannot be combined with --multihop
+            --local-as 1 --peer 192.0.2.1%eth1 --peer-as 1             | --peer: '192.0.2.1%eth1' names an interface
+            --local-as 1 --peer fe80::1% --peer-as 1                   | --peer: 'fe80::1%' has an invalid interface name
+            --local-as 1 --peer fe80::1%a,fe80::1%b --peer-as 1        | --peer: FRR cannot have one address on two
+            --local-as 1 --peer fe80::%eth1 --peer-as 1 --multihop     | --multihop: cannot be combined with the link-local
+            --local-as 1 --peer 192.0.2.1 --peer-as 1 --hold-time 2s   | --hold-time: '2s' is not a whole number of seconds
+            --local-as 1 --peer 192.0.2.1 --peer-as 1 --keepalive-time 31s | --keepalive-time: must be at most a third
+            --local-as 1 --peer 192.0.2.1 --peer-as 1 --peer-port 0    | --peer-port: port 0 is not from 1 to 65535
+            --existing /nowhere/frr.conf                               | --existing: /nowhere/frr.conf cannot be read
+            --existing /dev/null                                       | --existing: has no 'router bgp'
+            --existing /dev/null --bfd                                 | --bfd: applies only to a complete configuration
             """)
     void namesTheOptionThatIsWrong(String options, String problem) {
         Execution run = run("frr " + options);
@@ -82,9 +142,9 @@ class BgpManifestTest {
     void theControlPlanesVipCanBeRouted() {
         String options = " --interface eth0 --peers 192.0.2.11 --vip 203.0.113.5 --advertise ";
         for (String kind : new String[] {"daemonset", "static-pod --node-ip 192.0.2.11"}) {
-            assertThat(printed(kind + options + "route --bgp-peers 192.0.2.1"))
+            assertThat(printed(kind + options + "route --bgp-peers 192.0.2.1 --bgp-ports 1790"))
                     .containsPattern("advertise: \"?route")
-                    .contains("bgp-peers:");
+                    .contains("bgp-peers:", "bgp-ports:");
         }
         assertThat(run("daemonset" + options + "bgp --bgp-peers router").err())
                 .contains("--advertise: 'bgp' is neither", "--bgp-peers: 'router' is not an IP address");

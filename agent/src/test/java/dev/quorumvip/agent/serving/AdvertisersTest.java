@@ -37,7 +37,8 @@ class AdvertisersTest implements Advertiser.Listener {
     private final List<String> calls = new ArrayList<>();
     private final Recorder layer2 = new Recorder("layer2");
     private final Recorder route = new Recorder("route");
-    private final Advertisers all = new Advertisers(layer2, Map.of(Advertise.ROUTE, listener -> route), this);
+    private final Advertisers all =
+            new Advertisers(layer2, Map.of(Advertise.ROUTE, (listener, segment) -> route), this);
 
     @Test
     void onlyLayer2VipsAreProbed() {

@@ -50,7 +50,7 @@ final class SimulatedCloud {
             AgentLoop loop,
             FindingBoard findings,
             Supplier<FeatureLevel> level) {
-        return listener ->
+        return (listener, layer2) ->
                 new ProviderAdvertiser(PROVIDER, call -> start(call, machine, life), loop, findings, level, listener);
     }
 

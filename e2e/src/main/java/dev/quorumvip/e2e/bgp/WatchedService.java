@@ -57,8 +57,12 @@ public final class WatchedService implements AutoCloseable {
 
     /** Sets the VIP through the first node's agent. */
     public HttpReply define(String advertise) {
+        return define(advertise, false);
+    }
+
+    public HttpReply define(String advertise, boolean paused) {
         String definition = """
-                {"addresses":["%s/24","%s/64"],"advertise":"%s"}""".formatted(ips.getFirst(), ips.getLast(), advertise);
+                {"addresses":["%s/24","%s/64"],"advertise":"%s","paused":%s}""".formatted(ips.getFirst(), ips.getLast(), advertise, paused);
         return cluster.rest(cluster.nodes().getFirst()).request("PUT", PATH, definition);
     }
 

@@ -85,7 +85,8 @@ public enum ConfigKey {
                     + "fence. Default: auto"),
     BGP_PEERS(
             "IP[,...]",
-            "Addresses of the BGP routers for VIPs with 'advertise: route'. To hold such a VIP, this node needs a BGP session with one of these routers. 'none' disables this check. Default: any router"),
+            "Addresses of the BGP routers for VIPs with 'advertise: route'. To hold such a VIP, this node needs a BGP session with one of these routers. A link-local address may name its interface, as in fe80::1%%eth1, and fe80::%%eth1 is any router on eth1. 'none' disables this check. Default: any router"),
+    BGP_PORTS("PORT[,...]", "TCP ports of BGP sessions besides 179, on this node or on the routers."),
     ARP_RATE_LIMIT(
             "N",
             "Maximum number of ARP and neighbor discovery frames per second on each interface, failovers included. "
@@ -151,7 +152,7 @@ public enum ConfigKey {
 
     /** Whether it takes several values: a YAML list, or values separated by commas. */
     public boolean isList() {
-        return this == JOIN || this == INITIAL_PEERS || this == LABELS || this == BGP_PEERS;
+        return this == JOIN || this == INITIAL_PEERS || this == LABELS || this == BGP_PEERS || this == BGP_PORTS;
     }
 
     /** Whether its value is a path, in which spaces count. */

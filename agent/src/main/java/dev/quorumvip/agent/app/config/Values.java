@@ -11,6 +11,7 @@ import dev.quorumvip.agent.quorum.membership.LevelWatch;
 import dev.quorumvip.agent.quorum.membership.VoterRules;
 import dev.quorumvip.agent.serving.address.DefaultInterface;
 import dev.quorumvip.agent.serving.layer2.announcement.FrameBudget;
+import dev.quorumvip.agent.serving.route.BgpPeer;
 import dev.quorumvip.agent.serving.route.BgpPeers;
 import dev.quorumvip.api.DurationText;
 import dev.quorumvip.tls.TlsFiles;
@@ -65,9 +66,10 @@ final class Values {
         Optional<ClusterSecret> secret = clusterSecret(reader);
         Optional<TlsFiles> tls = TlsRules.read(reader);
         KernelFenceMode kernelFence = reader.word(ConfigKey.KERNEL_FENCE, KernelFenceMode.AUTO);
+        List<Integer> bgpPorts = reader.list(ConfigKey.BGP_PORTS, AddressSyntax::port);
         BgpPeers bgpPeers = reader.entries(ConfigKey.BGP_PEERS).equals(List.of("none"))
                 ? BgpPeers.NONE
-                : new BgpPeers(true, reader.list(ConfigKey.BGP_PEERS, AddressSyntax::address));
+                : new BgpPeers(true, reader.list(ConfigKey.BGP_PEERS, BgpPeer::parse), bgpPorts);
         int arpRateLimit = reader.one(ConfigKey.ARP_RATE_LIMIT, ValueSyntax::frameLimit, FrameBudget.NO_LIMIT);
         int rtPriority = reader.one(ConfigKey.RT_PRIORITY, ValueSyntax::realTimePriority, AgentConfig.NO_RT_PRIORITY);
         LogFormat logFormat = reader.word(ConfigKey.LOG_FORMAT, LogFormat.TEXT);

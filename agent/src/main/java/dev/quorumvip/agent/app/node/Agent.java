@@ -432,14 +432,15 @@ public final class Agent implements AutoCloseable {
 
     private Map<Advertise, Advertiser.Factory> advertisers(LinuxKernel linux, AgentLoop owner) {
         Map<Advertise, Advertiser.Factory> advertisers = new EnumMap<>(Advertise.class);
-        advertisers.put(Advertise.ROUTE, linux.routeAdvertiser(owner));
+        advertisers.put(Advertise.ROUTE, linux.routeAdvertiser(owner, findings));
         Supplier<FeatureLevel> level = () ->
                 running.flatMap(Assembly::member).map(ClusterMember::level).orElse(FeatureLevel.FIRST);
         config.provider().ifPresent(provider -> {
             ProviderRunner runner = resources.add(new ProviderRunner(provider, Program.runner(clock)));
             advertisers.put(
                     Advertise.PROVIDER,
-                    listener -> new ProviderAdvertiser(provider, runner::start, owner, findings, level, listener));
+                    (listener, layer2) ->
+                            new ProviderAdvertiser(provider, runner::start, owner, findings, level, listener));
         });
         return advertisers;
     }

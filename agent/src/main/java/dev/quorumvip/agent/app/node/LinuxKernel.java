@@ -3,6 +3,7 @@ package dev.quorumvip.agent.app.node;
 import dev.quorumvip.agent.app.config.AgentConfig;
 import dev.quorumvip.agent.app.member.Host;
 import dev.quorumvip.agent.app.warmup.WarmUp;
+import dev.quorumvip.agent.linux.connection.PacketRedirectProbe;
 import dev.quorumvip.agent.linux.frames.PcapFramePorts;
 import dev.quorumvip.agent.linux.netlink.DiagBgpSessions;
 import dev.quorumvip.agent.linux.netlink.NetlinkException;
@@ -17,6 +18,7 @@ import dev.quorumvip.agent.model.MonotonicClock;
 import dev.quorumvip.agent.runtime.AgentLoop;
 import dev.quorumvip.agent.runtime.AgentStartException;
 import dev.quorumvip.agent.runtime.CloseStack;
+import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.address.Link;
 import dev.quorumvip.agent.serving.fence.PortFilter;
@@ -60,7 +62,7 @@ final class LinuxKernel {
         this.links = resources.add(RtnlLinkTable.open());
         this.addresses = resources.add(RtnlAddressTable.open());
         this.routes = resources.add(RtnlRouteTable.open());
-        this.bgp = resources.add(new DiagBgpSessions());
+        this.bgp = resources.add(new DiagBgpSessions(config.bgpPeers()));
         resources.add(() -> fence.ifPresent(Fence::close));
     }
 
@@ -90,8 +92,10 @@ final class LinuxKernel {
                 resources.add(inKernel(NftSourceNat::open, SourceNat.NONE)));
     }
 
-    Advertiser.Factory routeAdvertiser(AgentLoop loop) {
-        return listener -> new RouteAdvertiser(loop, routes, bgp, config.bgpPeers(), listener);
+    Advertiser.Factory routeAdvertiser(AgentLoop loop, FindingBoard findings) {
+        RouteAdvertiser.Parts parts = new RouteAdvertiser.Parts(
+                routes, addresses, links, bgp, new PacketRedirectProbe(addresses, bgp.thread()), findings);
+        return (listener, layer2) -> new RouteAdvertiser(loop, parts, config.bgpPeers(), layer2, listener);
     }
 
     /** Opens the interface for announcements, which takes tens of milliseconds. */

@@ -1,6 +1,9 @@
 package dev.quorumvip.agent.cli.manifest;
 
 import dev.quorumvip.agent.model.cluster.AddressSyntax;
+import dev.quorumvip.agent.serving.route.BgpPeer;
+import dev.quorumvip.agent.serving.route.BgpPeers;
+import dev.quorumvip.api.DurationText;
 import dev.quorumvip.api.IpText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,11 +12,13 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -22,6 +27,8 @@ import picocli.CommandLine.Option;
 final class BgpOptions {
     /** RFC 7300 reserves the last number. */
     private static final long HIGHEST_AS = 4_294_967_294L;
+
+    private static final int LONGEST_TIMER = 65_535;
 
     /** What both daemons read without escapes, up to TCP_MD5SIG_MAXKEYLEN of {@code linux/tcp.h}. */
     private static final Pattern PASSWORD = Pattern.compile("[!-~&&[^\"\\\\]]{1,80}");
@@ -37,8 +44,9 @@ final class BgpOptions {
             names = "--peer",
             split = ",",
             paramLabel = "IP",
-            description = "A router's address. May be repeated. IPv4 addresses "
-                    + "are announced to IPv4 peers, and IPv6 addresses to IPv6 peers. Required.")
+            description = "A router's address. May be repeated. IPv4 addresses are announced to IPv4 peers, and IPv6 "
+                    + "addresses to IPv6 peers. Link-local peers get both: write fe80::1%%eth1, or fe80::%%eth1 for "
+                    + "the unnumbered router on eth1. Required.")
     private List<String> peers = new ArrayList<>();
 
     @Option(
@@ -71,6 +79,28 @@ final class BgpOptions {
     @Option(names = "--multihop", description = "Allow peers that are not in a directly connected subnet.")
     private boolean multihop;
 
+    @Option(
+            names = "--hold-time",
+            paramLabel = "DURATION",
+            description = "The time after which a silent session ends, at least 3s. Default: 90s")
+    private String holdTime = "90s";
+
+    @Option(
+            names = "--keepalive-time",
+            paramLabel = "DURATION",
+            description = "The time between keepalives, at most a third of the hold time. With more than 1s, the "
+                    + "agent pings the routers to notice a dead uplink. Default: 1s")
+    private String keepaliveTime = "1s";
+
+    @Option(names = "--peer-port", paramLabel = "PORT", description = "The routers' TCP port. Default: 179")
+    private @Nullable String peerPort;
+
+    @Option(
+            names = "--local-port",
+            paramLabel = "PORT",
+            description = "The TCP port on which this machine's daemon listens. Default: 179")
+    private @Nullable String localPort;
+
     /** The values that all peers share; of no use if there were problems. */
     TemplateValues shared(SetupProblems problems) {
         Map<String, String> values = new HashMap<>();
@@ -80,7 +110,7 @@ final class BgpOptions {
             values.put("local-as", as("--local-as", localAs, problems));
         }
         if (routerId != null) {
-            address("--router-id", routerId, problems).ifPresent(id -> {
+            read("--router-id", routerId, AddressSyntax::address, problems).ifPresent(id -> {
                 if (!(id instanceof Inet4Address) || id.isAnyLocalAddress()) {
                     problems.add(
                             "--router-id",
@@ -102,7 +132,42 @@ final class BgpOptions {
         } else if (bfd || multihop) {
             values.put(bfd ? "bfd" : "multihop", "");
         }
+        timers(values, problems);
+        port("peer-port", peerPort, values, problems);
+        port("local-port", localPort, values, problems);
         return new TemplateValues(values);
+    }
+
+    /** RFC 4271 §4.2 and §4.4. */
+    private void timers(Map<String, String> values, SetupProblems problems) {
+        Optional<Long> hold = read("--hold-time", holdTime, text -> seconds(text, 3), problems);
+        Optional<Long> keepalive = read("--keepalive-time", keepaliveTime, text -> seconds(text, 1), problems);
+        if (hold.isPresent() && keepalive.isPresent()) {
+            if (keepalive.get() * 3 > hold.get()) {
+                problems.add("--keepalive-time", "must be at most a third of the hold time, " + hold.get() + "s");
+            }
+            values.put("hold-time", hold.get().toString());
+            values.put("keepalive-time", keepalive.get().toString());
+        }
+    }
+
+    private static long seconds(String text, int least) {
+        Duration time = DurationText.parse(text);
+        if (time.toNanosPart() != 0 || time.toSeconds() < least || time.toSeconds() > LONGEST_TIMER) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a whole number of seconds from " + least + " to " + LONGEST_TIMER);
+        }
+        return time.toSeconds();
+    }
+
+    private static void port(String name, @Nullable String text, Map<String, String> values, SetupProblems problems) {
+        Optional.ofNullable(text)
+                .flatMap(given -> read("--" + name, given, AddressSyntax::port, problems))
+                .filter(port -> port != BgpPeers.PORT)
+                .ifPresent(port -> {
+                    values.put(name, port.toString());
+                    problems.warn("--" + name, "add " + port + " to the agent's setting bgp-ports");
+                });
     }
 
     /** The values for each peer, including the shared ones. */
@@ -120,39 +185,61 @@ final class BgpOptions {
         }
         List<String> numbers =
                 peerAs.stream().map(text -> as("--peer-as", text, problems)).toList();
-        List<InetAddress> addresses = peerAddresses(problems);
+        List<BgpPeer> routers = routers(problems);
         List<TemplateValues> all = new ArrayList<>();
-        for (int i = 0; i < addresses.size() && problems.isEmpty(); i++) {
+        for (int i = 0; i < routers.size() && problems.isEmpty(); i++) {
             String number = numbers.get(numbers.size() == 1 ? 0 : i);
-            TemplateValues peer = shared.with("number", Integer.toString(i + 1))
-                    .with("peer", IpText.of(addresses.get(i)))
-                    .with("peer-as", number)
-                    .with("family", addresses.get(i) instanceof Inet4Address ? "ipv4" : "ipv6");
+            TemplateValues peer = valuesOf(routers.get(i), shared)
+                    .with("number", Integer.toString(i + 1))
+                    .with("peer-as", number);
             all.add(number.equals(shared.get("local-as")) ? peer : peer.with("external", ""));
         }
         return all;
     }
 
-    private List<InetAddress> peerAddresses(SetupProblems problems) {
-        List<InetAddress> addresses = new ArrayList<>();
-        for (String text : peers) {
-            address("--peer", text, problems).ifPresent(ip -> {
-                if (ip.isAnyLocalAddress() || ip.isMulticastAddress() || ip.isLoopbackAddress()) {
-                    problems.add("--peer", text + " is not the address of another machine");
-                } else if (ip.isLinkLocalAddress() && !(ip instanceof Inet4Address)) {
-                    problems.add("--peer", text + " is link-local: specify the router's global address");
-                } else if (addresses.contains(ip)) {
-                    problems.add("--peer", text + " is given twice");
-                }
-                addresses.add(ip);
-            });
+    private TemplateValues valuesOf(BgpPeer router, TemplateValues shared) {
+        String address = IpText.of(router.ip());
+        TemplateValues values = bfd || router.isLinkLocal() ? shared.with("direct", "") : shared;
+        if (router.link().isEmpty()) {
+            return values.with("peer", address)
+                    .with("address", address)
+                    .with(router.ip() instanceof Inet4Address ? "ipv4" : "ipv6", "")
+                    .with("extended", "");
         }
-        return addresses;
+        values = values.with("interface", router.link().get())
+                .with("link-local", "")
+                .with("ipv4", "")
+                .with("ipv6", "")
+                .with("extended", " extended next hop;");
+        return router.isUnnumbered()
+                ? values.with("peer", router.link().get()).with("unnumbered", "")
+                : values.with("peer", address).with("address", address);
     }
 
-    private static Optional<InetAddress> address(String option, String text, SetupProblems problems) {
+    private List<BgpPeer> routers(SetupProblems problems) {
+        List<BgpPeer> routers = new ArrayList<>();
+        for (String text : peers) {
+            read("--peer", text, BgpPeer::parse, problems).ifPresent(router -> {
+                InetAddress ip = router.ip();
+                if (ip.isAnyLocalAddress() || ip.isMulticastAddress() || ip.isLoopbackAddress()) {
+                    problems.add("--peer", text + " is not the address of another machine");
+                } else if (router.isLinkLocal() && router.link().isEmpty()) {
+                    problems.add("--peer", text + " is link-local: add its interface, as in " + text + "%eth1");
+                } else if (router.isLinkLocal() && multihop) {
+                    problems.add("--multihop", "cannot be combined with the link-local peer " + text);
+                } else if (routers.contains(router)) {
+                    problems.add("--peer", text + " is given twice");
+                }
+                routers.add(router);
+            });
+        }
+        return routers;
+    }
+
+    private static <T> Optional<T> read(
+            String option, String text, Function<String, T> syntax, SetupProblems problems) {
         try {
-            return Optional.of(AddressSyntax.address(text.strip()));
+            return Optional.of(syntax.apply(text.strip()));
         } catch (IllegalArgumentException e) {
             problems.add(option, String.valueOf(e.getMessage()));
             return Optional.empty();

@@ -40,6 +40,14 @@ final class ManifestOptions {
     List<String> bgpPeers;
 
     @Option(
+            names = "--bgp-ports",
+            split = ",",
+            paramLabel = "PORT[,...]",
+            description = "The TCP ports of BGP sessions besides 179.")
+    @Nullable
+    List<String> bgpPorts;
+
+    @Option(
             names = "--interface",
             paramLabel = "IF",
             description =

@@ -185,6 +185,9 @@ final class SetupReader {
         if (options.bgpPeers != null) {
             config.put("bgp-peers", options.bgpPeers);
         }
+        if (options.bgpPorts != null) {
+            config.put("bgp-ports", options.bgpPorts);
+        }
         inspect(config, own);
     }
 

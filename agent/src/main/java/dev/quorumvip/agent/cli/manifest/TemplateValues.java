@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * with a name that has no value is left out.
  */
 record TemplateValues(Map<String, String> byName) {
-    private static final Pattern NAME = Pattern.compile("\\$\\{([a-z-]+)}");
+    private static final Pattern NAME = Pattern.compile("\\$\\{([a-z0-9-]+)}");
 
     TemplateValues {
         byName = Map.copyOf(byName);
@@ -24,6 +24,10 @@ record TemplateValues(Map<String, String> byName) {
 
     String get(String name) {
         return Objects.requireNonNull(byName.get(name), name);
+    }
+
+    boolean has(String name) {
+        return byName.containsKey(name);
     }
 
     TemplateValues with(String name, String value) {

@@ -55,12 +55,37 @@ final class RawSocket implements AutoCloseable {
      * @param patience how long {@link #receive} waits
      */
     static RawSocket tapping(Collection<InetAddress> sources, Duration patience) throws IOException {
+        return tapping(filter(sources), patience);
+    }
+
+    /** Like {@link #tapping}, for ICMP redirects (RFC 792, RFC 4861 §4.5). Do not wait for them in {@link #receive}. */
+    static RawSocket tappingRedirects() throws IOException {
+        SocketFilter redirects = new SocketFilter()
+                .append(icmp(ETH_P_IP, 9, 1, 20, 5))
+                .append(icmp(ETH_P_IPV6, 6, 58, 40, 137))
+                .drop();
+        return tapping(redirects, Duration.ZERO);
+    }
+
+    /** Passes the ICMP messages of one type, and goes on with the next instruction for other packets. */
+    private static SocketFilter icmp(int etherType, int protocolAt, int protocol, int typeAt, int type) {
+        return new SocketFilter()
+                .then(SocketFilter.A_IS_HALF_WORD_AT_K, ETHERTYPE)
+                .ifEqual(etherType, 0, 5)
+                .then(SocketFilter.A_IS_BYTE_AT_K, protocolAt)
+                .ifEqual(protocol, 0, 3)
+                .then(SocketFilter.A_IS_BYTE_AT_K, typeAt)
+                .ifEqual(type, 0, 1)
+                .pass();
+    }
+
+    private static RawSocket tapping(SocketFilter filter, Duration patience) throws IOException {
         // With protocol 0 it receives nothing until it has its filter and is bound.
         RawSocket socket = new RawSocket(Libc.AF_PACKET, Libc.SOCK_DGRAM, 0);
         socket.set(Libc.SO_RCVBUFFORCE, Netlink.words(BUFFER_BYTES));
         byte[] everywhere = linkAddress(ETH_P_ALL, 0, MacAddress.ZERO);
         if (!socket.set(Libc.SO_RCVTIMEO, Netlink.timeval(patience))
-                || !filter(sources).attachTo(socket.fd)
+                || !filter.attachTo(socket.fd)
                 || Libc.bind(socket.fd, everywhere, everywhere.length) < 0) {
             int errno = Libc.errno();
             socket.close();

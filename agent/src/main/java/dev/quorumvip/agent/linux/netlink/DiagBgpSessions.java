@@ -3,16 +3,29 @@ package dev.quorumvip.agent.linux.netlink;
 import dev.quorumvip.agent.linux.Libc;
 import dev.quorumvip.agent.model.protocol.PacketFormatException;
 import dev.quorumvip.agent.serving.connection.ConnectionTable.Socket;
+import dev.quorumvip.agent.serving.route.BgpPeer;
+import dev.quorumvip.agent.serving.route.BgpPeers;
 import dev.quorumvip.agent.serving.route.BgpSessions;
+import dev.quorumvip.agent.serving.route.PeerSilence;
 import java.io.IOException;
+import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -20,28 +33,45 @@ import java.util.stream.Collectors;
  * it. A daemon closes the connection when its session ends.
  */
 public final class DiagBgpSessions implements BgpSessions, AutoCloseable {
-    /** RFC 4271 §8.2.1. */
-    private static final int BGP_PORT = 179;
-
     /** The shortest OPEN and a KEEPALIVE, RFC 4271 §4.2 and §4.4. The kernel also accepts connections for a daemon that hangs. */
     private static final int HANDSHAKE_BYTES = 29 + 19;
 
     /** A session that one side refuses is closed within this time. */
     private static final Duration SETTLE = Duration.ofMillis(200);
 
+    private static final int PING_MILLIS = 200;
+
+    /** More sessions than these are a mesh of machines. */
+    private static final int MOST_PINGED = 8;
+
     private static final String WHAT = "list BGP connections";
 
     private final ExecutorService thread = Executors.newSingleThreadExecutor(
             Thread.ofPlatform().name("bgp-sessions").daemon().factory());
 
-    private List<Socket> known = List.of();
+    private final BgpPeers peers;
+    private final Set<Integer> ports = new TreeSet<>(Set.of(BgpPeers.PORT));
+    private final Map<Socket, Session> known = new HashMap<>();
+
+    /** @param scoped the peer's address, with its interface if it is link-local */
+    private record Session(BgpPeer peer, InetAddress scoped, PeerSilence silence) {}
+
+    public DiagBgpSessions(BgpPeers peers) {
+        this.peers = peers;
+        ports.addAll(peers.ports());
+    }
+
+    /** For other short questions to the routers. */
+    public Executor thread() {
+        return thread;
+    }
 
     @Override
-    public CompletableFuture<Set<InetAddress>> established(boolean search) {
-        CompletableFuture<Set<InetAddress>> result = new CompletableFuture<>();
+    public CompletableFuture<Map<BgpPeer, Duration>> established(boolean search) {
+        CompletableFuture<Map<BgpPeer, Duration>> result = new CompletableFuture<>();
         thread.execute(() -> {
             try (NetlinkChannel channel = DiagSocket.channel()) {
-                result.complete(look(channel, search));
+                result.complete(silences(look(channel, search)));
             } catch (IOException | PacketFormatException | InterruptedException | RuntimeException e) {
                 result.completeExceptionally(e);
             }
@@ -49,25 +79,27 @@ public final class DiagBgpSessions implements BgpSessions, AutoCloseable {
         return result;
     }
 
-    private Set<InetAddress> look(NetlinkChannel channel, boolean search)
+    private Map<Socket, DiagSocket.Traffic> look(NetlinkChannel channel, boolean search)
             throws IOException, PacketFormatException, InterruptedException {
-        List<Socket> up = stillUp(channel, known);
-        if (search || up.size() < known.size()) {
-            List<Socket> before = up;
-            // Either side may have connected.
-            up = sessions(DiagSocket.find(channel, WHAT, Libc.IPPROTO_TCP, DiagSocket.TCP_ESTABLISHED, BGP_PORT, 0));
-            up.addAll(sessions(
-                    DiagSocket.find(channel, WHAT, Libc.IPPROTO_TCP, DiagSocket.TCP_ESTABLISHED, 0, BGP_PORT)));
-            if (!before.containsAll(up)) {
-                Thread.sleep(SETTLE);
-                up = stillUp(channel, up);
-            }
+        Map<Socket, DiagSocket.Traffic> up = stillUp(channel, known.keySet());
+        if (!search && up.size() == known.size()) {
+            return up;
         }
-        known = up;
-        return up.stream().map(socket -> socket.connection().remote()).collect(Collectors.toSet());
+        List<DiagSocket> found = new ArrayList<>();
+        for (int port : ports) {
+            // Either side may have connected.
+            found.addAll(DiagSocket.find(channel, WHAT, Libc.IPPROTO_TCP, DiagSocket.TCP_ESTABLISHED, port, 0));
+            found.addAll(DiagSocket.find(channel, WHAT, Libc.IPPROTO_TCP, DiagSocket.TCP_ESTABLISHED, 0, port));
+        }
+        Map<Socket, DiagSocket.Traffic> all = sessions(found);
+        if (up.keySet().containsAll(all.keySet())) {
+            return all;
+        }
+        Thread.sleep(SETTLE);
+        return stillUp(channel, all.keySet());
     }
 
-    private static List<Socket> stillUp(NetlinkChannel channel, List<Socket> sockets)
+    private static Map<Socket, DiagSocket.Traffic> stillUp(NetlinkChannel channel, Collection<Socket> sockets)
             throws IOException, PacketFormatException {
         List<DiagSocket> found = new ArrayList<>();
         for (Socket socket : sockets) {
@@ -76,14 +108,63 @@ public final class DiagBgpSessions implements BgpSessions, AutoCloseable {
         return sessions(found);
     }
 
-    private static List<Socket> sessions(List<DiagSocket> sockets) throws PacketFormatException {
-        List<Socket> sessions = new ArrayList<>();
+    private static Map<Socket, DiagSocket.Traffic> sessions(List<DiagSocket> sockets) throws PacketFormatException {
+        Map<Socket, DiagSocket.Traffic> sessions = new HashMap<>();
         for (DiagSocket socket : sockets) {
-            if (socket.state() == DiagSocket.TCP_ESTABLISHED && socket.bytesReceived() >= HANDSHAKE_BYTES) {
-                sessions.add(socket.id());
+            if (socket.state() == DiagSocket.TCP_ESTABLISHED) {
+                socket.traffic()
+                        .filter(traffic -> traffic.received() >= HANDSHAKE_BYTES)
+                        .ifPresent(traffic -> sessions.put(socket.id(), traffic));
             }
         }
         return sessions;
+    }
+
+    private Map<BgpPeer, Duration> silences(Map<Socket, DiagSocket.Traffic> up) throws IOException {
+        long now = System.nanoTime();
+        known.keySet().retainAll(up.keySet());
+        for (Socket socket : up.keySet()) {
+            if (!known.containsKey(socket)) {
+                known.put(socket, session(socket, now));
+            }
+        }
+        boolean few = known.values().stream()
+                        .map(Session::peer)
+                        .filter(peers::include)
+                        .count()
+                <= MOST_PINGED;
+        known.forEach((socket, session) -> {
+            DiagSocket.Traffic traffic = Objects.requireNonNull(up.get(socket));
+            session.silence.observe(
+                    now,
+                    traffic.acknowledged(),
+                    traffic.outstanding(),
+                    () -> few && peers.include(session.peer) && answersPing(session.scoped));
+        });
+        long end = System.nanoTime();
+        return known.values().stream()
+                .collect(Collectors.toMap(
+                        Session::peer, session -> session.silence.at(end), BinaryOperator.minBy(Duration::compareTo)));
+    }
+
+    private static Session session(Socket socket, long now) throws IOException {
+        InetAddress ip = socket.connection().remote();
+        BgpPeer peer = new BgpPeer(ip, Optional.empty());
+        if (!peer.isLinkLocal()) {
+            return new Session(peer, ip, new PeerSilence(now));
+        }
+        Optional<String> link = Optional.ofNullable(NetworkInterface.getByIndex(socket.interfaceIndex()))
+                .map(NetworkInterface::getName);
+        InetAddress scoped = Inet6Address.getByAddress(null, ip.getAddress(), socket.interfaceIndex());
+        return new Session(new BgpPeer(ip, link), scoped, new PeerSilence(now));
+    }
+
+    private static boolean answersPing(InetAddress peer) {
+        try {
+            return peer.isReachable(PING_MILLIS);
+        } catch (IOException e) {
+            return false; // no route, or a firewall of this machine
+        }
     }
 
     /** Call it after the agent's loop has ended. */

@@ -19,9 +19,10 @@ import java.util.Optional;
  * A socket as sock_diag(7) reports it: {@code struct inet_diag_msg} of linux/inet_diag.h.
  *
  * @param id IPv4-mapped addresses are IPv4 addresses here. The kernel finds the socket by either form
+ * @param unacknowledged the bytes in the send queue of a connected TCP socket
  * @param attributes can be read only once
  */
-record DiagSocket(int state, int timer, Socket id, long uid, long inode, PacketReader attributes) {
+record DiagSocket(int state, int timer, Socket id, long unacknowledged, long uid, long inode, PacketReader attributes) {
     // net/tcp_states.h
     static final int TCP_ESTABLISHED = 1;
     static final int TCP_CLOSE = 7;
@@ -33,7 +34,7 @@ record DiagSocket(int state, int timer, Socket id, long uid, long inode, PacketR
     private static final int SOCK_DIAG_BY_FAMILY = 20;
     private static final int INET_DIAG_INFO = 2;
     private static final int ADDRESS_LENGTH = 16;
-    private static final int BYTES_RECEIVED_AT = 128; // in struct tcp_info
+    private static final int BYTES_ACKED_AT = 120; // in struct tcp_info, before tcpi_bytes_received
 
     static NetlinkChannel channel() throws NetlinkException {
         return NetlinkChannel.open(NetlinkSocket.Family.SOCK_DIAG);
@@ -98,9 +99,9 @@ record DiagSocket(int state, int timer, Socket id, long uid, long inode, PacketR
                 new Connection(address(in, length), ports.getChar(), address(in, length), ports.getChar());
         int interfaceIndex = in.i32("idiag_if");
         long cookie = in.u32("idiag_cookie") | in.u32("idiag_cookie") << Integer.SIZE;
-        in.bytes(3 * Integer.BYTES, "idiag_expires to idiag_wqueue");
+        in.bytes(2 * Integer.BYTES, "idiag_expires and idiag_rqueue");
         Socket id = new Socket(connection, interfaceIndex, cookie);
-        return new DiagSocket(state, timer, id, in.u32("idiag_uid"), in.u32("idiag_inode"), in);
+        return new DiagSocket(state, timer, id, in.u32("idiag_wqueue"), in.u32("idiag_uid"), in.u32("idiag_inode"), in);
     }
 
     private static InetAddress address(PacketReader in, int length) throws PacketFormatException {
@@ -111,13 +112,22 @@ record DiagSocket(int state, int timer, Socket id, long uid, long inode, PacketR
         }
     }
 
-    /** How much a TCP socket has received; 0 if the kernel does not report that. Call it only once. */
-    long bytesReceived() throws PacketFormatException {
+    /**
+     * The bytes of a TCP connection.
+     *
+     * @param outstanding whether more wait for an acknowledgment
+     */
+    record Traffic(long acknowledged, long received, boolean outstanding) {}
+
+    /** Empty if the kernel does not report it. Call it only once. */
+    Optional<Traffic> traffic() throws PacketFormatException {
         PacketReader info = NetlinkMessage.attributes(attributes).get(INET_DIAG_INFO);
-        return info == null
-                ? 0
-                : ByteBuffer.wrap(info.bytes(BYTES_RECEIVED_AT + Long.BYTES, "tcp_info"))
-                        .order(ByteOrder.nativeOrder())
-                        .getLong(BYTES_RECEIVED_AT);
+        if (info == null) {
+            return Optional.empty();
+        }
+        ByteBuffer counters = ByteBuffer.wrap(info.bytes(BYTES_ACKED_AT + 2 * Long.BYTES, "tcp_info"))
+                .order(ByteOrder.nativeOrder())
+                .position(BYTES_ACKED_AT);
+        return Optional.of(new Traffic(counters.getLong(), counters.getLong(), unacknowledged > 0));
     }
 }

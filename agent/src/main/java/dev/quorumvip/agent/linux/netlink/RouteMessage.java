@@ -42,14 +42,39 @@ record RouteMessage(int prefixLength, int protocol, Map<Integer, PacketReader> a
 
     /** Appends a route of the agent in the main table, without a gateway. */
     static NetlinkWriter writeDirect(NetlinkWriter out, InetAddress to, int prefixLength, int link, long metric) {
-        return writeOurs(out, to, prefixLength, Rtnetlink.RT_SCOPE_LINK, 0, link, Rtnetlink.RT_TABLE_MAIN)
+        return writeOurs(
+                        out,
+                        to,
+                        prefixLength,
+                        Rtnetlink.RT_SCOPE_LINK,
+                        Rtnetlink.RTN_UNICAST,
+                        0,
+                        Rtnetlink.RT_TABLE_MAIN)
+                .attributeU32(Rtnetlink.RTA_OIF, link)
                 .attributeU32(Rtnetlink.RTA_PRIORITY, metric);
     }
 
-    /** Appends a default route of the agent. The gateway is on the interface's segment, whatever other routes say. */
-    static NetlinkWriter writeDefault(NetlinkWriter out, InetAddress gateway, int link, long table) {
-        return writeOurs(out, gateway, 0, Rtnetlink.RT_SCOPE_UNIVERSE, Rtnetlink.RTNH_F_ONLINK, link, table)
+    /** Appends a route of the agent. The gateway is on the interface's segment, whatever other routes say. */
+    static NetlinkWriter writeByGateway(
+            NetlinkWriter out, InetAddress to, int prefixLength, InetAddress gateway, int link, long table) {
+        return writeOurs(
+                        out,
+                        to,
+                        prefixLength,
+                        Rtnetlink.RT_SCOPE_UNIVERSE,
+                        Rtnetlink.RTN_UNICAST,
+                        Rtnetlink.RTNH_F_ONLINK,
+                        table)
+                .attributeU32(Rtnetlink.RTA_OIF, link)
                 .attribute(Rtnetlink.RTA_GATEWAY, gateway.getAddress());
+    }
+
+    /** Appends a route of the agent in the main table that drops the packets to one address in silence. */
+    static NetlinkWriter writeBlackHole(NetlinkWriter out, InetAddress to, long metric) {
+        int bits = to.getAddress().length * Byte.SIZE;
+        return writeOurs(
+                        out, to, bits, Rtnetlink.RT_SCOPE_UNIVERSE, Rtnetlink.RTN_BLACKHOLE, 0, Rtnetlink.RT_TABLE_MAIN)
+                .attributeU32(Rtnetlink.RTA_PRIORITY, metric);
     }
 
     /**
@@ -57,27 +82,37 @@ record RouteMessage(int prefixLength, int protocol, Map<Integer, PacketReader> a
      *
      * @param prefixLength how many bits of {@code to} count; 0 for a default route
      * @param scope an {@code RT_SCOPE_} number
+     * @param type an {@code RTN_} number
      * @param flags {@code RTNH_F_} bits
      */
     private static NetlinkWriter writeOurs(
-            NetlinkWriter out, InetAddress to, int prefixLength, int scope, int flags, int interfaceIndex, long table) {
+            NetlinkWriter out, InetAddress to, int prefixLength, int scope, int type, int flags, long table) {
         start(out, Rtnetlink.family(to), prefixLength, 0)
                 .u8(AddressMessage.OUR_PROTOCOL)
                 .u8(scope)
-                .u8(Rtnetlink.RTN_UNICAST)
+                .u8(type)
                 .u32(flags)
-                .attributeU32(Rtnetlink.RTA_TABLE, table)
-                .attributeU32(Rtnetlink.RTA_OIF, interfaceIndex);
+                .attributeU32(Rtnetlink.RTA_TABLE, table);
         return prefixLength == 0 ? out : out.attribute(Rtnetlink.RTA_DST, to.getAddress());
     }
 
     /** Appends a rule of the agent: packets from this address use this routing table. */
     static NetlinkWriter writeOurRule(NetlinkWriter out, InetAddress from, long priority, long table) {
-        return start(out, Rtnetlink.family(from), 0, from.getAddress().length * Byte.SIZE)
-                .u16(0) // res1, res2
+        return lookUp(start(out, Rtnetlink.family(from), 0, from.getAddress().length * Byte.SIZE), priority, table)
+                .attribute(Rtnetlink.FRA_SRC, from.getAddress());
+    }
+
+    /** Appends a rule of the agent: this machine's own packets to this address use this routing table. */
+    static NetlinkWriter writeOurRuleTo(NetlinkWriter out, InetAddress to, long priority, long table) {
+        return lookUp(start(out, Rtnetlink.family(to), to.getAddress().length * Byte.SIZE, 0), priority, table)
+                .attribute(Rtnetlink.FRA_DST, to.getAddress())
+                .attributeText(Rtnetlink.FRA_IIFNAME, "lo");
+    }
+
+    private static NetlinkWriter lookUp(NetlinkWriter rule, long priority, long table) {
+        return rule.u16(0) // res1, res2
                 .u8(Rtnetlink.FR_ACT_TO_TBL)
                 .u32(0) // flags
-                .attribute(Rtnetlink.FRA_SRC, from.getAddress())
                 .attributeU32(Rtnetlink.FRA_PRIORITY, priority)
                 .attributeU32(Rtnetlink.FRA_TABLE, table)
                 .attributeU8(Rtnetlink.FRA_PROTOCOL, AddressMessage.OUR_PROTOCOL);

@@ -25,8 +25,8 @@ record RoutesInUse(List<AddressMessage> vips) {
         PacketReader protocol = rule.attributes().get(Rtnetlink.FRA_PROTOCOL);
         return protocol != null
                 && protocol.u8("FRA_PROTOCOL") == AddressMessage.OUR_PROTOCOL
-                && rule.address(Rtnetlink.FRA_SRC)
-                        .filter(from -> vips.stream().noneMatch(vip -> vip.ip().equals(from)))
+                && rule.address(rule.prefixLength() == 0 ? Rtnetlink.FRA_SRC : Rtnetlink.FRA_DST)
+                        .filter(ip -> vips.stream().noneMatch(vip -> vip.ip().equals(ip)))
                         .isPresent();
     }
 

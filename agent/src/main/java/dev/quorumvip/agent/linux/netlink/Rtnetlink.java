@@ -30,6 +30,7 @@ final class Rtnetlink {
     static final int RT_TABLE_UNSPEC = 0;
     static final int RT_TABLE_MAIN = 254;
     static final int RTN_UNICAST = 1;
+    static final int RTN_BLACKHOLE = 6;
     static final int RTPROT_KERNEL = 2;
     static final int RTNH_F_ONLINK = 4;
     static final int RTM_F_FIB_MATCH = 0x2000;
@@ -44,7 +45,9 @@ final class Rtnetlink {
 
     // linux/fib_rules.h
     static final int FR_ACT_TO_TBL = 1;
+    static final int FRA_DST = 1;
     static final int FRA_SRC = 2;
+    static final int FRA_IIFNAME = 3;
     static final int FRA_PRIORITY = 6;
     static final int FRA_SUPPRESS_PREFIXLEN = 14;
     static final int FRA_TABLE = 15;

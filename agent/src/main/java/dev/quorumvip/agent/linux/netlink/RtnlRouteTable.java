@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The kernel's routes and rules over rtnetlink(7), as {@code ip route} and {@code ip rule} show them. Those of the
@@ -136,6 +137,14 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
                         .write(flags)
                         .attribute(Rtnetlink.RTA_PREFSRC, advertised.vip().getAddress())
                         .attributeU32(Rtnetlink.RTA_EXPIRES, VipRoute.Advertised.LIFETIME.toSeconds()));
+            case VipRoute.Handover handover -> {
+                List<NetlinkChannel.Change> changes = new ArrayList<>(
+                        bypass(handover, Rtnetlink.RTM_NEWROUTE, Rtnetlink.RTM_NEWRULE, CREATE | Netlink.NLM_F_EXCL));
+                changes.add(flags -> route(handover, Rtnetlink.RTM_NEWROUTE, CREATE | Netlink.NLM_F_REPLACE)
+                        .write(flags)
+                        .attributeU32(Rtnetlink.RTA_EXPIRES, VipRoute.Advertised.LIFETIME.toSeconds()));
+                yield changes;
+            }
             case VipRoute.ByGateway byGateway ->
                 List.of(
                         route(byGateway, Rtnetlink.RTM_NEWROUTE, CREATE | Netlink.NLM_F_REPLACE),
@@ -146,12 +155,41 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
 
     private static List<NetlinkChannel.Change> removals(VipRoute route) {
         NetlinkChannel.Change removal = route(route, Rtnetlink.RTM_DELROUTE, 0);
-        return route instanceof VipRoute.ByGateway rules
-                ? List.of(
+        return switch (route) {
+            case VipRoute.ByGateway rules ->
+                List.of(
                         ownTableRule(rules, Rtnetlink.RTM_DELRULE, 0),
                         mainTableRule(rules, Rtnetlink.RTM_DELRULE, 0),
-                        removal)
-                : List.of(removal);
+                        removal);
+            case VipRoute.Handover handover ->
+                Stream.concat(
+                                Stream.of(removal),
+                                bypass(handover, Rtnetlink.RTM_DELROUTE, Rtnetlink.RTM_DELRULE, 0).stream())
+                        .toList();
+            default -> List.of(removal);
+        };
+    }
+
+    /** A route to the VIP in its own table, and a rule that sends this machine's own packets there. */
+    private static List<NetlinkChannel.Change> bypass(
+            VipRoute.Handover route, int routeType, int ruleType, int ownFlags) {
+        InetAddress vip = route.vip();
+        return route.gateway()
+                .map(gateway -> List.<NetlinkChannel.Change>of(
+                        flags -> RouteMessage.writeByGateway(
+                                new NetlinkWriter(routeType, ownFlags | flags),
+                                vip,
+                                bits(vip),
+                                gateway,
+                                route.interfaceIndex(),
+                                tableOf(vip)),
+                        flags -> RouteMessage.writeOurRuleTo(
+                                new NetlinkWriter(ruleType, ownFlags | flags), vip, RULE_PRIORITY, tableOf(vip))))
+                .orElse(List.of());
+    }
+
+    private static int bits(InetAddress ip) {
+        return ip.getAddress().length * Byte.SIZE;
     }
 
     private static NetlinkChannel.Change route(VipRoute route, int type, int ownFlags) {
@@ -161,9 +199,11 @@ public final class RtnlRouteTable implements RouteTable, AutoCloseable {
                 case VipRoute.OnLink(int link, InetAddress subnet, int prefixLength) ->
                     RouteMessage.writeDirect(out, subnet, prefixLength, link, ON_LINK_METRIC);
                 case VipRoute.Advertised(int link, InetAddress vip, long metric) ->
-                    RouteMessage.writeDirect(out, vip, vip.getAddress().length * Byte.SIZE, link, metric);
+                    RouteMessage.writeDirect(out, vip, bits(vip), link, metric);
+                case VipRoute.Handover handover ->
+                    RouteMessage.writeBlackHole(out, handover.vip(), VipRoute.Handover.METRIC);
                 case VipRoute.ByGateway(int link, InetAddress vip, InetAddress gateway) ->
-                    RouteMessage.writeDefault(out, gateway, link, tableOf(vip));
+                    RouteMessage.writeByGateway(out, gateway, 0, gateway, link, tableOf(vip));
             };
         };
     }

@@ -100,7 +100,12 @@ public final class AddressSyntax {
         return address;
     }
 
-    private static int port(String text) {
+    /**
+     * Reads a port number.
+     *
+     * @throws IllegalArgumentException if it is none
+     */
+    public static int port(String text) {
         if (!PORT.matcher(text).matches()) {
             throw new IllegalArgumentException("port '" + text + "' is not a number from 1 to 65535");
         }

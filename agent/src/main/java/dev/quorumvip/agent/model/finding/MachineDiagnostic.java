@@ -80,6 +80,9 @@ public sealed interface MachineDiagnostic extends Diagnostic {
 
     record ProviderContested(String vip, boolean served) implements MachineDiagnostic {}
 
+    /** @param routers the sources of ICMP redirects for routed VIPs that this node holds */
+    record RouterRedirects(List<InetAddress> routers) implements MachineDiagnostic {}
+
     /** @param inUse the commands that health checks run on this node */
     record AnyProgramAllowed(List<List<String>> inUse) implements MachineDiagnostic {}
 

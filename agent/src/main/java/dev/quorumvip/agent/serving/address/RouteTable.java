@@ -37,6 +37,15 @@ public interface RouteTable {
      */
     Optional<NextHop> nextHop(InetAddress vip, InetAddress client) throws IOException;
 
+    /** The way of a reply to a client that is far away. Empty if there is none, or if the kernel cannot be asked. */
+    default Optional<NextHop> defaultRoute(InetAddress vip) {
+        try {
+            return nextHop(vip, farAway(vip));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
     /**
      * An address of that family to which there is no route but the default one: of the block for future use (RFC 1112 §4),
      * or of that for documentation (RFC 9637).

@@ -3,6 +3,7 @@ package dev.quorumvip.agent.serving.address;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.Optional;
 
 /** A route that a VIP needs, for its replies or to attract its traffic. */
 public sealed interface VipRoute {
@@ -41,6 +42,22 @@ public sealed interface VipRoute {
         @Override
         public String toString() {
             return vip.getHostAddress() + " with metric " + metric + " on interface " + interfaceIndex;
+        }
+    }
+
+    /**
+     * A black hole for a VIP that this machine has just released. The routing daemon announces it, so that routers have a route until
+     * the successor's arrives. An IPv6 route ends after {@link Advertised#LIFETIME}.
+     *
+     * @param gateway by which this machine's own clients get past the black hole, on that interface
+     */
+    record Handover(int interfaceIndex, InetAddress vip, Optional<InetAddress> gateway) implements VipRoute {
+        /** Worse than any holder's. The daemons' configurations recognize the route by it. */
+        public static final long METRIC = Advertised.METRIC_FLOOR + GrantNumber.ROUTE_METRICS + 1;
+
+        @Override
+        public String toString() {
+            return vip.getHostAddress() + " for a handover";
         }
     }
 

@@ -294,12 +294,15 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
 
     private CompletableFuture<Void> giveBackAll(@Nullable SessionLease lease) {
         givesBackAll = true;
+        CompletableFuture<Void> handedOver = new CompletableFuture<>();
+        advertiser.handOver(
+                keeper.held().stream().map(held -> held.vip().grant()).toList(), () -> handedOver.complete(null));
         keeper.letGoAll("this agent is stopping");
         if (lease != null) {
             session.book().all().forEach(vip -> giveBack(vip, TransitionReason.NODE_STOPPING));
         }
         parts.hooks().stop();
-        return withdrawals.thenCompose(proposed -> releases.allDone());
+        return CompletableFuture.allOf(handedOver, withdrawals.thenCompose(proposed -> releases.allDone()));
     }
 
     public void sessionChanged() {
@@ -320,7 +323,9 @@ public final class LocalHolder implements HolderListener, SegmentMonitor.Owner, 
         List<AssignedVip> revoked = session.book().revoked();
         if (!revoked.isEmpty()) {
             downtimes.revoked(revoked);
-            keeper.letGo(revoked.stream().map(AssignedVip::grant).toList(), "revoked");
+            List<GrantNumber> grants = revoked.stream().map(AssignedVip::grant).toList();
+            advertiser.handOver(grants, () -> {});
+            keeper.letGo(grants, "revoked");
             revoked.forEach(vip -> giveBack(vip, TransitionReason.VIP_CHANGED));
         }
         if (givesBackAll) {

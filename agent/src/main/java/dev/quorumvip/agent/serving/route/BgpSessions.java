@@ -1,7 +1,7 @@
 package dev.quorumvip.agent.serving.route;
 
-import java.net.InetAddress;
-import java.util.Set;
+import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** The BGP sessions of this machine, whichever daemon has them. */
@@ -11,6 +11,7 @@ public interface BgpSessions {
      * Finds the peers with an established session, without blocking. Call it again only after it has completed.
      *
      * @param search whether to look for new sessions even if all known ones are up, which costs more
+     * @return for each peer, how long it has {@linkplain PeerSilence failed to answer}
      */
-    CompletableFuture<Set<InetAddress>> established(boolean search);
+    CompletableFuture<Map<BgpPeer, Duration>> established(boolean search);
 }

@@ -5,12 +5,20 @@ import dev.quorumvip.agent.model.definition.AnnouncementSchedule;
 import dev.quorumvip.agent.model.definition.VipDefinition;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
 import dev.quorumvip.agent.runtime.AgentLoop;
+import dev.quorumvip.agent.runtime.FindingBoard;
 import dev.quorumvip.agent.serving.Advertiser;
 import dev.quorumvip.agent.serving.HeldVip;
+import dev.quorumvip.agent.serving.address.AddressOnLink;
+import dev.quorumvip.agent.serving.address.AddressTable;
+import dev.quorumvip.agent.serving.address.LinkTable;
+import dev.quorumvip.agent.serving.address.NetworkEvent;
+import dev.quorumvip.agent.serving.address.NextHop;
 import dev.quorumvip.agent.serving.address.RouteTable;
 import dev.quorumvip.agent.serving.address.VipRoute;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -29,7 +37,8 @@ import org.slf4j.LoggerFactory;
  *   <li>After a VIP was bound, it adds the routes. It adds them again every two seconds, because IPv6 routes expire and
  *       other programs may remove routes.
  *   <li>After the kernel has refused a route, it retries. After ten failures in a row it gives the VIP up.
- *   <li>Before a VIP is unbound, it removes the routes.
+ *   <li>Before a VIP is unbound, it removes the routes. In a planned move, black holes with the worst metric replace them for {@link
+ *       #HANDOVER}, so that routers have a route until the successor's arrives.
  * </ul>
  */
 public final class RouteAdvertiser implements Advertiser {
@@ -39,11 +48,30 @@ public final class RouteAdvertiser implements Advertiser {
     private static final Duration RETRY = Duration.ofMillis(100);
     private static final int ATTEMPTS = 10;
 
+    /** Ten times what a move takes. No longer, because this machine's containers cannot reach the VIP meanwhile. */
+    private static final Duration HANDOVER = Duration.ofSeconds(1);
+
+    /** What the advertiser needs of its machine. */
+    public record Parts(
+            RouteTable routes,
+            AddressTable addresses,
+            LinkTable links,
+
+            BgpSessions sessions,
+            RedirectProbe redirects,
+            FindingBoard findings) {}
+
     private final AgentLoop loop;
     private final RouteTable table;
     private final SessionWatch sessions;
+    private final SubnetAnnouncer subnets;
+    private final RedirectWatch redirects;
     private final Listener listener;
     private final Map<GrantNumber, Advertisement> active = new HashMap<>();
+
+    /** The routes of handovers, each with the clock reading at which it ends. */
+    private final Map<VipRoute, Long> handovers = new HashMap<>();
+
     private long dueNanos;
 
     private static final class Advertisement {
@@ -62,10 +90,12 @@ public final class RouteAdvertiser implements Advertiser {
         }
     }
 
-    public RouteAdvertiser(AgentLoop loop, RouteTable table, BgpSessions sessions, BgpPeers peers, Listener listener) {
+    public RouteAdvertiser(AgentLoop loop, Parts parts, BgpPeers peers, Advertiser layer2, Listener listener) {
         this.loop = loop;
-        this.table = table;
-        this.sessions = new SessionWatch(loop, sessions, peers, listener::changed);
+        this.table = parts.routes;
+        this.sessions = new SessionWatch(loop, parts.sessions, peers, listener::changed);
+        this.subnets = new SubnetAnnouncer(layer2, parts.addresses, parts.links);
+        this.redirects = new RedirectWatch(loop, parts.redirects, table, sessions::routers, parts.findings);
         this.listener = listener;
     }
 
@@ -93,11 +123,23 @@ public final class RouteAdvertiser implements Advertiser {
             next.failures = before.failures;
         }
         add(List.of(next));
+        subnets.advertise(held, schedule);
     }
 
     @Override
     public void advertiseAgain(HeldVip held) {
         Optional.ofNullable(active.get(held.vip().grant())).ifPresent(current -> add(List.of(current)));
+        subnets.advertiseAgain(held);
+    }
+
+    @Override
+    public void observe(NetworkEvent event) {
+        subnets.observe(event);
+    }
+
+    @Override
+    public void holds(Collection<HeldVip> held) {
+        redirects.holds(held);
     }
 
     @Override
@@ -107,7 +149,46 @@ public final class RouteAdvertiser implements Advertiser {
     }
 
     @Override
+    public void handOver(Collection<GrantNumber> grants, Runnable then) {
+        Map<InetAddress, Optional<NextHop>> defaults = new HashMap<>();
+        List<VipRoute> routes = new ArrayList<>();
+        for (GrantNumber grant : grants) {
+            Advertisement current = active.get(grant);
+            for (AddressOnLink address : current == null ? List.<AddressOnLink>of() : current.held.addresses()) {
+                InetAddress vip = address.ip();
+                Optional<NextHop> hop =
+                        defaults.computeIfAbsent(RouteTable.farAway(vip), family -> table.defaultRoute(vip));
+                routes.add(new VipRoute.Handover(
+                        hop.map(NextHop::interfaceIndex).orElse(address.interfaceIndex()),
+                        vip,
+                        hop.flatMap(NextHop::gateway)));
+            }
+        }
+        if (routes.isEmpty() && handovers.isEmpty()) {
+            then.run();
+            return;
+        }
+        long end = loop.now() + HANDOVER.toNanos();
+        routes.forEach(route -> handovers.put(route, end));
+        table.addAll(routes)
+                .forEach((route, why) -> LOG.atWarn()
+                        .addKeyValue("route", route)
+                        .addKeyValue("reason", why.getMessage())
+                        .log("the VIP's route was not added: routers may have no route during the move"));
+        loop.after(HANDOVER, () -> {
+            List<VipRoute> ended = handovers.entrySet().stream()
+                    .filter(handover -> end - handover.getValue() >= 0)
+                    .map(Map.Entry::getKey)
+                    .toList();
+            ended.forEach(handovers::remove);
+            remove(ended);
+            then.run();
+        });
+    }
+
+    @Override
     public void withdraw(HeldVip held) {
+        subnets.withdraw(held);
         Optional.ofNullable(active.remove(held.vip().grant())).ifPresent(gone -> remove(gone.routes));
     }
 
@@ -120,7 +201,8 @@ public final class RouteAdvertiser implements Advertiser {
             dueNanos = loop.now() + REFRESH.toNanos();
             add(List.copyOf(active.values()));
         }
-        return OptionalLong.of(dueNanos);
+        long announcement = subnets.tick().orElse(dueNanos);
+        return OptionalLong.of(announcement - dueNanos < 0 ? announcement : dueNanos);
     }
 
     private void add(List<Advertisement> some) {

@@ -127,6 +127,11 @@ final class MachineSection {
                                         + " to another machine in the provider's network. The agent waits longer each time before it attaches it again",
                                 "stop other programs that move the address. Put addresses that the provider moves together into one virtual IP")
                         .forVips(List.of(vip));
+            case MachineDiagnostic.RouterRedirects(var routers) ->
+                FindingCode.ROUTER_REDIRECTS.of(
+                        "clients in this node's subnet would miss a move of its routed virtual IPs, because of ICMP redirects from "
+                                + Names.listed(routers.stream().map(IpText::of).toList()),
+                        "turn off redirects on the router. Linux: send_redirects=0 for all and for the interface, and drop ICMPv6 nd-redirect. Cisco: no ip redirects, no ipv6 redirects");
             case Plain.NO_CLUSTER_SECRET ->
                 FindingCode.NO_CLUSTER_SECRET.of(
                         "there is no cluster secret, so anyone who can reach the cluster port can change the cluster",

@@ -80,7 +80,8 @@ public final class ObstacleText {
                 "repair the interface on " + nodes + ", or exclude " + nodes + " from the virtual IP's nodes";
             case Obstacle.Plain.CUT_OFF -> "check the switch port of " + nodes;
             case Obstacle.Plain.NO_BGP_SESSION ->
-                "run 'birdc show protocols' or 'vtysh -c \"show bgp summary\"' on " + nodes;
+                "run 'birdc show protocols' or 'vtysh -c \"show bgp summary\"' on " + nodes
+                        + ". If the session is established, check the link to the router";
             case Obstacle.Plain.NO_PROVIDER ->
                 "set 'provider' in the configuration file on " + nodes + ", and restart the agent";
             case Obstacle.Plain.PROVIDER_FAILING ->

@@ -2,10 +2,12 @@ package dev.quorumvip.agent.linux.netlink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.quorumvip.agent.serving.route.BgpPeer;
+import dev.quorumvip.agent.serving.route.BgpPeers;
 import dev.quorumvip.agent.testkit.VethPair;
-import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,21 +18,24 @@ class DiagBgpSessionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "192.0.2.1, 192.0.2.2, true",
-        "192.0.2.1, 192.0.2.2, false",
-        "2001:db8::1, 2001:db8::2, true",
-        "2001:db8::1, 2001:db8::2, false"
+        "192.0.2.1, 192.0.2.2, true, 179",
+        "192.0.2.1, 192.0.2.2, false, 1790",
+        "2001:db8::1, 2001:db8::2, true, 1790",
+        "2001:db8::1, 2001:db8::2, false, 179"
     })
-    void aSessionLastsFromItsHandshakeUntilItIsClosed(String own, String peer, boolean listens) throws Exception {
+    void aSessionLastsFromItsHandshakeUntilItIsClosed(String own, String peer, boolean listens, int port)
+            throws Exception {
         try (VethPair net = VethPair.create();
-                DiagBgpSessions sessions = new DiagBgpSessions()) {
+                DiagBgpSessions sessions = new DiagBgpSessions(new BgpPeers(true, List.of(), List.of(1790)))) {
             String suffix = own.contains(":") ? "/64 dev eth0 nodad" : "/24 dev eth0";
             net.ipNear("address add " + own + suffix);
             net.ipFar("address add " + peer + suffix);
-            try (ServerSocket listener =
-                            listens ? net.inNear(() -> new ServerSocket(179)) : net.inFar(() -> new ServerSocket(179));
-                    Socket client =
-                            listens ? net.inFar(() -> new Socket(own, 179)) : net.inNear(() -> new Socket(peer, 179));
+            try (ServerSocket listener = listens
+                            ? net.inNear(() -> new ServerSocket(port))
+                            : net.inFar(() -> new ServerSocket(port));
+                    Socket client = listens
+                            ? net.inFar(() -> new Socket(own, port))
+                            : net.inNear(() -> new Socket(peer, port));
                     Socket server = listener.accept()) {
                 Socket here = listens ? server : client;
                 Socket there = listens ? client : server;
@@ -39,8 +44,8 @@ class DiagBgpSessionsTest {
 
                 there.getOutputStream().write(new byte[HANDSHAKE_BYTES]);
                 assertThat(here.getInputStream().readNBytes(HANDSHAKE_BYTES)).hasSize(HANDSHAKE_BYTES);
-                assertThat(established(net, sessions, true)).containsExactly(InetAddress.ofLiteral(peer));
-                assertThat(established(net, sessions, false)).containsExactly(InetAddress.ofLiteral(peer));
+                assertThat(established(net, sessions, true)).containsExactly(BgpPeer.parse(peer));
+                assertThat(established(net, sessions, false)).containsExactly(BgpPeer.parse(peer));
 
                 there.close();
                 assertThat(here.getInputStream().read()).isEqualTo(-1);
@@ -50,8 +55,9 @@ class DiagBgpSessionsTest {
     }
 
     /** The first call starts the thread, which stays in the caller's namespace. */
-    private static Set<InetAddress> established(VethPair net, DiagBgpSessions sessions, boolean search)
-            throws Exception {
-        return net.inNear(() -> sessions.established(search)).get(20, TimeUnit.SECONDS);
+    private static Set<BgpPeer> established(VethPair net, DiagBgpSessions sessions, boolean search) throws Exception {
+        return net.inNear(() -> sessions.established(search))
+                .get(20, TimeUnit.SECONDS)
+                .keySet();
     }
 }

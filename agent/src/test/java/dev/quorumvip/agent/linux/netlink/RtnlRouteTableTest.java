@@ -78,6 +78,32 @@ class RtnlRouteTableTest extends RouteTableContract {
     }
 
     @Test
+    void onlyTheMachinesOwnPacketsGetPastTheBlackHoleOfAHandover() throws Exception {
+        net.ipNear("address add 192.0.2.10/24 dev eth0");
+        net.ipNear("address add 2001:db8::10/64 dev eth0 nodad");
+        List<VipRoute> routes = List.of(
+                new VipRoute.Handover(interfaceIndex, VIP, Optional.of(ip("192.0.2.1"))),
+                new VipRoute.Handover(interfaceIndex, VIP6, Optional.of(ip("fe80::1"))));
+        assertThat(table.addAll(routes)).isEmpty();
+        assertThat(table.addAll(routes)).isEmpty();
+        net.ipNear("address delete " + VIP.getHostAddress() + "/32 dev eth0");
+        net.ipNear("address delete " + VIP6.getHostAddress() + "/128 dev eth0");
+
+        for (String family : List.of("-4", "-6")) {
+            assertThat(net.ipNear(family + " route show proto 81")).contains("blackhole", "metric 16000001");
+        }
+        assertThat(net.ipNear("route get " + VIP.getHostAddress())).contains("via 192.0.2.1");
+        assertThat(net.ipNear("route get " + VIP6.getHostAddress())).contains("via fe80::1");
+
+        assertThat(table.removeAll(routes.subList(0, 1))).isEmpty();
+        assertThat(net.ipNear("-4 route show table all") + net.ipNear("-4 rule"))
+                .doesNotContain("proto 81");
+        table.removeOurs();
+        assertThat(net.ipNear("-6 route show table all") + net.ipNear("-6 rule"))
+                .doesNotContain("proto 81");
+    }
+
+    @Test
     void aGatewayOfAVipDoesNotAffectOtherRoutes() throws Exception {
         net.ipNear("address add 192.0.2.10/24 dev eth0");
         net.ipNear("route add default via 192.0.2.1");

@@ -157,6 +157,7 @@ final class CatalogueSamples {
                 new MachineDiagnostic.ProviderFails("web", true),
                 new MachineDiagnostic.ProviderContested("web", true),
                 new MachineDiagnostic.ProviderContested("web", false),
+                new MachineDiagnostic.RouterRedirects(List.of(InetAddress.ofLiteral("192.0.2.1"))),
                 new MachineDiagnostic.AnyProgramAllowed(List.of(List.of("/bin/true"))),
                 new MachineDiagnostic.RestartNeeded(List.of("max-voters")),
                 new MachineDiagnostic.ReloadInvalid(List.of("log-level: 'loud' is unknown")),
