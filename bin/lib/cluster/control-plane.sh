@@ -1,140 +1,226 @@
 # shellcheck shell=bash
-# Control plane and network of the test cluster. Sourced by bin/test-cluster.
+# The part 'control-plane': kubeadm forms a cluster whose API servers share a VIP, with the commands of the guide. Sourced by
+# bin/test-cluster.
 
-cluster_up() {
-    local nodes=3 mode=${PROXY_MODES[0]} number
+CONTROL_PLANE_GUIDE=$ROOT/docs/kubernetes/CONTROL-PLANE.md
+
+# In this order. Each is a function step_NAME, and keeps its state in the cluster alone.
+CONTROL_PLANE_STEPS=(form restarts data-loss install power-cut shutdown slips replace recover reset)
+
+WORKERS=(n1 n2 n3)
+
+# control_plane [--image FILE] [STEP…]: the cluster stays up, also after a failure.
+control_plane() {
+    local image='' steps=()
     while (($# > 0)); do
         case $1 in
-            --nodes) nodes=${2:?--nodes needs a number} && shift 2 ;;
-            --proxy-mode) mode=${2:?--proxy-mode needs a MODE} && shift 2 ;;
-            *) die "unknown option $1" ;;
+            --image) image=${2:?--image needs a FILE} && shift 2 ;;
+            *)
+                [[ " ${CONTROL_PLANE_STEPS[*]} " == *" $1 "* ]] || die "unknown step '$1': there are ${CONTROL_PLANE_STEPS[*]}"
+                steps+=("$1") && shift
+                ;;
         esac
     done
-    [[ $nodes =~ ^[1-9]$ ]] || die "--nodes: from 1 to 9, not '$nodes'"
-    mode=$(usable_proxy_mode "$mode")
-    need_no_cluster
-    need_cluster_tools
-    local began=$SECONDS
-    # What a machine that lost its power has left there.
-    rm -rf "$RUN"
-    mkdir -p "$RUN"/{log,pki,images,proxy}
-    make_network
-    make_certificates
-    make_pause_image
-    configure_proxies "$mode"
-    start_control_plane
-    for ((number = 1; number <= nodes; number++)); do
-        start_node "n$number"
-    done
-    wait_until 120 "all nodes are ready" nodes_ready "$nodes"
-    tell_pod_networks
-    proxies_are_up "$mode"
-    say "$nodes nodes are ready after $((SECONDS - began)) s"
-}
-
-need_no_cluster() {
-    [[ ! -e /run/netns/$HUB ]] || die "a cluster is up already; 'bin/test-cluster down' removes it"
-}
-
-# A trap for EXIT: removes the cluster. After a failure its logs are kept.
-cluster_down_at_exit() {
-    local status=$? kept=$CLUSTER_CACHE/failed node
-    if ((status != 0)) && [[ -d $RUN/log ]]; then
-        kube --request-timeout=5s get nodes,pods,services,events,virtualips --all-namespaces -o wide > "$RUN/log/objects.log" 2>&1 || true
-        for node in "$RUN"/n[1-9]; do
-            cp -r "$node/upper/var/log" "$RUN/log/${node##*/}" 2> /dev/null || true
-        done
-        rm -rf "$kept"
-        mv "$RUN/log" "$kept"
-        say "the logs are now in $kept"
+    ((${#steps[@]} > 0)) || steps=("${CONTROL_PLANE_STEPS[@]}")
+    if [[ ${steps[0]} == form ]]; then
+        need_no_cluster
+        need_image
+    else
+        [[ -e /run/netns/$OBSERVER ]] || die "there is no such cluster: begin with the step 'form'"
     fi
-    cluster_down
+    run_steps "${steps[@]}"
+    summary
 }
 
-cluster_down() {
-    local path
-    for path in "$RUN"/*.pid; do
-        path=${path##*/}
-        stop "${path%.pid}"
+# run_steps STEP…: 'form' loads $image.
+run_steps() {
+    local step began
+    need_program jq jq
+    for step in "$@"; do
+        began=$SECONDS
+        "step_${step//-/_}"
+        never_reached_two_holders
+        say "the step '$step' passed in $((SECONDS - began)) s, and no request reached two holders"
     done
-    for path in /run/netns/"$PREFIX"-*; do
-        [[ ! -e $path ]] || ip netns delete "${path##*/}"
+}
+
+step_form() {
+    make_empty_cluster
+    load_image "$image"
+    start_observer
+    start_node cp1 cp2 cp3
+    init_by_the_guide cp1
+    join_by_the_guide cp2
+    join_by_the_guide cp3
+    await_control_plane
+}
+
+step_install() {
+    local cluster
+    cluster=$(cluster_id)
+    say "three workers join, and deploy/install.yaml is applied"
+    start_node "${WORKERS[@]}"
+    join_workers "${WORKERS[@]}"
+    as_printed "$(first_machine)" 'kubectl apply -f deploy/install.yaml'
+    await_installation
+    is_still_cluster "$cluster"
+    show_virtual_ips >&2
+}
+
+# None of these mistakes may interrupt the VIP. At the end the workers are gone, and so is the operator.
+step_slips() {
+    local cluster began silence node
+    cluster=$(cluster_id) began=$(now)
+    say "the VirtualIP is edited, and then deleted"
+    kube patch virtualip control-plane --type merge --patch "{\"spec\": {\"addresses\": [\"$SUBNET.6/24\"]}}" > /dev/null
+    wait_until 90 "the VirtualIP has its address again" shows_control_plane_vip
+    kube delete virtualip control-plane --timeout=60s > /dev/null
+    wait_until 90 "the VirtualIP is back" shows_control_plane_vip
+    say "kubectl delete -f deploy/install.yaml"
+    logged slips kube delete -f "$ROOT/deploy/install.yaml" --timeout=180s
+    say "helm install, and helm uninstall"
+    by_the_guide "$ROOT" charts/quorum-vip/README.md 'helm install quorum-vip charts/quorum-vip'
+    await_installation
+    logged slips helm uninstall quorum-vip --namespace "$RELEASE_NAMESPACE"
+    logged slips kube delete namespace "$RELEASE_NAMESPACE" --timeout=180s
+    say "the workers' Nodes are deleted"
+    kill_node "${WORKERS[@]}"
+    kube delete node "${WORKERS[@]}" > /dev/null
+    for node in "${WORKERS[@]}"; do
+        wait_until 90 "the member $node is removed" is_no_member "$node"
     done
-    remove_cgroups
-    rm -rf "$RUN"
+    await_control_plane
+    is_still_cluster "$cluster"
+    silence=$(silence_since "$began")
+    say "  the longest time without an answer was $silence ms"
+    promise "slips with kubectl and Helm: the control plane's VIP without an answer" "$silence" "$PROMISED_FAILOVER"
+    ((silence <= LONGEST_OUTAGE)) || die "that is longer than $LONGEST_OUTAGE ms"
 }
 
-# The hub is the switch between the nodes, and the router between their Pods.
-make_network() {
-    ip netns add "$HUB"
-    in_hub ip link set lo up
-    in_hub ip link add br0 type bridge
-    in_hub ip addr add "$SUBNET.1/24" dev br0
-    in_hub ip link set br0 up
-    in_hub sysctl -qw net.ipv4.ip_forward=1
-    ip netns add "$CLIENT"
-    plug_in "$CLIENT" 100
+# As Cluster API does it: a new machine joins, and then an old one leaves.
+step_replace() {
+    local cluster old new
+    cluster=$(cluster_id)
+    for old in $(running_machines cp); do
+        new=cp$((${old#cp} + 3))
+        say "$new replaces $old"
+        start_node "$new"
+        join_by_the_guide "$new"
+        logged "$old" on_node "$old" kubeadm reset --force
+        kill_node "$old"
+        wait_until 60 "the API server answers at the VIP" api_answers "$VIP"
+        as_printed "$new" 'kubectl delete node' "s/cp2/$old/"
+        wait_until 90 "the member $old is removed" is_no_member "$old"
+        await_control_plane
+    done
+    is_still_cluster "$cluster"
 }
 
-# plug_in NAMESPACE NUMBER: gives it an eth0 with the address of that number; the other end is called after it.
-plug_in() {
-    ip link add "v${2}" netns "$HUB" type veth peer name eth0 netns "$1"
-    in_hub ip link set "v${2}" master br0 up
-    ip -n "$1" link set lo up
-    ip -n "$1" addr add "$SUBNET.$2/24" dev eth0
-    ip -n "$1" link set eth0 up
-    ip -n "$1" route add default via "$SUBNET.1"
+# On the only machine that is left. kubeadm leaves the data directory of the former cluster.
+step_reset() {
+    local machine cluster
+    machine=$(first_machine) cluster=$(cluster_id)
+    say "kubeadm reset on $machine"
+    logged "$machine" on_node "$machine" kubeadm reset --force
+    init_by_the_guide "$machine"
+    await_control_plane
+    [[ $(cluster_id) != "$cluster" ]] || die "$machine is still in the former cluster"
+    logged "$machine" on_node "$machine" bash -c 'ls -d /var/lib/quorumvip/other-cluster-*'
 }
 
-make_certificates() {
-    local pki=$RUN/pki
-    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout "$pki/ca.key" -out "$pki/ca.crt" -days 30 \
-        -subj /CN=test-cluster -addext basicConstraints=critical,CA:TRUE -addext keyUsage=keyCertSign,digitalSignature 2> /dev/null
-    openssl genrsa -out "$pki/service-accounts.key" 2048 2> /dev/null
-    issue apiserver /CN=kube-apiserver "subjectAltName=DNS:kubernetes.default.svc,IP:127.0.0.1,IP:$SUBNET.1,IP:10.96.0.1"
-    identity admin /O=system:masters/CN=admin
-    identity controller-manager /CN=system:kube-controller-manager
-    identity scheduler /CN=system:kube-scheduler
-    identity proxy /CN=system:kube-proxy
-    mv "$RUN/proxy.kubeconfig" "$RUN/proxy/kubeconfig"
+# as_printed MACHINE TEXT [SED-COMMAND]: runs the guide's block with that text, as root in the checkout on that machine.
+as_printed() {
+    local commands
+    commands=$(guide_commands "$CONTROL_PLANE_GUIDE" "${@:2}")
+    logged "$1" on_node "$1" env --chdir /checkout bash -euo pipefail -c "$commands"
 }
 
-# issue NAME SUBJECT EXTENSIONS: a certificate of the cluster's CA.
-issue() {
-    local pki=$RUN/pki
-    openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout "$pki/$1.key" -out "$pki/$1.csr" -subj "$2" 2> /dev/null
-    openssl x509 -req -in "$pki/$1.csr" -CA "$pki/ca.crt" -CAkey "$pki/ca.key" -CAcreateserial -days 30 -out "$pki/$1.crt" \
-        -extfile <(printf '%s\n' "$3") 2> /dev/null
+init_by_the_guide() {
+    local began=$SECONDS
+    as_printed "$1" 'kubeadm init'
+    say "kubeadm init on $1 took $((SECONDS - began)) s"
+    take_credentials "$1"
+    configure_proxies "${PROXY_MODES[0]}"
+    await_nodes "$1"
 }
 
-# identity NAME SUBJECT: a certificate for that user, and a kubeconfig with it.
-identity() {
-    local pki=$RUN/pki
-    issue "$1" "$2" extendedKeyUsage=clientAuth
-    cat > "$RUN/$1.kubeconfig" << KUBECONFIG
-apiVersion: v1
-kind: Config
-clusters: [{name: test, cluster: {server: "$API_SERVER", certificate-authority-data: $(base64 -w0 "$pki/ca.crt")}}]
-users: [{name: me, user: {client-certificate-data: $(base64 -w0 "$pki/$1.crt"), client-key-data: $(base64 -w0 "$pki/$1.key")}}]
-contexts: [{name: me, context: {cluster: test, user: me}}]
-current-context: me
-KUBECONFIG
+join_by_the_guide() {
+    local began=$SECONDS
+    as_printed "$1" 'kubeadm join' "s/…/$(join_credentials) $(printed_by_init '--certificate-key [0-9a-f]+')/"
+    say "kubeadm join on $1 took $((SECONDS - began)) s"
+    await_nodes "$1"
+    wait_until 120 "$1 is a member" is_live_member "$1"
 }
 
-start_control_plane() {
-    local pki=$RUN/pki
-    # Nothing here has to survive this machine.
-    start etcd ip netns exec "$HUB" "$KUBE_ASSETS/etcd" --data-dir "$RUN/etcd" --unsafe-no-fsync --log-level warn
-    start apiserver ip netns exec "$HUB" "$KUBE_ASSETS/kube-apiserver" --etcd-servers http://127.0.0.1:2379 --advertise-address "$SUBNET.1" \
-        --tls-cert-file "$pki/apiserver.crt" --tls-private-key-file "$pki/apiserver.key" --client-ca-file "$pki/ca.crt" \
-        --service-cluster-ip-range 10.96.0.0/16 --service-account-key-file "$pki/service-accounts.key" \
-        --service-account-signing-key-file "$pki/service-accounts.key" --service-account-issuer https://kubernetes.default.svc \
-        --authorization-mode Node,RBAC --enable-admission-plugins NodeRestriction --allow-privileged \
-        --kubelet-preferred-address-types InternalIP
-    wait_until 60 "the API server is ready (see $RUN/log/apiserver.log)" kube get --raw /readyz
-    # A node is called dead after 16 s instead of 50, so that nobody has to wait for it.
-    start controller-manager ip netns exec "$HUB" "$KUBE_ASSETS/kube-controller-manager" --kubeconfig "$RUN/controller-manager.kubeconfig" \
-        --service-account-private-key-file "$pki/service-accounts.key" --root-ca-file "$pki/ca.crt" \
-        --use-service-account-credentials --leader-elect=false --node-monitor-grace-period 16s --node-monitor-period 2s
-    start scheduler ip netns exec "$HUB" "$KUBE_ASSETS/kube-scheduler" --kubeconfig "$RUN/scheduler.kubeconfig" --leader-elect=false
+first_machine() {
+    running_machines cp | sed -n 1p
+}
+
+# status JQ-FILTER [MACHINE]: from that machine's agent, or the first one's. Polling with curl costs far less CPU than the command line.
+status() {
+    local machine=${2:-$(first_machine)} tls
+    tls=/proc/$(init_of "$machine")/root/run/quorumvip-control-plane/tls
+    ip netns exec "$CLIENT" curl --silent --fail --insecure --max-time 3 --cert "$tls/tls.crt" --key "$tls/tls.key" \
+        "https://$(address_of "$machine"):9900/v1/status" | jq --exit-status --raw-output "$1"
+}
+
+cluster_id() {
+    status .clusterId
+}
+
+# is_still_cluster ID: every control-plane machine is in it.
+is_still_cluster() {
+    local machine
+    for machine in $(running_machines cp); do
+        [[ $(status .clusterId "$machine") == "$1" ]] || die "$machine is not in the cluster $1"
+    done
+}
+
+is_live_member() {
+    status "any(.members[]; .name == \"$1\" and .live)"
+}
+
+is_no_member() {
+    status "all(.members[]; .name != \"$1\")"
+}
+
+voters() {
+    status '[.members[] | select(.role == "voter") | .name] | sort | .[]' "$@"
+}
+
+# agrees_on_voters MACHINE: it sees exactly the running control-plane machines as voters, and its agent is ready.
+agrees_on_voters() {
+    [[ $(voters "$1") == "$(running_machines cp)" ]] && agent_is_ready "$1"
+}
+
+# api_answers IP: the API server there is ready.
+api_answers() {
+    ip netns exec "$CLIENT" curl --silent --fail --insecure --max-time 2 "https://$1:6443/readyz"
+}
+
+await_control_plane() {
+    local machine
+    for machine in $(running_machines cp); do
+        wait_until 180 "the API server on $machine is ready" api_answers "$(address_of "$machine")"
+        wait_until 120 "$machine sees the control-plane machines, and no others, as voters" agrees_on_voters "$machine"
+    done
+    wait_until 60 "the API server answers at the VIP" api_answers "$VIP"
+}
+
+await_workers() {
+    local node
+    for node in $(running_nodes); do
+        wait_until 240 "the agent on $node is ready" agent_is_ready "$node"
+        wait_until 60 "$node is a member" is_live_member "$node"
+    done
+}
+
+await_installation() {
+    await_workers
+    wait_until 120 "kubectl shows the control plane's VIP" shows_control_plane_vip
+    await_control_plane
+}
+
+shows_control_plane_vip() {
+    [[ $(kube get virtualip control-plane -o jsonpath='{.spec.addresses[*]} {.status.holder.node}') == "$VIP/24 $(holders "$VIP")" ]]
 }

@@ -40,8 +40,8 @@ install_and_fail_over() {
     give_image "$1"
     say "kubectl apply -f deploy/install.yaml"
     timed "an installation by install.yaml, until all agents are ready" "$PROMISED_INSTALLATION" install_by_manifest
-    say "kubectl apply -f docs/examples/kubernetes/virtualip.yaml, with the address $VIP"
-    sed "s/192\.0\.2\.5/$VIP/" "$ROOT/docs/examples/kubernetes/virtualip.yaml" | kube apply -f -
+    say "kubectl apply -f docs/examples/kubernetes/virtualip.yaml"
+    kube apply -f "$ROOT/docs/examples/kubernetes/virtualip.yaml"
     wait_until 60 "the VirtualIP is ready and survives a failure" is_fault_tolerant
     show_virtual_ips
     show_failover

@@ -28,7 +28,7 @@ configure_proxies() {
 apiVersion: kubeproxy.config.k8s.io/v1alpha1
 kind: KubeProxyConfiguration
 mode: $1
-clientConnection: {kubeconfig: /etc/kubernetes/proxy/kubeconfig}
+clientConnection: {kubeconfig: /etc/kube-proxy/kubeconfig}
 clusterCIDR: 10.244.0.0/16
 conntrack: {maxPerCore: 0}
 ipvs: {strictARP: true}

@@ -70,7 +70,7 @@ template bgp node {
 }
 CONFIG
     for node in $(running_nodes); do
-        echo "protocol bgp $node from node { neighbor $SUBNET.$((10 + $(number "$node"))) as $NODES_AS; }"
+        echo "protocol bgp $node from node { neighbor $(address_of "$node") as $NODES_AS; }"
     done >> "$tree/etc/bird.conf"
     # The client shares the nodes' segment. After an ICMP redirect it would bypass the router.
     in_hub sysctl -qw net.ipv4.conf.{all,br0}.send_redirects=0

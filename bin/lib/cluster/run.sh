@@ -2,10 +2,10 @@
 # What 'bin/test-cluster run' does, and what was promised of it. Sourced by bin/test-cluster.
 # shellcheck disable=SC2034
 
-VIP=$SUBNET.50
+VIP=$SUBNET.5
 
 # In this order.
-PARTS=(migration faults upgrades traffic routed manifest release)
+PARTS=(migration faults upgrades traffic routed manifest release control-plane)
 
 # What is promised, in milliseconds. A fault ends a run only where it is far from that (LONGEST_OUTAGE): here all nodes, the client and
 # the control plane share one machine, and a pause of that machine is no fault of ours. So the summary says what was kept, for a person.
@@ -97,6 +97,10 @@ run_parts() {
     fi
     if is_wanted release; then
         upgrade_release "$image"
+        cluster_down
+    fi
+    if is_wanted control-plane; then
+        run_steps "${CONTROL_PLANE_STEPS[@]}"
     fi
     summary
 }
@@ -134,18 +138,19 @@ install_first() {
 }
 
 all_agents_ready() {
-    wait_until 120 "all agents are ready" agents_ready "$(kube get nodes --no-headers | wc -l)"
-}
-
-# By the agents' own word: what the API server says of Pods may be of a moment ago.
-agents_ready() {
-    local number
-    for ((number = 1; number <= $1; number++)); do
-        ip netns exec "$CLIENT" curl --silent --fail --insecure --max-time 1 "https://$SUBNET.$((10 + number)):9900/readyz" || return 1
+    local nodes node
+    nodes=$(node_names)
+    for node in $nodes; do
+        wait_until 120 "the agent on $node is ready" agent_is_ready "$node"
     done
 }
 
+# Asks the agent itself, because a Pod's status may be stale.
+agent_is_ready() {
+    ip netns exec "$CLIENT" curl --silent --fail --insecure --max-time 1 "https://$(address_of "$1"):9900/readyz"
+}
+
 first_virtual_ip() {
-    by_the_guide "$ROOT" charts/quorum-vip/README.md 'kind: VirtualIP' "s/192\.0\.2\.5/$VIP/"
+    by_the_guide "$ROOT" charts/quorum-vip/README.md 'kind: VirtualIP'
     wait_until 5 "$VIP answers" answers "$VIP"
 }

@@ -24,8 +24,8 @@ answers() {
 # holders IP: the node that has the address on its interface; two would be the end of it all.
 holders() {
     local namespace
-    for namespace in /run/netns/"$PREFIX"-n*; do
-        if [[ $(ip -n "${namespace##*/}" -o addr show dev eth0) == *" $1/"* ]]; then
+    for namespace in /run/netns/"$PREFIX"-{cp,n}[1-9]; do
+        if [[ -e $namespace && $(ip -n "${namespace##*/}" -o addr show dev eth0) == *" $1/"* ]]; then
             printf '%s\n' "${namespace##*/"$PREFIX"-}"
         fi
     done
@@ -57,10 +57,10 @@ scenario() {
 # Says which in $holder.
 one_holder() {
     holder=$(holders "$VIP")
-    [[ $holder =~ ^n[1-9]$ ]]
+    [[ $holder =~ ^(cp|n)[1-9]$ ]]
 }
 
-# The kernel of a node that was killed keeps the address for a moment, and answers for it no more.
+# A node whose agent was killed keeps the address for a moment, but no longer answers for it.
 held_elsewhere() {
     holders "$VIP" | grep -qvx "$1"
 }
@@ -75,14 +75,18 @@ need_probe() {
 
 # watch_clients IP…: notes from now on when they answer a client.
 watch_clients() {
+    # Emptied first, or the wait below could match the former watcher's line.
+    : > "$RUN/log/clients.log"
     run_e2e dev.quorumvip.e2e.probe.EchoWatch "$CLIENT" "$@" > "$RUN/log/clients.log" 2>&1 &
     CLIENTS_WATCHER=$!
     wait_until 20 "somebody asks for the virtual IPs" grep -q '^asking ' "$RUN/log/clients.log"
+    sed -n 's/^asking //p' "$RUN/log/clients.log" > "$RUN/clients.pid"
 }
 
 # The end of that: what clients saw is in the log, of each virtual IP.
 watched_clients() {
-    kill -TERM "$(sed -n 's/^asking //p' "$RUN/log/clients.log")"
+    kill -TERM "$(< "$RUN/clients.pid")"
+    rm "$RUN/clients.pid"
     wait "$CLIENTS_WATCHER" || true
 }
 
@@ -119,13 +123,8 @@ mend_kill_holder_agent() { :; }
 
 kill_holder_node() {
     kill_node "$1"
-    # The interface of a machine without power answers nobody either.
-    partition "$1" down
 }
-# It comes back with an empty kernel, as after a boot, and with its disk.
 mend_kill_holder_node() {
-    in_hub ip link delete "v$((10 + $(number "$1")))"
-    ip netns delete "$PREFIX-$1"
     start_node "$1"
 }
 
@@ -138,8 +137,7 @@ mend_cut_off_holder() {
 
 kill_without_control_plane() {
     local node
-    stop apiserver
-    stop etcd
+    kill_node cp1
     # The kubelets start them anew, but without an API server they can do nothing.
     for node in $(running_nodes); do
         kill_java "$node" operator
@@ -147,7 +145,6 @@ kill_without_control_plane() {
     kill_java "$1" agent
 }
 mend_kill_without_control_plane() {
-    stop scheduler
-    stop controller-manager
-    start_control_plane
+    start_node cp1
+    wait_until 120 "the API server is ready" kube get --raw /readyz
 }

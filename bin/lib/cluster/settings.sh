@@ -6,26 +6,35 @@
 PREFIX=qvtc
 HUB=$PREFIX-hub
 CLIENT=$PREFIX-client
-SUBNET=10.201.0
+# The subnet of the guides.
+SUBNET=192.0.2
 CLIENT_IP=$SUBNET.100
 CLUSTER_CACHE=$CACHE_DIR/test-cluster
 ROOTFS=$CLUSTER_CACHE/rootfs
 # What one cluster leaves on disk: gone with 'down'.
 RUN=$CLUSTER_CACHE/run
-API_SERVER=https://$SUBNET.1:6443
 RELEASE_NAMESPACE=quorum-vip
 
-# What the nodes' Debian has beside its own. kube-proxy calls iptables, ipset and nft; tests call busybox.
-NODE_PACKAGES=busybox-static,containerd,containernetworking-plugins,ipset,iproute2,iptables,nftables,runc
+# Added to the machines' minimal Debian. kube-proxy calls iptables, ipset and nft; tests call busybox and etcdctl.
+NODE_PACKAGES=busybox-static,containerd,containernetworking-plugins,etcd-client,etcd-server,ipset,iproute2,iptables,nftables,runc
 
 in_hub() {
     ip netns exec "$HUB" "$@"
 }
 
+# as_administrator kubectl|helm ARG…
+as_administrator() {
+    : "${KUBE_ASSETS:=$("$ROOT/bin/lib/kube-assets" --cluster)}"
+    in_hub env "KUBECONFIG=$RUN/admin.kubeconfig" "KUBECACHEDIR=$RUN/kubectl" "$KUBE_ASSETS/$1" "${@:2}"
+}
+
 kube() {
-    # Known where the cluster was just brought up.
-    : "${KUBE_ASSETS:=$("$ROOT/bin/lib/kube-assets")}"
-    in_hub "$KUBE_ASSETS/kubectl" --kubeconfig "$RUN/admin.kubeconfig" "$@"
+    as_administrator kubectl "$@"
+}
+
+# logged NAME COMMAND…: appends its output to the log of that name, and shows the log's end if it fails.
+logged() {
+    "${@:2}" >> "$RUN/log/$1.log" 2>&1 || die "'${*:2}' failed:"$'\n'"$(tail -n 15 "$RUN/log/$1.log")"
 }
 
 # wait_until SECONDS WHAT COMMAND…: until it succeeds.
@@ -42,7 +51,8 @@ wait_until() {
 start() {
     local name=$1
     shift
-    setsid "$@" > "$RUN/log/$name.log" 2>&1 < /dev/null &
+    : > "$RUN/log/$name.log"
+    setsid "$@" >> "$RUN/log/$name.log" 2>&1 < /dev/null &
     echo $! > "$RUN/$name.pid"
     # The shell need not say how it ended.
     disown $!
@@ -50,38 +60,42 @@ start() {
 
 # stop NAME: the process that 'start' started, if it is still there.
 stop() {
-    local pid stat
+    local pid
     [[ -f $RUN/$1.pid ]] || return 0
     pid=$(< "$RUN/$1.pid")
     rm -f "$RUN/$1.pid"
     kill -KILL "$pid" 2> /dev/null || return 0
     for _ in {1..50}; do
-        # Ended, or only waiting for its parent to look.
-        stat=$(cat "/proc/$pid/stat" 2> /dev/null) || return 0
-        [[ $stat != *") Z "* ]] || return 0
+        ! has_ended "$pid" || return 0
         sleep 0.1
     done
     say "$1 (process $pid) does not end"
 }
 
+# has_ended PID: it is gone, or a zombie.
+has_ended() {
+    local stat
+    stat=$(cat "/proc/$1/stat" 2> /dev/null) || return 0
+    [[ $stat == *") Z "* ]]
+}
+
 need_cluster_tools() {
     need_program debootstrap debootstrap
-    need_program openssl openssl
     need_program ip iproute2
     need_program curl curl
     need_program sysctl procps
     need_program ping iputils-ping
-    need_jdk
-    need_maven
     KUBE_ASSETS=$("$ROOT/bin/lib/kube-assets" --cluster)
     make_debian
+    need_kubernetes_images
 }
 
 # Anew where it has other packages than it must have.
 make_debian() {
     [[ $(cat "$ROOTFS/.complete" 2> /dev/null) != "$NODE_PACKAGES" ]] || return 0
     say "making a Debian for the nodes in $ROOTFS"
-    rm -rf "$ROOTFS"
+    # The images of Kubernetes contain its files.
+    rm -rf "$ROOTFS" "$CLUSTER_CACHE/images"
     mkdir -p "$ROOTFS"
     debootstrap --variant=minbase --include="$NODE_PACKAGES" trixie "$ROOTFS" "${DEBIAN_MIRROR:-http://deb.debian.org}/debian" \
         > "$CLUSTER_CACHE/debootstrap.log" 2>&1 || die "debootstrap failed: see $CLUSTER_CACHE/debootstrap.log"

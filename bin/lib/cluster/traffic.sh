@@ -50,7 +50,7 @@ comes_in_by_the_holder() {
     local answers
     answers=$(client_asks "$SHOP_IP") || return
     (($(cut -d ' ' -f 1 <<< "$answers" | sort -u | wc -l) > 1)) || return
-    [[ $(awk -F '[ .]' '{ print "n" ($3 == 244 ? $4 : $5 - 10) }' <<< "$answers" | sort -u) == "$(holders "$SHOP_IP")" ]]
+    [[ $(awk -F '[ .]' '{ print "n" (($3 == 244 ? $4 : $5) - 20) }' <<< "$answers" | sort -u) == "$(holders "$SHOP_IP")" ]]
 }
 
 is_reached_from_inside() {
@@ -64,7 +64,7 @@ is_reached_from_inside() {
 # hides_other_ports NODE: the kubelet, which listens on all addresses of the holder, and node ports answer at the node's own alone.
 hides_other_ports() {
     local port address
-    address=$SUBNET.$((10 + $(number "$1")))
+    address=$(address_of "$1")
     for port in 10250 "$(kube get service shop -o jsonpath='{.spec.ports[0].nodePort}')"; do
         wait_until 10 "$1 answers at its port $port" hears_from "$address:$port"
         wait_until 10 "nothing answers at the Service's port $port" hears_nothing_from "$SHOP_IP:$port"

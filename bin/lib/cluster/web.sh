@@ -14,7 +14,7 @@ printf 'Content-Type: text/plain\n\n%s %s\n' "$MACHINE" "$REMOTE_ADDR"
 PROGRAM
     chmod 755 "$tree/www/cgi-bin/index.cgi"
     start web-elsewhere ip netns exec "$CLIENT" env MACHINE=elsewhere "$tree/bin/busybox" httpd -f -p 0.0.0.0:80 -h "$tree/www"
-    make_image web '"User":"65534:65534","Entrypoint":["/bin/busybox","httpd","-f","-p","0.0.0.0:8080","-h","/www"]'
+    make_image "$tree" localhost/web:1 '"User":"65534:65534","Entrypoint":["/bin/busybox","httpd","-f","-p","0.0.0.0:8080","-h","/www"]'
     load_image "$RUN/web.tar"
     kube apply -f - > /dev/null << YAML
 apiVersion: apps/v1
