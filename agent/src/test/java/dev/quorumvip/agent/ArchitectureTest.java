@@ -5,6 +5,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noCodeUnits;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -24,6 +25,7 @@ import dev.quorumvip.agent.runtime.log.Consensus;
 import dev.quorumvip.agent.runtime.log.Consensus.Applied;
 import dev.quorumvip.agent.runtime.log.Consensus.RaftMember;
 import dev.quorumvip.agent.storage.DataDirectory;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -379,6 +381,61 @@ class ArchitectureTest {
                     "..agent.linux.probe..",
                     "..agent.runtime.metrics..",
                     "..agent.net.rest..");
+
+    /** The core reports typed facts. The listed classes word reasons for the log, for a failed start, or for a check's result. */
+    @ArchTest
+    static void theCoreMakesNoSentenceForUsers(JavaClasses unused) {
+        Stream<Path> core = Stream.of("quorum", "placement", "serving", "model/state", "model/finding")
+                .map(Path.of("src/main/java/dev/quorumvip/agent")::resolve);
+        assertThat(Sentences.makers(core))
+                .isSubsetOf(
+                        "AddressKeeper",
+                        "AddressOrder",
+                        "Binder",
+                        "CheckScheduler",
+                        "ConflictDetector",
+                        "ConnectionKeeper",
+                        "Departure",
+                        "Fence",
+                        "InstructionHandler",
+                        "InterfaceTracker",
+                        "LeaseTiming",
+                        "LeaseVoter",
+                        "LocalHolder",
+                        "LogCodec",
+                        "NdpPacket",
+                        "QuorumHealth",
+                        "QuorumLossRetention",
+                        "ScheduledCheck",
+                        "SessionClient",
+                        "StepText",
+                        "StoredNode");
+    }
+
+    @ArchTest
+    static void noLogicReadsOurSentences(JavaClasses unused) {
+        Stream<Path> modules =
+                Stream.of("agent", "agent-api", "operator").map(name -> Path.of("..", name, "src/main/java"));
+        assertThat(Sentences.readers(modules))
+                .isSubsetOf(
+                        "AgentText",
+                        // They reword an error for display, and decide nothing.
+                        "InstanceReader",
+                        "VipAddressSyntax",
+                        // They read the words of the kernel, the JDK, Ratis, Consul or Kubernetes.
+                        "AgentClient",
+                        "Causes",
+                        "ConsulClient",
+                        "ConsulErrors",
+                        "InstalledDefinition",
+                        "NodeInformer",
+                        "Program",
+                        "Reason",
+                        "Requests",
+                        "StartFailure",
+                        "StorageException",
+                        "WriteObstacle");
+    }
 
     @ArchTest
     static final ArchRule packagesFormNoCycle =

@@ -2,13 +2,17 @@ package dev.quorumvip.agent.cli;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.status.PortReport;
+import dev.quorumvip.api.AdmissionStatus;
 import dev.quorumvip.api.BlockedPort;
+import dev.quorumvip.api.ClusterStanding;
 import dev.quorumvip.api.FailureTolerance;
+import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.NodeStatus;
 import dev.quorumvip.api.QuorumState;
 import dev.quorumvip.client.AgentCallException;
 import dev.quorumvip.client.AgentClient;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,13 +31,19 @@ record Admission(AgentClient agent, ClusterAddress own, ClusterAddress member) {
      */
     private static final int REPORTS = 30;
 
-    private static final String OTHER_SECRET = "another cluster secret";
+    private static final Duration ASK_AGAIN = Duration.ofMillis(200);
 
     /** Waits for the member's answer. Returns why this machine was not admitted; empty if it was. */
     Optional<String> refusal() throws AgentCallException {
         AtomicInteger reports = new AtomicInteger();
-        NodeStatus status = StatusWait.until(
-                agent, now -> now.clusterId() != null || hasOtherSecret(now) || reports.incrementAndGet() > REPORTS);
+        Answers.await(
+                () -> {
+                    ClusterStanding now = standing();
+                    return now.clusterId() != null || hasOtherSecret(now) || reports.incrementAndGet() > REPORTS;
+                },
+                Duration.ofMinutes(1),
+                ASK_AGAIN);
+        ClusterStanding status = SlowAgent.call(this::standing);
         if (status.clusterId() != null) {
             return Optional.empty();
         }
@@ -42,11 +52,9 @@ record Admission(AgentClient agent, ClusterAddress own, ClusterAddress member) {
                     "wrong token: " + member
                             + " has another cluster secret. To get the correct command, run 'quorumvip members add' on that machine");
         }
-        return status.warnings().stream()
-                .filter(warning -> warning.contains("last answer: "))
-                .map(warning -> member + " did not admit this machine: "
-                        + warning.substring(warning.indexOf("last answer: ") + "last answer: ".length()))
-                .findFirst()
+        return Optional.ofNullable(status.admission())
+                .map(AdmissionStatus::lastAnswer)
+                .map(answer -> member + " did not admit this machine: " + answer)
                 .or(
                         () -> Optional.of(
                                 member + " answers on TCP, but not on UDP: open UDP port " + member.port()
@@ -54,10 +62,13 @@ record Admission(AgentClient agent, ClusterAddress own, ClusterAddress member) {
                                         + " on this machine. If the member's version is older than 0.3.0, a wrong token also causes this error"));
     }
 
-    private boolean hasOtherSecret(NodeStatus status) {
-        String sender = " " + member.ip().getHostAddress() + " ";
-        return status.warnings().stream()
-                .anyMatch(warning -> warning.contains(OTHER_SECRET) && warning.contains(sender));
+    private ClusterStanding standing() throws AgentCallException {
+        return agent.get("/v1/cluster", ClusterStanding.class);
+    }
+
+    private boolean hasOtherSecret(ClusterStanding standing) {
+        AdmissionStatus admission = standing.admission();
+        return admission != null && admission.otherSecret().contains(IpText.of(member.ip()));
     }
 
     /**

@@ -4,6 +4,7 @@ import static dev.quorumvip.api.Severity.CRITICAL;
 import static dev.quorumvip.api.Severity.INFO;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.PeerState;
 import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.status.catalogue.Catalogue;
 import dev.quorumvip.agent.status.catalogue.FindingCode;
@@ -41,6 +42,11 @@ public final class Diagnosis {
      * @param reported the members' own findings, each with the member's name as its subject
      */
     public static NodeStatus of(NodeStatus status, List<Finding> reported) {
+        return of(status, reported, Map.of());
+    }
+
+    /** @param running the silent members whose agents are known to run, by name */
+    public static NodeStatus of(NodeStatus status, List<Finding> reported, Map<String, PeerState> running) {
         List<Finding> ofMachines = merged(
                 reported.stream().map(finding -> onHolder(finding, status)).toList());
         Set<String> explained = reported.stream()
@@ -53,7 +59,7 @@ public final class Diagnosis {
         }
         findings.addAll(VipFindings.of(status.vips(), status.members(), explained));
         findings.addAll(ofPorts(Objects.requireNonNullElse(status.blockedPorts(), List.of())));
-        findings.addAll(ofSilent(status.members()));
+        findings.addAll(ofSilent(status.members(), running));
         findings.addAll(ofMachines);
         findings.addAll(ofCluster(status));
         findings.replaceAll(finding -> blamingCpu(finding, reported));
@@ -96,10 +102,12 @@ public final class Diagnosis {
     }
 
     /** One finding for each member that does not answer. */
-    public static List<Finding> ofSilent(List<MemberStatus> members) {
+    public static List<Finding> ofSilent(List<MemberStatus> members, Map<String, PeerState> running) {
         return members.stream()
                 .filter(member -> Boolean.FALSE.equals(member.live()))
-                .map(member -> Catalogue.describe(new Diagnostic.MemberSilent(member.name(), member.address())))
+                .map(member -> Catalogue.describe(Optional.ofNullable(running.get(member.name()))
+                        .<Diagnostic>map(state -> new Diagnostic.MemberRuns(member.name(), member.address(), state))
+                        .orElseGet(() -> new Diagnostic.MemberSilent(member.name(), member.address()))))
                 .toList();
     }
 

@@ -2,8 +2,10 @@ package dev.quorumvip.agent.status;
 
 import dev.quorumvip.agent.model.AgentVersion;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.PeerState;
 import dev.quorumvip.agent.model.cluster.VipAddress;
 import dev.quorumvip.agent.model.finding.Diagnostic;
+import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.agent.model.finding.VipTrouble;
 import dev.quorumvip.agent.quorum.lease.ClockRate;
@@ -15,10 +17,14 @@ import dev.quorumvip.agent.serving.local.HolderParts;
 import dev.quorumvip.agent.status.ClusterStatusReport.View;
 import dev.quorumvip.agent.status.catalogue.Catalogue;
 import dev.quorumvip.agent.status.catalogue.FindingCode;
+import dev.quorumvip.agent.status.catalogue.PeerText;
+import dev.quorumvip.api.AdmissionStatus;
 import dev.quorumvip.api.BlockedPort;
 import dev.quorumvip.api.ClusterStanding;
+import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.FeatureLevelStatus;
 import dev.quorumvip.api.Finding;
+import dev.quorumvip.api.IpText;
 import dev.quorumvip.api.LeaderStatus;
 import dev.quorumvip.api.MemberStatus;
 import dev.quorumvip.api.MembershipState;
@@ -55,6 +61,7 @@ public final class NodeStatusReport {
     private final LifecycleMachine<? extends MemberFacts> lifecycle;
     private final ClusterStatusReport report;
     private final OwnFindings own;
+    private final SilentMembers silent;
     private final MachineWatch machine;
 
     public NodeStatusReport(HolderParts parts, NodeSetup setup, LifecycleMachine<? extends MemberFacts> lifecycle) {
@@ -65,6 +72,7 @@ public final class NodeStatusReport {
         // A node counts as alive if its last renewal is not older than two leases.
         Duration heardSpan = parts.timing().leaseDuration().multipliedBy(2);
         this.report = new ClusterStatusReport(parts.self(), parts.consensus(), heardSpan);
+        this.silent = new SilentMembers(lifecycle, setup);
         this.own = new OwnFindings(parts, setup, lifecycle);
         this.machine = new MachineWatch(parts.loop(), lifecycle::cluster, setup, own);
     }
@@ -143,16 +151,35 @@ public final class NodeStatusReport {
                 timing(),
                 cluster.map(in -> parts.consensus().applied().state().level().value())
                         .orElse(null),
-                cluster.flatMap(MemberFacts::failureTolerance).orElse(null));
+                cluster.flatMap(MemberFacts::failureTolerance).orElse(null),
+                admission());
+    }
+
+    private @Nullable AdmissionStatus admission() {
+        if (!(lifecycle.whyOutside().orElse(null) instanceof Diagnostic.NotAdmitted asking)) {
+            return null;
+        }
+        List<String> otherSecret = setup.portProblems().get().stream()
+                .flatMap(problem -> problem instanceof MachineDiagnostic.OtherSecret(var peer)
+                        ? Stream.of(IpText.of(peer))
+                        : Stream.empty())
+                .toList();
+        return new AdmissionStatus(asking.lastAnswer().orElse(null), otherSecret);
     }
 
     /** A status without its verdict, and the members' findings from which {@link Diagnosis} makes that off the loop. */
-    public record Facts(NodeStatus status, List<Finding> reported) {}
+    public record Facts(NodeStatus status, List<Finding> reported, Map<String, PeerState> running) {}
+
+    /** Asks the agents of silent members for their state. Returns whether {@link #status} should wait a moment for the answers. */
+    public boolean askSilentMembers(View view) {
+        return silent.ask(view);
+    }
 
     /** @param examined the findings of {@link MachineWatch} */
     public Facts status(View view, List<Diagnostic> examined) {
         Optional<? extends MemberFacts> cluster = lifecycle.cluster();
-        List<BlockedPort> blocked = blockedPorts(cluster, view);
+        Map<String, PeerState> running = silent.running(view);
+        List<BlockedPort> blocked = blockedPorts(cluster, view, running);
         String name = view.members().stream()
                 .filter(MemberStatus::self)
                 .map(MemberStatus::name)
@@ -160,7 +187,7 @@ public final class NodeStatusReport {
                 .orElse(setup.name());
         QuorumStatus quorum = quorum(cluster);
         List<Finding> here = new ArrayList<>();
-        own.standing(quorum.state() == QuorumState.CONFIRMED)
+        own.standing(quorum.state() == QuorumState.CONFIRMED, running)
                 .map(Catalogue::describe)
                 .ifPresent(here::add);
         if (lifecycle.state() != MembershipState.REMOVED) {
@@ -180,9 +207,9 @@ public final class NodeStatusReport {
                 view.rebalancing(),
                 view.vips(),
                 view.members(),
-                warnings(here, view, blocked == null ? List.of() : blocked),
+                warnings(here, view, blocked == null ? List.of() : blocked, running),
                 view.featureLevel(),
-                view.failureTolerance(),
+                tolerance(view, running),
                 blocked);
         Stream<Finding> elsewhere = Stream.ofNullable(view.reported())
                 .flatMap(List::stream)
@@ -190,15 +217,29 @@ public final class NodeStatusReport {
         return new Facts(
                 status,
                 Stream.concat(here.stream().map(finding -> finding.about(name)), elsewhere)
-                        .toList());
+                        .toList(),
+                running);
+    }
+
+    /** The view's advice assumes that silent members are down. */
+    private static @Nullable FailureTolerance tolerance(View view, Map<String, PeerState> running) {
+        FailureTolerance tolerance = view.failureTolerance();
+        if (tolerance == null || tolerance.failures() > 0 || running.isEmpty()) {
+            return tolerance;
+        }
+        Map.Entry<String, PeerState> first = running.entrySet().iterator().next();
+        return new FailureTolerance(0, tolerance.changing(), PeerText.advice(first.getKey(), first.getValue()));
     }
 
     /** Those of the view, which may be the leader's, and this node's own. Null if there are none, but one of them cannot tell. */
-    private static @Nullable List<BlockedPort> blockedPorts(Optional<? extends MemberFacts> cluster, View view) {
+    private static @Nullable List<BlockedPort> blockedPorts(
+            Optional<? extends MemberFacts> cluster, View view, Map<String, PeerState> running) {
         List<BlockedPort> own =
                 cluster.map(c -> PortReport.of(c, view.members())).orElse(null);
         List<BlockedPort> all = Stream.concat(Stream.ofNullable(view.blockedPorts()), Stream.ofNullable(own))
                 .flatMap(List::stream)
+                // An agent in another state accepts connections, but does not answer the test.
+                .filter(port -> running.getOrDefault(port.to(), PeerState.MEMBER) == PeerState.MEMBER)
                 .distinct()
                 .toList();
         return all.isEmpty() && (own == null || view.blockedPorts() == null) ? null : all;
@@ -321,8 +362,9 @@ public final class NodeStatusReport {
     }
 
     /** What clients before 0.3.0 show. {@code join} reads the end of the one about a node in no cluster. */
-    private static List<String> warnings(List<Finding> own, View view, List<BlockedPort> blocked) {
-        return Stream.of(Diagnosis.ofPorts(blocked), own, Diagnosis.ofSilent(view.members()))
+    private static List<String> warnings(
+            List<Finding> own, View view, List<BlockedPort> blocked, Map<String, PeerState> running) {
+        return Stream.of(Diagnosis.ofPorts(blocked), own, Diagnosis.ofSilent(view.members(), running))
                 .flatMap(List::stream)
                 .map(finding -> FindingCode.NO_CLUSTER.matches(finding) ? finding.cause() : finding.sentence())
                 .toList();

@@ -2,16 +2,19 @@ package dev.quorumvip.agent.status;
 
 import dev.quorumvip.agent.model.check.CheckPolicy;
 import dev.quorumvip.agent.model.check.ExecCheck;
+import dev.quorumvip.agent.model.cluster.PeerState;
 import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
 import dev.quorumvip.agent.model.finding.Outage;
 import dev.quorumvip.agent.quorum.lifecycle.LifecycleMachine;
+import dev.quorumvip.agent.quorum.reach.PeerStates;
 import dev.quorumvip.agent.serving.local.HolderParts;
 import dev.quorumvip.agent.status.catalogue.Catalogue;
 import dev.quorumvip.api.Finding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Collects what is wrong on this node. Call it on the agent's loop. */
@@ -46,7 +49,8 @@ final class OwnFindings {
     }
 
     private void ofMember(MemberFacts cluster, List<Diagnostic> to) {
-        to.addAll(cluster.blockedJoins());
+        cluster.blockedJoins()
+                .forEach(blocked -> explained((Diagnostic.JoinBlocked) blocked).ifPresent(to::add));
         if (!parts.nodeDefault().isNone() && !cluster.holder().interfaceUsable()) {
             to.add(new MachineDiagnostic.InterfaceDown(parts.nodeDefault().toString()));
         }
@@ -60,6 +64,19 @@ final class OwnFindings {
                         .toList())
                 .filter(unknown -> !unknown.isEmpty())
                 .ifPresent(unknown -> to.add(new MachineDiagnostic.HooksOfUnknownVips(unknown)));
+    }
+
+    /** A node that answers a question gets datagrams, so no firewall is to blame. Empty until it has had time to answer. */
+    private Optional<Diagnostic> explained(Diagnostic.JoinBlocked join) {
+        if (lifecycle.askState(
+                join.address(), parts.consensus().applied().state().level().value())) {
+            return Optional.empty();
+        }
+        Optional<PeerState> state = lifecycle.stateAt(join.address()).map(PeerStates.Answer::state);
+        return state.isEmpty()
+                ? Optional.of(join)
+                : state.filter(PeerState.OTHER_CLUSTER::equals)
+                        .map(any -> new Diagnostic.JoinerOfOtherCluster(join.node(), join.address()));
     }
 
     private void ofConfiguration(List<Diagnostic> to) {
@@ -89,10 +106,12 @@ final class OwnFindings {
     }
 
     /** Why this node confirms nothing, which it cannot tell other members. */
-    Optional<Diagnostic> standing(boolean quorum) {
+    Optional<Diagnostic> standing(boolean quorum, Map<String, PeerState> running) {
         Optional<Outage> outage = lifecycle.outage().filter(known -> !quorum && known.isExplained());
         if (outage.isEmpty() && lifecycle.whyOutside().isPresent()) {
             return lifecycle.whyOutside();
+        } else if (outage.isPresent() && outage.get().silent().stream().anyMatch(running::containsKey)) {
+            return Optional.of(new Diagnostic.NoQuorumThoughRunning(setup.name(), outage.get(), running));
         }
         return quorum ? Optional.empty() : Optional.of(new Diagnostic.NoQuorum(setup.name(), outage));
     }

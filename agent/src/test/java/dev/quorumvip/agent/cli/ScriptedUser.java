@@ -22,7 +22,7 @@ public record ScriptedUser(String agent, Path dataDirectory, UnaryOperator<Strin
         Stream<String> connection = name.equals("reset") ? Stream.of() : Stream.of("--http", agent);
         String[] args = Stream.concat(words.stream().skip(1), connection).toArray(String[]::new);
         CommandLine program = switch (name) {
-            case "vip" -> program(new VipCommand(file -> Files.writeString(file, edit.apply(Files.readString(file)))));
+            case "vip" -> words.get(2).equals("edit") ? program(vipEdit()) : QuorumVip.commandLine(args);
             case "recover" -> program(new RecoverCommand(this));
             case "members" -> program(new MembersCommand(this));
             case "reset" -> program(new ResetCommand(() -> dataDirectory));
@@ -31,6 +31,12 @@ public record ScriptedUser(String agent, Path dataDirectory, UnaryOperator<Strin
         Execution done = Execution.run(program, args);
         done.succeeded();
         return done.out();
+    }
+
+    private CommandLine vipEdit() {
+        return new CommandLine(new VipCommand(file -> Files.writeString(file, edit.apply(Files.readString(file)))))
+                .addSubcommand(new CommandLine(
+                        CommandLine.getCommandMethods(VipCommand.class, "edit").getFirst()));
     }
 
     private static CommandLine program(Object command) {

@@ -167,7 +167,7 @@ class StatusVerdictTest {
         assertThat(status("--check").out())
                 .contains(
                         "virtual IP web is on no machine: nodes a, b are drained. Nodes c, d do not answer",
-                        "run 'quorumvip node undrain a' (and the same for b). Or start the agent on nodes c, d");
+                        "run 'quorumvip node undrain a' (and the same for b). Or see what 'quorumvip status' says about nodes c, d");
     }
 
     @Test
@@ -225,7 +225,8 @@ class StatusVerdictTest {
         MemberStatus dead =
                 new MemberStatus(2, "b", "", Role.VOTER, Map.of(), List.of(), false, SessionState.NONE, false, false);
         assertThat(Obstacles.ofMove(web, dead))
-                .contains("node b cannot hold virtual IP web now: the node does not answer. Start the agent on node b");
+                .contains(
+                        "node b cannot hold virtual IP web now: the node does not answer. See what 'quorumvip status' says about node b");
         assertThat(Obstacles.ofMove(web, member(2, true, false, false)).orElseThrow())
                 .contains("witness role");
         assertThat(Obstacles.ofMove(held(spec().paused(true).build(), null), b).orElseThrow())

@@ -1,9 +1,11 @@
 package dev.quorumvip.agent.model.finding;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.PeerState;
 import dev.quorumvip.api.FailureTolerance;
 import dev.quorumvip.api.MembershipState;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -19,6 +21,9 @@ public sealed interface Diagnostic permits Diagnostic.OfCluster, Diagnostic.OfVi
 
     /** @param outage empty until a survey has {@linkplain Outage#isExplained explained} it */
     record NoQuorum(String node, Optional<Outage> outage) implements OfCluster {}
+
+    /** The same, while the agents of some silent voters run. */
+    record NoQuorumThoughRunning(String node, Outage outage, Map<String, PeerState> running) implements OfCluster {}
 
     record NoFailureTolerance(FailureTolerance tolerance) implements OfCluster {}
 
@@ -49,6 +54,12 @@ public sealed interface Diagnostic permits Diagnostic.OfCluster, Diagnostic.OfVi
     record NameNotChanged(String name, String wanted) implements OfCluster {}
 
     record MemberSilent(String member, String address) implements OfCluster {}
+
+    /** The member is silent, but an agent runs at its address. */
+    record MemberRuns(String member, String address, PeerState state) implements OfCluster {}
+
+    /** A node asks to join, although it belongs to another cluster. */
+    record JoinerOfOtherCluster(String node, ClusterAddress address) implements OfCluster {}
 
     record MemberDrained(String member) implements OfCluster {}
 

@@ -5,6 +5,7 @@ import dev.quorumvip.agent.model.cluster.DefinitionNumber;
 import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.GrantNumber;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.PeerState;
 import dev.quorumvip.agent.model.cluster.RecoveredCluster;
 import dev.quorumvip.agent.model.cluster.SessionId;
 import dev.quorumvip.agent.model.cluster.VipAddress;
@@ -585,6 +586,12 @@ public sealed interface Message {
         /** The answer to {@link Replaced}: the sender does not act as a member of the cluster, also after a restart. */
         record Noted(UUID clusterId, UUID successor) implements Recovery {}
     }
+
+    /** Asks whichever agent runs at an address for its state. Only a cluster at feature level 4 asks. */
+    record AskState(UUID clusterId) implements Message {}
+
+    /** The answer to {@link AskState}. */
+    record StateReply(PeerState state) implements Message {}
 
     /** A Paxos ballot: ordered by number, then by proposer. */
     record Ballot(long number, NodeId proposer) implements Comparable<Ballot> {

@@ -165,6 +165,8 @@ public final class MessageCodec {
                         .i64(m.by().atEpochMillis())
                         .address(m.by().founder());
             case Recovery.Noted m -> out.uuid(m.clusterId()).uuid(m.successor());
+            case Message.AskState m -> out.uuid(m.clusterId());
+            case Message.StateReply m -> out.code(WireCodes.PEER_STATE, m.state());
         }
     }
 
@@ -275,6 +277,8 @@ public final class MessageCodec {
                 new Recovery.Replaced(
                         in.uuid("cluster id"),
                         new RecoveredCluster(in.uuid("successor"), in.i64("time"), in.address("founder address")));
+            case ASK_STATE -> new Message.AskState(in.uuid("cluster id"));
+            case STATE_REPLY -> new Message.StateReply(in.code(WireCodes.PEER_STATE));
             case REPLACED_NOTED -> new Recovery.Noted(in.uuid("cluster id"), in.uuid("successor"));
         };
     }

@@ -42,7 +42,9 @@ public enum MessageType {
     RECOVERY_ASK(48),
     RECOVERY_ANSWER(49),
     REPLACED(50),
-    REPLACED_NOTED(51);
+    REPLACED_NOTED(51),
+    ASK_STATE(56),
+    STATE_REPLY(57);
 
     private static final MessageType[] ALL = values();
 
@@ -95,6 +97,8 @@ public enum MessageType {
             case Message.Recovery.Answer m -> RECOVERY_ANSWER;
             case Message.Recovery.Replaced m -> REPLACED;
             case Message.Recovery.Noted m -> REPLACED_NOTED;
+            case Message.AskState m -> ASK_STATE;
+            case Message.StateReply m -> STATE_REPLY;
         };
     }
 

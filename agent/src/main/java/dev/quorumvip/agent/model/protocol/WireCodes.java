@@ -1,5 +1,6 @@
 package dev.quorumvip.agent.model.protocol;
 
+import dev.quorumvip.agent.model.cluster.PeerState;
 import dev.quorumvip.agent.model.definition.VipDefinition.ConflictPolicy;
 import dev.quorumvip.agent.model.protocol.Message.CloseVerdict;
 import dev.quorumvip.agent.model.protocol.Message.InabilityReason;
@@ -43,6 +44,16 @@ record WireCodes<E extends Enum<E>>(String what, List<E> byCode) {
                     InabilityReason.PROVIDER_FAILING,
                     InabilityReason.SUBNET_ELSEWHERE));
 
+    static final WireCodes<PeerState> PEER_STATE = new WireCodes<>(
+            "peer state",
+            List.of(
+                    PeerState.MEMBER,
+                    PeerState.STARTING,
+                    PeerState.STOPPING,
+                    PeerState.AWAITING_FOUNDING,
+                    PeerState.NEW_NODE,
+                    PeerState.OTHER_CLUSTER,
+                    PeerState.REMOVED));
     static final WireCodes<Severity> SEVERITY =
             new WireCodes<>("severity", List.of(Severity.OK, Severity.INFO, Severity.WARNING, Severity.CRITICAL));
 

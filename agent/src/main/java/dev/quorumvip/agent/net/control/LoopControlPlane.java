@@ -47,6 +47,9 @@ public final class LoopControlPlane extends AgentControlPlane {
     /** How long a read waits for this node's replica to catch up, before it asks the leader. */
     private static final Duration CATCHING_UP = Duration.ofMillis(250);
 
+    /** How long a status waits for the agents of silent members. The next status has later answers. */
+    private static final Duration ROUND_TRIP = Duration.ofMillis(100);
+
     private static final Duration LOOK_AGAIN = Duration.ofMillis(5);
 
     private final AgentLoop loop;
@@ -82,9 +85,12 @@ public final class LoopControlPlane extends AgentControlPlane {
     @Override
     public NodeStatus status() {
         View view = recovery.withNewest(this::known, LASTING).orElse(ClusterStatusReport.NOTHING);
+        if (waiter.orElse(loop.ask(() -> report.askSilentMembers(view)), () -> false)) {
+            waiter.pause(ROUND_TRIP);
+        }
         List<Diagnostic> examined = report.machine().examine();
         NodeStatusReport.Facts facts = answer(() -> report.status(view, examined));
-        return Diagnosis.of(facts.status(), facts.reported());
+        return Diagnosis.of(facts.status(), facts.reported(), facts.running());
     }
 
     @Override

@@ -1,7 +1,9 @@
 package dev.quorumvip.agent.quorum.lifecycle;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
+import dev.quorumvip.agent.model.cluster.FeatureLevel;
 import dev.quorumvip.agent.model.cluster.NodeId;
+import dev.quorumvip.agent.model.cluster.PeerState;
 import dev.quorumvip.agent.model.cluster.RecoveredCluster;
 import dev.quorumvip.agent.model.cluster.VoterSet;
 import dev.quorumvip.agent.model.finding.Denial;
@@ -16,6 +18,7 @@ import dev.quorumvip.agent.quorum.founding.FoundingMachine;
 import dev.quorumvip.agent.quorum.founding.Instruction;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler;
 import dev.quorumvip.agent.quorum.founding.InstructionHandler.Standing;
+import dev.quorumvip.agent.quorum.reach.PeerStates;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord;
 import dev.quorumvip.agent.quorum.recovery.RecoveryRecord.NextNode;
 import dev.quorumvip.agent.quorum.recovery.RetirementNotices;
@@ -68,6 +71,7 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     private final ClusterBootstrap joining;
     private final InstructionHandler instructions;
     private final NodeRecovery recovery;
+    private final PeerStates peers = new PeerStates();
 
     private @Nullable Membership membership;
     private volatile @Nullable M cluster;
@@ -215,7 +219,13 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
     }
 
     public void received(NodeId sender, ClusterAddress from, Message message) {
-        if (sender.equals(parts.self()) || recovery.protocol().received(sender, from, message) || removed) {
+        if (message instanceof Message.AskState(UUID asking)) {
+            parts.outbox().send(from, new Message.StateReply(stateFor(asking)));
+            return;
+        } else if (message instanceof Message.StateReply(PeerState state)) {
+            peers.answered(from, sender, state, loop.now());
+            return;
+        } else if (sender.equals(parts.self()) || recovery.protocol().received(sender, from, message) || removed) {
             return;
         }
         Membership known = membership;
@@ -244,8 +254,40 @@ public final class LifecycleMachine<M extends RunningMember> implements ClusterB
                                         known.clusterId(), member.session().voters()));
             case Message.Join early -> {}
             case Message.Founding early -> {}
-            case Message.Recovery handled -> {}
+            case Message.Recovery _, Message.AskState _, Message.StateReply _ -> {}
         }
+    }
+
+    private PeerState stateFor(UUID asking) {
+        Membership known = membership;
+        if (removed) {
+            return PeerState.REMOVED;
+        } else if (known == null) {
+            return state() == MembershipState.UNFORMED ? PeerState.AWAITING_FOUNDING : PeerState.NEW_NODE;
+        } else if (!known.clusterId().equals(asking)) {
+            return PeerState.OTHER_CLUSTER;
+        } else if (stopping) {
+            return PeerState.STOPPING;
+        }
+        return cluster == null || !raftRuns ? PeerState.STARTING : PeerState.MEMBER;
+    }
+
+    /** Asks the agent at an address for its state, if this cluster's feature level allows it. Returns whether that is a first question. */
+    public boolean askState(ClusterAddress peer, int level) {
+        Membership known = membership;
+        if (known == null || removed || level < FeatureLevel.FOURTH.value()) {
+            return false;
+        }
+        boolean first = !peers.wasAsked(peer, loop.now());
+        if (peers.ask(peer, loop.now())) {
+            parts.outbox().send(peer, new Message.AskState(known.clusterId()));
+        }
+        return first;
+    }
+
+    /** The recent answer to {@link #askState}. */
+    public Optional<PeerStates.Answer> stateAt(ClusterAddress peer) {
+        return peers.of(peer, loop.now());
     }
 
     /** Removes all VIPs from this node and gives them back to the cluster. Completes when that is in the log. */

@@ -78,6 +78,21 @@ final class ClusterSection {
                                 "member " + member + " at " + address + " does not answer",
                                 "start it again, or remove it with 'quorumvip members remove " + member + "'")
                         .about(member);
+            case Diagnostic.MemberRuns(var member, var address, var state) ->
+                FindingCode.MEMBER_SILENT
+                        .of(
+                                "member " + member + " at " + address + " does not answer: its agent "
+                                        + PeerText.predicate(state),
+                                PeerText.advice(member, state))
+                        .about(member);
+            case Diagnostic.NoQuorumThoughRunning(var node, var outage, var running) ->
+                FindingCode.NO_QUORUM
+                        .of(noQuorum(node, outage).cause(), PeerText.advice(outage, running))
+                        .about(node);
+            case Diagnostic.JoinerOfOtherCluster(var node, var address) ->
+                FindingCode.JOIN_BLOCKED.of(
+                        "node " + node + " at " + address + " asks to join, but belongs to another cluster",
+                        "stop its agent and reset its data directory, or correct the addresses of its members");
             case Diagnostic.MemberDrained(var member) ->
                 FindingCode.MEMBER_DRAINED
                         .of(

@@ -67,7 +67,7 @@ public final class ObstacleText {
         String nodes = Names.nodes(names);
 
         return switch (obstacle) {
-            case Obstacle.Plain.SILENT -> "start the agent on " + nodes;
+            case Obstacle.Plain.SILENT -> "see what 'quorumvip status' says about " + nodes;
             case Obstacle.Plain.DRAINED ->
                 "run 'quorumvip node undrain " + names.getFirst() + "'" + Names.andTheOthers(names);
             case Obstacle.NotListed _ -> "change the definition " + commands.byEditing();

@@ -181,7 +181,7 @@ class ConfigMessagesTest {
                         .flag(ConfigKey.BIND_CLUSTER, "127.0.0.1:9900")
                         .problems())
                 .containsExactly(
-                        "bind-http (default): 127.0.0.1:9900 and bind-cluster 127.0.0.1:9900 use the same TCP port: change one of the ports");
+                        "bind-http 127.0.0.1:9900 and bind-cluster 127.0.0.1:9900 use the same TCP port: change one of the ports");
     }
 
     @Test

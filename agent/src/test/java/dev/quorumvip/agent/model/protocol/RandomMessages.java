@@ -136,6 +136,11 @@ public final class RandomMessages {
             case RECOVERY_ANSWER ->
                 new Message.Recovery.Answer(uuid(), random.nextBoolean(), anyLong(), anyLong(), maybe(this::voters));
             case REPLACED -> new Message.Recovery.Replaced(uuid(), new RecoveredCluster(uuid(), anyLong(), address()));
+            case ASK_STATE -> new Message.AskState(uuid());
+            case STATE_REPLY ->
+                new Message.StateReply(WireCodes.PEER_STATE
+                        .byCode()
+                        .get(random.nextInt(WireCodes.PEER_STATE.byCode().size())));
             case REPLACED_NOTED -> new Message.Recovery.Noted(uuid(), uuid());
         };
     }

@@ -2,6 +2,7 @@ package dev.quorumvip.agent.status.catalogue;
 
 import dev.quorumvip.agent.model.cluster.ClusterAddress;
 import dev.quorumvip.agent.model.cluster.MacAddress;
+import dev.quorumvip.agent.model.cluster.PeerState;
 import dev.quorumvip.agent.model.finding.Denial;
 import dev.quorumvip.agent.model.finding.Diagnostic;
 import dev.quorumvip.agent.model.finding.MachineDiagnostic;
@@ -66,6 +67,13 @@ final class CatalogueSamples {
                 new Diagnostic.PortBlocked(List.of("a"), "b", ADDRESS, "UDP"),
                 new Diagnostic.JoinBlocked("b", ADDRESS)));
         all.addAll(List.of(Diagnostic.Awaits.values()));
+        Stream.of(PeerState.values())
+                .forEach(state -> all.add(new Diagnostic.MemberRuns("b", ADDRESS.toString(), state)));
+        all.add(new Diagnostic.JoinerOfOtherCluster("b", ADDRESS));
+        all.add(new Diagnostic.NoQuorumThoughRunning(
+                "a",
+                new Outage(Outage.Kind.NO_MAJORITY, List.of("a"), List.of("b", "c", "d")),
+                Map.of("b", PeerState.OTHER_CLUSTER, "c", PeerState.OTHER_SECRET)));
         return all;
     }
 

@@ -105,7 +105,7 @@ class CatalogueTest {
                 .formatted(
                         code,
                         severities.toLowerCase(Locale.ROOT),
-                        first.cause().split(": |\\. |, so |, but ", 2)[0],
+                        first.cause().split(": |\\. | \\(|, so |, but ", 2)[0],
                         first.nextStep().split("\\. ", 2)[0])
                 .replaceAll("(?<= )'([^']+)'", "`$1`");
     }
